@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Verifies the audit log's hash chain entry by entry, and compares it with the stored head and with signed checkpoints.
+ * Verifies the audit log's hash chain entry by entry. It also compares the chain with the head (the separately stored
+ * sequence number and hash of the last entry) and with checkpoints (signed copies of earlier heads).
  */
 final class AuditChainVerifier {
 
@@ -18,9 +19,10 @@ final class AuditChainVerifier {
     private AuditChainHead verifiedHead = AuditChainHead.EMPTY;
 
     /**
-     * Creates a verifier that starts before the first entry.
+     * Creates a verifier that starts before the first entry of the audit log.
      *
-     * @param storedHead the head at which the chain must end
+     * @param storedHead the separately stored sequence number and hash of the last entry, at which the hash chain must
+     *     end
      */
     AuditChainVerifier(AuditChainHead storedHead, Collection<AuditCheckpoint> checkpoints) {
         this.storedHead = storedHead;
@@ -32,7 +34,7 @@ final class AuditChainVerifier {
         return verifiedHead.sequence();
     }
 
-    /** Advances by one entry, or returns why the entry is invalid. */
+    /** Verifies the next entry of the hash chain. Returns why the entry is invalid, or empty after advancing to it. */
     Optional<String> verifyEntry(AuditEntry entry) {
         Optional<String> violation =
                 verifiedHead.findBreak(entry).or(() -> findCheckpointMismatch(entry.sequence(), entry.hash()));
@@ -51,7 +53,10 @@ final class AuditChainVerifier {
                         + checkpoint.signedAt() + ", when a checkpoint was signed: they were rewritten later");
     }
 
-    /** Returns the violation if the chain does not end at the stored head, or ends before one of the checkpoints. */
+    /**
+     * Checks, after all entries were read, that the log was not cut off or extended. Returns an error message if the
+     * last entry differs from the separately stored head, or if a signed checkpoint refers to a later entry.
+     */
     Optional<String> verifyEnd() {
         if (verifiedHead.sequence() < storedHead.sequence()) {
             return Optional.of("the log ends with entry " + verifiedHead.sequence() + " and has had "

@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Periodically signs the audit log's head and appends the checkpoint to a file, which a database administrator cannot
- * rewrite. Each checkpoint and each key change is also recorded in the audit log, so that subscribers keep copies
- * elsewhere.
+ * Periodically creates a checkpoint, which is the signed sequence number and hash of the audit log's last entry, and
+ * appends it to a file that a database administrator cannot rewrite. Each checkpoint and each change of the signing key
+ * is also recorded in the audit log, so that the log's subscribers keep copies elsewhere.
  */
 @ApplicationScoped
 public class AuditCheckpointWriter {
@@ -42,7 +42,7 @@ public class AuditCheckpointWriter {
         this.keyReference = config.key().map(SecretReference::new);
     }
 
-    /** Returns a signed checkpoint of the log's current head. */
+    /** Returns a checkpoint: the signed sequence number and hash of the audit log's last entry. */
     public AuditCheckpoint signCurrentHead() {
         return loadKey().signHead(auditLog.readHead(), clock.instant().truncatedTo(ChronoUnit.SECONDS));
     }
@@ -89,7 +89,8 @@ public class AuditCheckpointWriter {
         try (Stream<String> lines = Files.lines(checkpointFile())) {
             return lines.reduce((earlier, later) -> later).map(AuditCheckpoint::parse);
         } catch (IOException | IllegalArgumentException e) {
-            // The file does not exist yet or is corrupt. Verifying the log against the file reports corruption.
+            // The checkpoint file does not exist yet or is corrupt. Corruption can be ignored here, because verifying
+            // the audit log against the file reports it.
             return Optional.empty();
         }
     }

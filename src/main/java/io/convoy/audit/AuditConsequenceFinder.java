@@ -13,12 +13,14 @@ import java.util.regex.Pattern;
 
 /**
  * Finds the audit entries that follow from one decision: from an approval to its run and the run's end, from a wave's
- * start to its clusters, or from a hold to its removal.
+ * start to its clusters, or from a hold (a pause of migrations) to its removal.
  *
  * <ol>
  * <li>The unique identifiers in the entry's details are extracted: run ids, permit ids and plan digests.
- * <li>Later entries that mention one of them are consequences. The ids in those entries are followed once more.
- * <li>A wave or hold is followed until the next entry about the same subject.
+ * <li>Later entries that mention one of them are consequences. The search is repeated once with the new ids in those
+ * entries.
+ * <li>For a decision about a wave or hold, the next entry about the same wave or hold is added. For a wave, so are the
+ * entries in between that mention it.
  * </ol>
  */
 @ApplicationScoped
@@ -36,7 +38,8 @@ public class AuditConsequenceFinder {
     }
 
     /**
-     * Returns an entry followed by its consequences, or an empty list if there is no entry with this sequence number.
+     * Returns the audit entry with this sequence number, followed by the later entries that resulted from it, such as
+     * the run that followed an approval. Returns an empty list if the entry does not exist.
      *
      * @param limit the maximum number of entries
      */

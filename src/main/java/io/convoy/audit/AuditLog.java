@@ -47,7 +47,11 @@ public class AuditLog {
         pendingEntries.add(new PendingAuditEntry(actor, action, subject, toJson(details)));
     }
 
-    /** Appends the transaction's entries now. It is called just before the commit, by code whose locks follow the head of the log. */
+    /**
+     * Writes the entries that the current transaction has buffered now instead of at commit, which locks the row that
+     * holds the end of the hash chain. Code that takes further locks just before the commit calls this first, so that
+     * all transactions lock in the same order.
+     */
     public void flush() {
         pendingEntries.flush();
     }
@@ -98,8 +102,8 @@ public class AuditLog {
     }
 
     /**
-     * Verifies the hash chain from its first entry and compares its end with the stored head. Only one page of entries
-     * is in memory at a time.
+     * Verifies the hash chain from its first entry, and checks that it ends with the separately stored sequence number
+     * and hash of the last entry. Only one page of entries is in memory at a time.
      */
     public AuditVerification verifyChain() {
         return verifyChain(List.of());

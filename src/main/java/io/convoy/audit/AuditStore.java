@@ -95,7 +95,10 @@ class AuditStore {
         return queryHead(SELECT_HEAD);
     }
 
-    /** Returns the head of the chain and locks it until the transaction ends. */
+    /**
+     * Returns the sequence number and hash of the audit log's last entry, and locks the row that stores them until the
+     * transaction ends.
+     */
     AuditChainHead lockHead() {
         return queryHead(LOCK_HEAD);
     }

@@ -71,13 +71,14 @@ final class CheckpointSigningKey {
         Base64.Encoder base64 = Base64.getEncoder();
         String text = base64.encodeToString(keyPair.getPrivate().getEncoded()) + "\n"
                 + base64.encodeToString(keyPair.getPublic().getEncoded()) + "\n";
-        // A crash must not leave an empty key file, so the file gets its name last. Temporary files are private.
+        // The key is written to a temporary file and then renamed, so that a crash cannot leave an empty key file. Only
+        // the owner can read a temporary file.
         Path temporaryFile = Files.createTempFile(file.toAbsolutePath().getParent(), "audit", ".tmp");
         try {
             Files.writeString(temporaryFile, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
             publishOnce(temporaryFile, file);
         } catch (FileAlreadyExistsException e) {
-            // Another instance has stored its key first, and this one uses that key too.
+            // Another Convoy instance created the key file first. This instance discards its own key and uses that one.
         } finally {
             Files.deleteIfExists(temporaryFile);
         }

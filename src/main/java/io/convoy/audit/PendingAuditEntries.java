@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Buffers the audit entries of open transactions and writes them immediately before the commit. The lock on the chain's
- * head is therefore the last lock that a transaction takes, so the audit log cannot cause a deadlock.
+ * Buffers the audit entries of open transactions and writes them immediately before the commit. Appending an entry
+ * locks the single row that holds the end of the hash chain. Deferring the write makes this the last lock that a
+ * transaction takes, so the audit log cannot cause a deadlock.
  */
 @ApplicationScoped
 class PendingAuditEntries {

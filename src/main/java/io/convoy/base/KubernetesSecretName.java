@@ -55,8 +55,9 @@ public record KubernetesSecretName(String namespace, String name, Optional<Strin
     }
 
     /**
-     * Returns whether this Secret matches a {@code NAMESPACE/NAME} pattern. The name may contain one {@code *}. It
-     * matches Convoy's own Secrets, such as its tokens, only if the pattern's name starts with {@code convoy}.
+     * Returns whether this Secret matches a {@code NAMESPACE/NAME} pattern, whose name may contain one {@code *}. To
+     * protect Convoy's own Secrets, such as its tokens, a Secret whose name starts with {@code convoy} matches only if
+     * the pattern's name starts with {@code convoy} too.
      */
     boolean matches(String pattern) {
         if (!pattern.startsWith(namespace + "/")) {

@@ -68,7 +68,10 @@ public record SecretReference(@JsonValue String value) {
         return SecretAccessRules.fromConfig().isReferenceAllowed(this);
     }
 
-    /** Returns advice that names the setting which would allow this reference. */
+    /**
+     * Returns advice for an error message: which {@code convoy.secrets} setting to change so that users may use this
+     * secret reference.
+     */
     public String describeHowToAllow() {
         if (isKubernetes()) {
             return KubernetesSecretName.of(this)
@@ -84,8 +87,8 @@ public record SecretReference(@JsonValue String value) {
     }
 
     /**
-     * Reads the secret without applying the access rules. Use it only for references from the server's own
-     * configuration, which users cannot write.
+     * Reads the secret without checking the {@code convoy.secrets} allowlist. Use this method only for references from
+     * the server's own configuration, which users cannot write.
      */
     public String readAsConfigured(Map<String, String> environment) {
         return findAsConfigured(environment::get).orElseThrow(this::createUnavailableError);

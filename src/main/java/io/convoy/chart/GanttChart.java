@@ -16,8 +16,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Renders a program as an SVG Gantt chart that is legible without colour. Migrated clusters are filled, migrating ones
- * are striped, and expected ones are outlined with a whisker up to their P90 end. The critical chain is underlined.
+ * Renders the schedule of a fleet's migration as an SVG Gantt chart that is legible without colour. The bars of
+ * migrated clusters are filled and those of migrating ones are striped. Forecast bars are outlined, with a whisker up
+ * to their P90 end time. The clusters that determine the overall end date are underlined.
  */
 public final class GanttChart {
 
@@ -127,8 +128,9 @@ public final class GanttChart {
         List<TimeAxis.Tick> ticks = axis.ticks();
         double nextTickX = Double.MAX_VALUE;
         double nextHeadingX = Double.MAX_VALUE;
-        // Draw from the right. The first tick lies before the chart and is clamped to its edge, so its label is the one
-        // to drop.
+        // Ticks are drawn from right to left, and a label that would overlap its right neighbour is omitted. The first
+        // tick lies before the chart and is clamped to its left edge, so in a collision it is that label that should be
+        // omitted.
         for (int index = ticks.size() - 1; index >= 0; index--) {
             TimeAxis.Tick tick = ticks.get(index);
             double x = axis.toX(tick.at());
@@ -248,7 +250,7 @@ public final class GanttChart {
         statusMarker(bar.progress()).ifPresent(marker -> svg.drawText("g-sign", x + width + 4, y + 12.0, marker));
     }
 
-    /** Draws the diamond that marks the point of no return. */
+    /** Draws the diamond that marks the time after which a cluster's migration can no longer be rolled back. */
     private void drawPointOfNoReturn(double x) {
         svg.startTag("path").attribute("class", "g-no-return");
         svg.attribute("transform", "translate(" + Math.round(x) + " " + (y + ROW_HEIGHT / 2) + ")")
@@ -322,7 +324,10 @@ public final class GanttChart {
         return text.length() <= MAX_LABEL_LENGTH ? text : text.substring(0, MAX_LABEL_LENGTH - 1) + "…";
     }
 
-    /** Describes an active hold for the list on the program page. */
+    /**
+     * Describes an active hold (a pause of migrations) for display: what it applies to, who set it, why, and until
+     * when.
+     */
     public static String describeHold(Hold hold, java.time.ZoneId zone) {
         return hold.scope() + " is held by " + hold.setBy() + ": " + hold.reason()
                 + hold.until()

@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Renders a simulated program as a self-contained SVG file: a {@link GanttChart} whose bars are coloured by activity, and a legend. */
+/**
+ * Renders the simulated migration of a fleet as a self-contained SVG file: a {@link GanttChart} whose bars are coloured
+ * by activity, and a legend.
+ */
 public final class SimulationChart {
 
     private static final int LEGEND_HEIGHT = 26;
@@ -75,7 +78,8 @@ public final class SimulationChart {
                 .map(freeze -> new Lane(
                         freeze.name(), freeze.select().map(Object::toString), freeze.reason(), List.of(freeze.span())))
                 .toList();
-        // A simulation has no present, so the line for "now" is put before the chart.
+        // A simulation has no current time, so "now" is set before the start of the chart, which hides the line that
+        // marks it.
         Instant now = result.start().minusSeconds(1);
         return new Timeline(now, Optional.empty(), Outcome.UNKNOWN, waves, List.of(), freezes, List.of());
     }

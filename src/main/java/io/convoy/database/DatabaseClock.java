@@ -28,7 +28,8 @@ public class DatabaseClock extends Clock {
     public static final Duration MAX_LOCAL_OFFSET = Duration.ofSeconds(1);
 
     /**
-     * The longest round trip that yields a precise sample. A slower sample is used only if the previous one is too old.
+     * The longest query round trip for which the database's timestamp is precise enough to synchronise this clock. The
+     * result of a slower query is used only if the last synchronisation is older than {@code MAX_SAMPLE_AGE}.
      */
     private static final Duration MAX_PRECISE_ROUND_TRIP = Duration.ofMillis(20);
 

@@ -16,8 +16,10 @@ import java.util.function.Predicate;
 public record DatabaseFailure(SQLException cause) {
 
     /**
-     * The beginnings of SQLSTATE: the connection, a server that only reads, a transaction that was idle too long, a rollback that others brought about, what is used up,
-     * an operator, the system, and what the server has no word for, such as a file that may grow no further.
+     * The SQLSTATE prefixes that indicate a failure of the database rather than of the statement: connection exception
+     * (08), read-only transaction (25006), idle-in-transaction timeout (25P03), transaction rollback such as a deadlock
+     * (40), insufficient resources (53), operator intervention (57), system error (58) and internal error (XX), which
+     * PostgreSQL also reports for a file that cannot grow.
      */
     private static final List<String> INFRASTRUCTURE_SQL_STATES =
             List.of("08", "25006", "25P03", "40", "53", "57", "58", "XX");

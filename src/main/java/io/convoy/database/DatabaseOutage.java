@@ -40,8 +40,9 @@ record DatabaseOutage(
     }
 
     /**
-     * Returns the delay before the next retry: a quarter of the outage's duration, within the minimum and maximum. A
-     * short outage thus causes little delay, and a long one does not resend unrecorded webhooks every second for hours.
+     * Returns the delay before work that failed in this outage is retried: a quarter of the outage's duration so far,
+     * between 1 and 15 seconds. A short outage thus causes little delay. A long one does not make Convoy resend, every
+     * second, webhooks whose delivery it cannot record.
      */
     Duration retryDelay(Instant now) {
         Duration quarter = durationAt(now).dividedBy(4);

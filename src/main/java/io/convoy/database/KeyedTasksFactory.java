@@ -5,8 +5,8 @@ import jakarta.enterprise.event.Event;
 import java.util.concurrent.ExecutorService;
 
 /**
- * Creates {@link KeyedTasks} for components that check many objects every few seconds. Quartz triggers the checks, and
- * the tasks execute them.
+ * Creates {@link KeyedTasks} for components that check many objects, such as clusters, every few seconds. A Quartz job
+ * only submits one task per object, so a check that hangs does not delay the others.
  */
 @ApplicationScoped
 public class KeyedTasksFactory {

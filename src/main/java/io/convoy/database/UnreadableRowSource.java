@@ -2,7 +2,10 @@ package io.convoy.database;
 
 import java.util.List;
 
-/** Reports the unreadable rows in a feature's tables. Each feature that stores rows has one implementation. */
+/**
+ * Reports rows of Convoy's database whose stored content can no longer be parsed. Each feature that stores rows has one
+ * implementation for its own tables.
+ */
 public interface UnreadableRowSource {
 
     /** Returns the rows that cannot be read. The query runs in the caller's transaction. */

@@ -29,16 +29,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The record of what a run has verified about its cluster. It contains nothing that changes after the run has ended, so
- * the same run always serialises to the same bytes.
+ * The report, for customers and auditors, of what a run has verified about its cluster. It contains nothing that
+ * changes after the run has ended, so the same run always serialises to the same bytes.
  *
  * @param outcome the run's state, for example {@code SUCCEEDED}
  * @param ended empty while the run is in progress
  * @param approvals the approvals of the executed plan, oldest first
  * @param decisions the operators' decisions during the run, oldest first
  * @param measurements the values read from the cluster, oldest first; the JSON omits an empty list, so that the digests
- *     of older evidence stay the same
- * @param losses the data losses that operators have accepted by name; omitted if empty
+ *     of reports from before this field existed stay the same
+ * @param losses the possible data losses that operators have explicitly accepted; omitted if empty
  * @param left what an abandoned run leaves for the operator to handle; omitted if empty
  */
 public record Evidence(
@@ -60,7 +60,7 @@ public record Evidence(
     /** The status of a step or undo that an operator has marked as done by hand. */
     static final String OVERRIDDEN = "OVERRIDDEN";
 
-    /** The kinds of step that change nothing and only verify a claim. */
+    /** The kinds of step that change nothing and only verify a condition. The report lists them as checks. */
     private static final Set<String> CHECK_STEP_KINDS = Set.of(
             "preflight",
             "check-consistency",
@@ -89,9 +89,9 @@ public record Evidence(
     public record OperatorDecision(Instant at, String by, String what, String comment) {}
 
     /**
-     * The evidence of one step.
+     * The report's entry for one step.
      *
-     * @param claim the state that the step established, with code in backticks
+     * @param claim a sentence that describes the state that the step established, with code in backticks
      * @param check whether the step only verified something and changed nothing
      * @param status the step's status, for example {@code DONE}
      * @param at when the last attempt ended
@@ -207,8 +207,9 @@ public record Evidence(
     }
 
     /**
-     * Returns whether a step only verifies a claim. Join steps of older plans have no settings and do not count, so
-     * that the digests of their evidence do not change.
+     * Returns whether the report lists a step as a check. Steps that wait for new Kafka servers count if they also
+     * verify the servers' settings. In older plans they have no settings and must not count, because the recorded
+     * digests of those runs' reports would change.
      */
     private static boolean isCheck(Step step) {
         return CHECK_STEP_KINDS.contains(step.tag())

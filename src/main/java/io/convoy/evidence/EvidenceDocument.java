@@ -13,7 +13,7 @@ import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 
 /**
- * Evidence together with its canonical JSON form and digest.
+ * The report of what a run has verified, together with its canonical JSON form and that form's digest.
  *
  * @param json the exact text from which the digest is computed
  */

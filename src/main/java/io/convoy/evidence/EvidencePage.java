@@ -14,7 +14,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Renders evidence as HTML, with the templates in {@code templates/evidence}. The digest covers the JSON form only. */
+/**
+ * Renders the report of what a run has verified as HTML, with the templates in {@code templates/evidence}. The digest
+ * that the page shows is computed from the report's JSON form, not from the HTML.
+ */
 public final class EvidencePage {
 
     @CheckedTemplate(basePath = "evidence", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
@@ -33,7 +36,7 @@ public final class EvidencePage {
     /** Formats values for the templates. */
     public static final class Format {
 
-        /** Escapes the text, and turns its code and emphasis marks into elements. */
+        /** Escapes the text for HTML, and converts its Markdown-style code and emphasis markers into HTML elements. */
         public RawString markup(String text) {
             return new RawString(InlineMarkup.toHtml(text));
         }

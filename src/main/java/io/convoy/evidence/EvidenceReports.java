@@ -32,7 +32,10 @@ public class EvidenceReports {
     private static final String RECORDED_ACTION = "evidence.recorded";
     private static final int AUDIT_PAGE_SIZE = 1_000;
 
-    /** The audit actions that the evidence lists: operators' decisions, and drift that was reported to them. */
+    /**
+     * The audit log actions that a run's report lists: operators' decisions, and unplanned changes to the cluster that
+     * were reported to them.
+     */
     private static final Set<String> DECISION_ACTIONS = Set.of(
             "step.confirmed",
             "step.overridden",

@@ -11,8 +11,8 @@ public interface HostSockets {
     Socket open(int port) throws IOException;
 
     /**
-     * Returns sockets to the same machine for calls that may take hours. RMI itself has only one response timeout for
-     * the whole process.
+     * Returns a variant whose sockets have a very long read timeout, for JMX calls that may take hours. RMI's own
+     * response timeout cannot be raised for single calls, because it applies to the whole JVM.
      */
     default HostSockets withLongTimeout() {
         return new LongTimeoutSockets(this);

@@ -7,11 +7,13 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Restricts the deserialization of a remote JMX response to the classes that JMX and the MBeans read by Convoy need.
+ * Restricts the deserialization of a remote JMX response to the classes that JMX itself and the MBeans that Convoy
+ * reads need.
  *
- * <p>RMI's client has no per-connection filter, so this filter is JVM-wide and applies only while a thread-local flag
- * is set. The filter supplies that flag, because a JVM accepts only one filter while Quarkus' dev mode and tests load
- * this class repeatedly.
+ * <p>RMI's client has no per-connection filter, so this filter is installed JVM-wide and applies only while a
+ * thread-local flag is set. A JVM accepts only one such filter, but Quarkus' dev mode and tests load this class
+ * repeatedly. The filter therefore implements {@code Supplier}, so that later copies of the class can obtain the flag
+ * of the installed instance.
  */
 final class JmxDeserializationFilter implements ObjectInputFilter, Supplier<ThreadLocal<Boolean>> {
 
@@ -41,7 +43,7 @@ final class JmxDeserializationFilter implements ObjectInputFilter, Supplier<Thre
      * The classes for the names, descriptions, attributes and notifications of MBeans, and the open types of MXBeans.
      */
     private static final List<String> MBEAN_CLASSES = List.of(
-            // This exception is a known gadget: it calls toString on whatever it holds.
+            // Reject this class, a known deserialization gadget: it calls toString on any object that it holds.
             "!javax.management.BadAttributeValueExpException",
             "javax.management.*",
             "javax.management.openmbean.*",
@@ -110,8 +112,8 @@ final class JmxDeserializationFilter implements ObjectInputFilter, Supplier<Thre
     }
 
     /**
-     * Returns whether the type is an exception class of the JDK. A node reports errors as exceptions, with causes of
-     * any type.
+     * Returns whether the type is an exception class of the JDK. All of these are allowed, because the remote node
+     * reports errors as serialized exceptions, whose causes may be of any exception class.
      */
     private static boolean isJdkException(Class<?> type) {
         Class<?> element = type.isArray() ? type.getComponentType() : type;

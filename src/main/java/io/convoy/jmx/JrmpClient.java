@@ -16,11 +16,12 @@ import java.rmi.server.UID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls a remote method that returns a remote object, and extracts only that object's port and id from the response.
+ * A minimal client for RMI's wire protocol (JRMP). It calls a remote method that returns a remote object, and extracts
+ * only that object's port and id from the response.
  *
- * <p>RMI itself would build a stub and immediately contact the address in it, using the JVM's single TLS configuration.
- * That address is the machine's name in its own network, often its loopback address. The wire format is the JDK's Java
- * Remote Method Protocol (JRMP).
+ * <p>The JDK's RMI client would instead build a stub and immediately connect to the address that the server put into
+ * it, using the JVM's single TLS configuration. Convoy often cannot reach that address, because it is the server's name
+ * in its own network or its loopback address.
  */
 final class JrmpClient {
 
@@ -95,7 +96,8 @@ final class JrmpClient {
             if (!isNormalReturn && result instanceof RuntimeException remoteException) {
                 throw remoteException;
             }
-            // Only an exception is quoted in the message, because toString of nested lists could exhaust the memory.
+            // Include the result in the message only if it is an exception. An untrusted server could send deeply
+            // nested lists, whose toString would exhaust the memory.
             throw result instanceof Exception cause
                     ? new IOException("The registry on " + address + " has no JMX server (yet): " + cause, cause)
                     : new IOException("Something other than JMX listens on " + address);
@@ -138,9 +140,10 @@ final class JrmpClient {
         }
 
         /**
-         * Intercepts the deserialization of a stub, which begins with the type of its reference, followed by the fields
-         * that the Javadoc of {@code RemoteObject} specifies. Class names are read by this method too, but cannot be
-         * confused with a type because they include a package.
+         * Intercepts the deserialization of an RMI stub to extract its port and object id, which are thrown as {@code
+         * ReferenceFound}. A serialized stub begins with the string {@code UnicastRef} or {@code UnicastRef2}, followed
+         * by the fields that the Javadoc of {@code RemoteObject} specifies. Any other string is returned normally;
+         * class names never match, because they include a package.
          */
         @Override
         public String readUTF() throws IOException {

@@ -25,8 +25,9 @@ record RemoteReference(String address, int port, ObjID id) {
     private static final byte FORMAT_WITH_SOCKET_FACTORY = 1;
 
     /**
-     * Adapts the sockets to RMI, which shares connections only between equal factories. That keeps apart two clusters
-     * that use the same addresses.
+     * Adapts {@code HostSockets} to RMI's socket factory interface. RMI reuses a connection only for an equal factory,
+     * so two clusters that use the same IP addresses but are reached through different sockets never share a
+     * connection.
      */
     private record ClientSocketFactory(String address, HostSockets sockets) implements RMIClientSocketFactory {
         @Override
@@ -43,8 +44,8 @@ record RemoteReference(String address, int port, ObjID id) {
     /** Builds the RMI reference by which a stub reaches the object through the given sockets. */
     RemoteRef toRemoteRef(HostSockets sockets) throws IOException {
         RMIClientSocketFactory socketFactory = new ClientSocketFactory(address, sockets);
-        // The JDK's public API accepts a custom socket factory only for registry references. Such a reference can then
-        // be overwritten with any other through readExternal.
+        // The JDK's public API can attach a custom socket factory only to a reference to an RMI registry. Create such a
+        // reference, then overwrite it through readExternal so that it points to the wanted object.
         RemoteRef reference = ((RemoteObject) LocateRegistry.getRegistry(address, port, socketFactory)).getRef();
         try (ObjectInputStream in = new ReferenceInputStream(socketFactory)) {
             reference.readExternal(in);

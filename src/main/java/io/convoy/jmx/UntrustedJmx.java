@@ -22,8 +22,8 @@ import javax.management.remote.rmi.RMIServer;
 public final class UntrustedJmx {
 
     static {
-        // By default RMI waits forever, and a frozen process keeps its sockets open. RMI reads these properties once,
-        // when it is first used.
+        // Set RMI's timeouts, because by default it would wait forever for a frozen remote process whose sockets stay
+        // open. RMI reads these properties only once, when it is first used.
         setPropertyIfAbsent("sun.rmi.transport.tcp.responseTimeout", "20000");
         setPropertyIfAbsent("sun.rmi.transport.tcp.handshakeTimeout", "5000");
         setPropertyIfAbsent("sun.rmi.transport.connectionTimeout", "30000");
@@ -122,8 +122,8 @@ public final class UntrustedJmx {
     }
 
     /**
-     * Installs the JVM-wide filter unless another copy of this class already has, and returns the filter's thread-local
-     * flag.
+     * Installs the JVM-wide deserialization filter, unless a copy of this class in another class loader already has.
+     * Returns the thread-local flag that switches the filter on.
      */
     @SuppressWarnings("unchecked")
     private static ThreadLocal<Boolean> installFilter() {

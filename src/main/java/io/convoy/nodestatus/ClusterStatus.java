@@ -10,10 +10,12 @@ import java.util.Optional;
 /**
  * The last known status of a cluster's nodes.
  *
- * @param version a number that increases whenever anything changes, other than {@code asOf} and estimated times
+ * @param version a number that increases whenever the status changes, ignoring {@code asOf} and the estimated remaining
+ *     times of node operations
  * @param asOf when the cluster was last probed, or empty if it never was
  * @param timeToLive how long after {@code asOf} this status may be relied on
- * @param fullyAvailable whether a recent probe found every member node fully available
+ * @param fullyAvailable whether a recent probe found every member node up, normal, in schema agreement and not
+ *     streaming
  * @param schemaChanges whether tables may be dropped, truncated or altered now
  */
 public record ClusterStatus(

@@ -18,7 +18,8 @@ import java.util.concurrent.TimeUnit;
 import org.jboss.logging.Logger;
 
 /**
- * Caches the status of requested clusters in this instance, so that many clients cost the database no more than one.
+ * Caches cluster statuses in this Convoy instance, so that many API clients cause no more database load than a single
+ * client.
  *
  * <ol>
  * <li>Every status that is read from the database is cached here.
@@ -26,8 +27,8 @@ import org.jboss.logging.Logger;
  * <li>A changed status is read again and passed to the listeners that wait for it.
  * </ol>
  *
- * <p>A schema freeze takes effect here at once if this instance starts it, and within tens of milliseconds if another
- * instance does.
+ * <p>When a migration starts to forbid schema changes (a schema freeze), the cached status shows this at once on the
+ * same instance, and within tens of milliseconds on other instances.
  */
 @ApplicationScoped
 class ClusterStatusCache {
@@ -35,8 +36,9 @@ class ClusterStatusCache {
     private static final Logger LOG = Logger.getLogger(ClusterStatusCache.class);
 
     /**
-     * The pause after a poll, as a multiple of the query's duration. {@link #MAX_PAUSE_NANOS} caps it, so that waiters
-     * are still notified.
+     * The pause after each database query for status changes, as a multiple of that query's duration, which limits the
+     * load on a slow database. {@link #MAX_PAUSE_NANOS} caps the pause, so that waiting listeners are still notified
+     * promptly.
      */
     private static final int PAUSE_FACTOR = 10;
 
@@ -79,8 +81,8 @@ class ClusterStatusCache {
     }
 
     /**
-     * Finds or creates a cluster's entry and records a request. This is atomic, so that no listener waits on an entry
-     * that is being evicted.
+     * Finds or creates a cluster's cache entry and marks it as just requested, which prevents its eviction. Both happen
+     * atomically, so that no listener waits on an entry that is being evicted.
      */
     private StatusCacheEntry touchEntry(ClusterName cluster) {
         return entries.compute(cluster, (name, existing) -> {
@@ -119,14 +121,16 @@ class ClusterStatusCache {
             clearIfInventoryChanged();
             Map<ClusterName, String> changeTokens = evaluator.readChangeTokens(entries.keySet());
             long finishedAt = System.nanoTime();
-            // Use the shorter of the last two durations, because one slow query may only be a pause of this JVM.
+            // Base the pause before the next query on the shorter of the last two query durations, because a single
+            // slow query may only reflect a pause of this JVM.
             long queryNanos = Math.min(finishedAt - startedAt, lastQueryNanos);
             lastQueryNanos = finishedAt - startedAt;
             nextPollAt = finishedAt + Math.min(MAX_PAUSE_NANOS, queryNanos * PAUSE_FACTOR);
             entries.forEach((cluster, entry) ->
                     maintainEntry(cluster, entry, changeTokens.getOrDefault(cluster, ""), startedAt));
         } catch (RuntimeException e) {
-            // The cache entries expire meanwhile, so new requests query the database themselves and see its error.
+            // A debug log suffices: while this check fails, the cached statuses expire, so new requests query the
+            // database themselves and report its error.
             LOG.debugf(e, "Convoy could not find out whether the status of clusters has changed; it tries again");
             entries.values().forEach(entry -> entry.failExpiredWaiters(e));
         }

@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Derives the current status of clusters from stored observations. The observations are in the database, so every
- * Convoy instance reports the same status under the same version. The schema freeze and the observation's age are
- * evaluated on every read.
+ * Derives the current status of clusters from stored probe results. The results are in the database, so every Convoy
+ * instance reports the same status under the same version number. The age of a result, and whether a migration
+ * currently forbids schema changes, are evaluated on every read.
  */
 @ApplicationScoped
 class ClusterStatusEvaluator {

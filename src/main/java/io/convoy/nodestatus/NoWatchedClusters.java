@@ -6,8 +6,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Set;
 
 /**
- * The default {@link WatchedClusters}, which watches no cluster. It applies if no other bean provides the clusters that
- * have runs.
+ * The default {@link WatchedClusters}, which selects no cluster for continuous probing. It applies if no other bean
+ * supplies the clusters that are being migrated.
  */
 @DefaultBean
 @ApplicationScoped

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * The status of one node as Convoy reports it.
  *
  * @param address the node's address, or an empty string if none is known yet
- * @param member whether the cluster depends on the node; other nodes have yet to join or have left
+ * @param member whether the node belongs to the cluster, which is false before it joins and after it has left
  * @param since when Convoy first saw the node in this life cycle stage
  * @param operation the node's current operation, with its progress rounded down to whole percent
  * @param reason why the node is not fully available, or an empty string if it is

@@ -8,11 +8,14 @@ import java.time.Duration;
 @ConfigMapping(prefix = "convoy.node-status")
 interface NodeStatusConfig {
 
-    /** How long an observation may be relied on. */
+    /** How long the result of probing a cluster's nodes may be relied on. */
     @WithDefault("15s")
     Duration timeToLive();
 
-    /** How long a request waits for a probe if the cluster has no fresh observation. */
+    /**
+     * How long a status request waits for a new probe of the cluster if the last probe's result has expired or there is
+     * none.
+     */
     @WithDefault("3s")
     Duration firstLook();
 

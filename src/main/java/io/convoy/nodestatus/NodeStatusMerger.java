@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the list of a cluster's nodes from three sources: the latest probe, the previous observation and the
+ * Builds the list of a cluster's nodes from three sources: the latest probe, the previously stored node list and the
  * inventory.
  *
- * <p>An inventory node matches the observed node with the same address or name. Nodes that the inventory only counts
- * have no address yet, so each observed node in their rack matches one of them.
+ * <p>An inventory node matches the probed node with the same address or name. The inventory may also give just a number
+ * of nodes per rack, without addresses. Each probed node in that rack then accounts for one of those nodes.
  */
 final class NodeStatusMerger {
 
@@ -55,7 +55,10 @@ final class NodeStatusMerger {
         return List.copyOf(nodes);
     }
 
-    /** Returns all nodes after a failed probe, with the former members marked as unreachable. */
+    /**
+     * Returns all nodes after a failed probe. The nodes that were cluster members at the previous probe are marked as
+     * unreachable.
+     */
     List<NodeStatus> mergeFailure(String reason) {
         List<NodeStatus> nodes = new ArrayList<>();
         previousNodes.values().stream()
@@ -88,8 +91,8 @@ final class NodeStatusMerger {
     }
 
     /**
-     * Returns former members as deleted nodes, for as long as their datacenter is in the inventory or among the retired
-     * ones.
+     * Returns the former cluster members that the latest probe did not find, marked as deleted. They stay listed while
+     * their datacenter is in the inventory or is one that the cluster's last migration replaced.
      */
     private List<NodeStatus> findDepartedNodes(List<NodeStatus> presentNodes) {
         Set<String> names = presentNodes.stream().map(NodeStatus::name).collect(Collectors.toSet());
@@ -150,7 +153,7 @@ final class NodeStatusMerger {
                 .map(MigrationTarget.TargetDatacenter::datacenter);
     }
 
-    /** Matches inventory nodes against the nodes that are already listed. */
+    /** Determines which of the inventory's nodes are already in a list of known nodes, so that none is listed twice. */
     private static final class InventoryMatcher {
 
         private final Set<String> names;

@@ -34,8 +34,9 @@ final class StatusCacheEntry {
     private record CachedStatus(ClusterStatus status, long readAt, long cachedAt) {
 
         /**
-         * Returns whether the candidate supersedes this status. A later read wins even with a lower version, because a
-         * restored database counts from an earlier version.
+         * Returns whether the candidate supersedes this status. It does if its version is at least as high, or if its
+         * database read began after this status was cached. The second case covers a database restored from a backup,
+         * whose versions are lower.
          */
         boolean isReplacedBy(CachedStatus candidate) {
             return status.version() <= candidate.status().version() || candidate.readAt() - cachedAt > 0;
@@ -49,7 +50,10 @@ final class StatusCacheEntry {
     private volatile long requestedAt = System.nanoTime();
     private volatile String changeToken = "";
 
-    /** Caches a status that was read from the database, and passes it to the waiters that know another version. */
+    /**
+     * Caches a status that was read from the database, and passes it to each waiting listener whose last seen version
+     * differs from it.
+     */
     void publish(ClusterStatus status, long readAt) {
         ClusterStatus newest = storeIfNewer(new CachedStatus(status, readAt, System.nanoTime()))
                 .status();
@@ -149,7 +153,10 @@ final class StatusCacheEntry {
         return !waiters.isEmpty();
     }
 
-    /** Records that a caller requested the status. Convoy's own refreshes do not count as requests. */
+    /**
+     * Records that a caller requested the status, which keeps this entry from being evicted as idle. Background
+     * refreshes do not call this.
+     */
     void recordRequest() {
         requestedAt = System.nanoTime();
     }
@@ -160,8 +167,8 @@ final class StatusCacheEntry {
     }
 
     /**
-     * Drops the cached status, because the cluster may have been removed. An entry with waiters keeps it, so that they
-     * are notified of the outcome.
+     * Drops the cached status after an inventory change, because the cluster may have been removed. The status is kept
+     * while listeners wait on this entry, so that they still get a response.
      */
     void clearUnlessAwaited() {
         if (!hasWaiters()) {
@@ -174,7 +181,10 @@ final class StatusCacheEntry {
         return cached != null || hasWaiters();
     }
 
-    /** Returns whether the cached status claims full availability although its observation is no longer fresh. */
+    /**
+     * Returns whether the cached status says that all nodes are available although the probe result behind it has
+     * expired.
+     */
     boolean hasStaleAvailability(Predicate<ClusterStatus> isFresh) {
         CachedStatus latest = cached;
         return latest != null && latest.status().fullyAvailable() && !isFresh.test(latest.status());
@@ -185,7 +195,10 @@ final class StatusCacheEntry {
         return latest == null || System.nanoTime() - latest.readAt() > age.toNanos();
     }
 
-    /** Returns whether the database reported the same change token at the last refresh. */
+    /**
+     * Returns whether the token equals the one stored at the last refresh. The token is read from the database and
+     * changes whenever the cluster's status may have changed.
+     */
     boolean hasChangeToken(String token) {
         return changeToken.equals(token);
     }

@@ -9,8 +9,8 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 /**
- * Periodically starts a probe of every cluster that is being migrated or was recently requested. It waits for none, so
- * that a slow cluster does not delay the others.
+ * Periodically starts a probe of every cluster that is being migrated or whose status was recently requested. It does
+ * not wait for the probes, so that one slow cluster does not delay the other clusters.
  */
 @ApplicationScoped
 class StatusMonitor {

@@ -26,7 +26,10 @@ class StatusRow {
     @Column
     String observation;
 
-    /** The fingerprint of the status that was reported under this version. */
+    /**
+     * A digest of the status that clients were shown under this row's version. The version is incremented when the
+     * current status has a different digest.
+     */
     @Column
     String shown;
 

@@ -33,8 +33,8 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
     /**
      * The stored status of one cluster.
      *
-     * @param version the status version, which is 0 before the first report
-     * @param fingerprint the fingerprint of the status that was reported under that version
+     * @param version the status version, which is 0 before a status is first reported to clients
+     * @param fingerprint a digest of the status that was reported under that version, which is used to detect changes
      */
     record StoredStatus(
             long version, ClusterObservation observation, String fingerprint, Optional<Instant> requestedAt) {}
@@ -72,7 +72,8 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
     }
 
     private StoredStatus toStoredStatus(StatusRow row) {
-        // Updates bypass Hibernate's session, so an attached row would become stale.
+        // Detach the row, because this class changes rows with update queries that bypass Hibernate's session, so an
+        // attached row would become stale.
         getEntityManager().detach(row);
         return new StoredStatus(
                 row.version, parseObservation(row.observation), row.shown, Optional.ofNullable(row.askedAt));
@@ -122,7 +123,8 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
         try {
             return json.readValue(text, ClusterObservation.class);
         } catch (JsonProcessingException e) {
-            // Another version of Convoy wrote this row. The next probe replaces it.
+            // Treat unreadable JSON as no observation. Another version of Convoy wrote it, and the next probe replaces
+            // it.
             return ClusterObservation.NONE;
         }
     }

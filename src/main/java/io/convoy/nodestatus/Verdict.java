@@ -9,18 +9,20 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Combines an observation and the schema freeze into a cluster's availability and its permission for schema changes. An
- * unknown, unreachable or stale cluster never allows schema changes.
+ * The assessment of whether a cluster is fully available and whether its schema may be changed now. It combines the
+ * last probe result with any ban on schema changes that a migration has imposed. Schema changes are never allowed if
+ * the cluster was never probed, is unreachable, or was probed too long ago.
  */
 record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<NodeStatus> nodes) {
 
     private static final int MAX_NAMED_NODES = 3;
 
     /**
-     * Assesses an observation at the given time.
+     * Assesses a probe result at the given time.
      *
-     * @param freeze the permission according to the schema freeze
-     * @param timeToLive how long the observation is valid, which is also the retry delay for refused clients
+     * @param freeze whether running migrations currently allow schema changes, regardless of the nodes' state
+     * @param timeToLive how long the probe result is valid, which is also how long a client that is refused a schema
+     *     change is told to wait
      */
     static Verdict of(ClusterObservation observation, SchemaPermission freeze, Instant now, Duration timeToLive) {
         Optional<String> unknownReason = findReasonUnknown(observation, now, timeToLive);
@@ -73,7 +75,10 @@ record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<Node
         return unavailableNodes.size() + " of " + memberCount + " nodes are not fully available: " + nodeList + suffix;
     }
 
-    /** Returns a digest that is equal for verdicts that clients cannot distinguish, ignoring estimated times. */
+    /**
+     * Returns a digest of everything in this verdict except the estimated remaining times of node operations. Equal
+     * digests mean that the status shown to clients has not changed.
+     */
     String fingerprint() {
         List<NodeStatus> stableNodes =
                 nodes.stream().map(NodeStatus::withoutEstimate).toList();

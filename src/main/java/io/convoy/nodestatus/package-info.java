@@ -1,6 +1,6 @@
 /**
- * Monitors the current state of each node, tracks how fresh that state is, and decides whether schema changes are
- * allowed.
+ * Monitors the current state of each node, tracks how fresh that state is, and decides from it whether applications may
+ * change a cluster's schema.
  */
 @NullMarked
 package io.convoy.nodestatus;

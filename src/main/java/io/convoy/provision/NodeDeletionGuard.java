@@ -15,7 +15,8 @@ import java.util.function.Function;
 
 /**
  * Checks the preconditions for deleting nodes, whichever provisioner deletes them. The {@link NodeMembershipCheck} must
- * confirm that the cluster no longer uses them, and the cluster must have no unaccepted drift from its plan.
+ * confirm that the cluster no longer uses the nodes. In addition, an operator must have accepted every change to the
+ * cluster that its plan does not explain (drift).
  */
 @Singleton
 public class NodeDeletionGuard {
@@ -30,14 +31,20 @@ public class NodeDeletionGuard {
         this.driftChecker = driftChecker;
     }
 
-    /** Returns the outcome that currently prevents the step, or empty if its nodes may be deleted. */
+    /**
+     * Returns the result that the step must report while its nodes may not be deleted, such as waiting or blocked, or
+     * empty if they may be deleted.
+     */
     public Optional<Outcome> checkStep(RetireNodes step, StepContext context) {
         return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, step.nodes()))
                 .or(() -> checkDrift(context))
                 .or(() -> findFirstObstacle(step, check -> check.withdrawNodes(context, step, step.nodes())));
     }
 
-    /** Returns an outcome if the cluster still uses any of the given nodes of the step. */
+    /**
+     * Checks the given subset of the step's nodes. Returns the result that the step must report while the cluster still
+     * uses any of them, or empty if it uses none.
+     */
     Optional<Outcome> checkNodes(RetireNodes step, StepContext context, List<PlannedNode> nodes) {
         return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, nodes)
                 .or(() -> check.withdrawNodes(context, step, nodes)));

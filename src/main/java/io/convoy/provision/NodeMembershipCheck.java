@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * Checks whether nodes still hold data or a role in their cluster. Such nodes are never stopped permanently or deleted,
- * even on a retry. Each engine implements this for its software.
+ * even when a step is retried. Implementations are specific to a server software, such as Cassandra or Kafka.
  */
 public interface NodeMembershipCheck {
 
@@ -17,8 +17,8 @@ public interface NodeMembershipCheck {
     boolean supportsSoftware(String software);
 
     /**
-     * Reads the cluster and returns what must happen before these nodes may be deleted, or empty if they hold nothing
-     * any more. It may start the action that releases them.
+     * Reads the cluster and returns what must happen before these nodes may be deleted, or empty if they no longer hold
+     * data or a role. This method may itself start the action that removes the nodes from the cluster.
      *
      * @param step the step, all of whose nodes are about to be deleted
      * @param nodes the step's nodes to check
@@ -26,8 +26,9 @@ public interface NodeMembershipCheck {
     Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes);
 
     /**
-     * Like {@link #findDeletionObstacle}, but for roles that end only with the process, such as voting or receiving new
-     * data. It may stop the nodes while keeping their disks, so it is called only if no other obstacle remains.
+     * Ends the roles that a node keeps as long as its process runs, such as voting in a quorum or receiving new data.
+     * Like {@link #findDeletionObstacle}, it returns what still prevents the deletion, or empty if nothing does. It may
+     * stop the nodes while keeping their disks, so it is called only after every other check has passed.
      */
     default Optional<Outcome> withdrawNodes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
         return Optional.empty();

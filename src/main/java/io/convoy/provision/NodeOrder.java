@@ -71,7 +71,7 @@ public record NodeOrder(
                 NodePorts.fromSettings(software, settings));
     }
 
-    /** Creates the order for a node that a step provisions. */
+    /** Creates the description that a provisioner needs to create one of the step's nodes. */
     public static NodeOrder of(Cluster cluster, ProvisionNodes step, PlannedNode node) {
         Map<String, String> settings = step.settingsOf(node);
         settings.replaceAll((key, value) -> expandPlaceholders(value, node));
@@ -79,7 +79,7 @@ public record NodeOrder(
         return of(cluster, step, node, settings, NodePorts.findConfiguredPorts(step.software(), settings));
     }
 
-    /** Creates the order for a node that a step stops or deletes. */
+    /** Creates the description that a provisioner needs to stop or delete one of the step's nodes. */
     public static NodeOrder of(Cluster cluster, RetireNodes step, PlannedNode node) {
         ProvisionNodes unconfigured =
                 new ProvisionNodes(step.datacenter(), step.software(), step.version(), step.nodes(), Map.of());

@@ -20,14 +20,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the ports of a node. Its settings take precedence over the inventory's endpoints, and these over the software's defaults. */
+/**
+ * Finds the ports of a node. Ports in the node's settings take precedence over the inventory's endpoints, which in turn
+ * take precedence over the software's defaults.
+ */
 public final class NodePorts {
 
     public static final String CQL = "cql";
     public static final String STORAGE = "storage";
     public static final String JMX = "jmx";
 
-    /** The name of ZooKeeper's client port, and of a broker's port if its listener names are unknown. */
+    /**
+     * The key of the client port in a node's port map. It is used for ZooKeeper, and for a Kafka broker whose listener
+     * names are unknown.
+     */
     public static final String CLIENT = "client";
 
     public static final String QUORUM = "quorum";
@@ -109,7 +115,8 @@ public final class NodePorts {
     }
 
     /**
-     * Overrides assumed ports with known ones. Named Kafka listeners replace the assumed client and controller ports.
+     * Merges two port maps, preferring {@code knownPorts}. If that map contains named Kafka listeners, the assumed
+     * {@code client} and {@code controller} ports are dropped, because the listeners replace them.
      */
     static Map<String, Integer> mergePorts(Map<String, Integer> assumedPorts, Map<String, Integer> knownPorts) {
         Map<String, Integer> ports = new TreeMap<>(assumedPorts);

@@ -16,7 +16,10 @@ import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Collects the provisioning states of one step's nodes and turns them into the step's outcome. */
+/**
+ * Collects the provisioning states of one step's nodes and derives from them whether the step is done, must wait or
+ * must be retried.
+ */
 final class NodeTally {
 
     private final Map<PlannedNode, ProvisionState> states = new LinkedHashMap<>();
@@ -26,8 +29,8 @@ final class NodeTally {
     }
 
     /**
-     * Returns done if every node is in the desired state, a retry if any node has failed, and otherwise a waiting
-     * outcome.
+     * Returns the result of one poll of the step: done if every node is in the desired state, a retry if any node has
+     * failed, and otherwise a wait for the nodes or for an operator.
      */
     Outcome toOutcome(Class<? extends ProvisionState> desiredState, String verb, Duration pollInterval) {
         String failures = describeFailures();

@@ -7,7 +7,10 @@ import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.PlannedNode;
 import jakarta.inject.Singleton;
 
-/** Asks the provisioner for all nodes of the step in parallel, and polls until each is present. */
+/**
+ * Asks the provisioner to create all nodes of the step, without waiting for one before the next, and polls until each
+ * is running.
+ */
 @Singleton
 class ProvisionNodesHandler implements StatelessHandler<ProvisionNodes> {
 

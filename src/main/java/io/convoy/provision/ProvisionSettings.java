@@ -11,14 +11,24 @@ import java.util.Optional;
 @ConfigMapping(prefix = "convoy.provision")
 public interface ProvisionSettings {
 
-    /** The provisioner of clusters that name none: {@code manual}, {@code command} or a named one. */
+    /**
+     * The default provisioner, for clusters whose inventory entry names none. It is {@code manual} (an operator creates
+     * the nodes), {@code command} (the program in {@code convoy.provision.command}) or the name of another configured
+     * provisioner.
+     */
     @WithDefault("manual")
     String adapter();
 
-    /** The program of the command adapter with its fixed arguments. */
+    /**
+     * The executable and fixed arguments of the external program that the provisioner named {@code command} runs to
+     * create and delete nodes.
+     */
     Optional<List<String>> command();
 
-    /** The provisioning programs, by name. */
+    /**
+     * The external programs that create and delete nodes, keyed by the name with which a cluster's inventory entry
+     * selects one.
+     */
     Map<String, NamedProvisioner> provisioners();
 
     /** A provisioning program that clusters select by name. */
@@ -41,7 +51,10 @@ public interface ProvisionSettings {
     @WithDefault("30s")
     Duration commandTimeout();
 
-    /** The timeout with which the manual provisioner connects to a node's port. */
+    /**
+     * The timeout for connecting to a node's port, which is how Convoy checks whether a node that an operator
+     * provisions by hand is running.
+     */
     @WithDefault("2s")
     Duration connectTimeout();
 

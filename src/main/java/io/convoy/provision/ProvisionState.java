@@ -1,6 +1,6 @@
 package io.convoy.provision;
 
-/** The state of one ordered node, as reported by a provisioner. */
+/** The state of one node, as reported by the provisioner that creates and deletes it. */
 public sealed interface ProvisionState {
 
     /** Returns what the provisioning program wrote to standard error during this call, which is usually nothing. */
@@ -47,7 +47,8 @@ public sealed interface ProvisionState {
     /**
      * The provisioner reported an error or could not be called.
      *
-     * @param reason the error; the program's standard error follows the first line, because only that line is logged
+     * @param reason the error; its first line is the summary, which alone is logged, and any further lines hold the
+     *     provisioning program's standard error
      */
     record Failed(String reason) implements ProvisionState {}
 }

@@ -12,7 +12,7 @@ public interface Provisioner {
     /** Performs the next action that is needed for the node to run. */
     ProvisionState provide(NodeOrder order);
 
-    /** Starts a stopped node with its existing data, replacing its configuration with the order's. */
+    /** Starts a stopped node with its existing data, replacing its configuration with the settings in {@code order}. */
     default ProvisionState reconfigure(NodeOrder order) {
         return provide(order);
     }

@@ -13,9 +13,10 @@ import java.util.stream.Stream;
 /**
  * Asks the provisioner to delete every node of the step, and polls until none is left.
  *
- * <p>The guard is checked in each poll and again before each running node. A node that its {@link NodeMembershipCheck}
- * reports as in use is left untouched, and so are all nodes while the cluster has unaccepted drift. A node that is
- * deleted by hand counts as gone only when it has stopped and the operator has confirmed the deletion.
+ * <p>The preconditions for deletion are checked in each poll, and again just before each running node is deleted. A
+ * node that its {@link NodeMembershipCheck} reports as in use is left untouched. No node is deleted while the cluster
+ * has changes that its plan does not explain and no operator has accepted. A node that is deleted by hand counts as
+ * gone only when it has stopped and the operator has confirmed the deletion.
  */
 @Singleton
 class RetireNodesHandler implements StatelessHandler<RetireNodes> {
@@ -51,8 +52,8 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
                 tally.add(node, stateBefore);
                 continue;
             }
-            // A check may read every partition of the cluster, so it is repeated only for a node that still runs and
-            // may have received data since.
+            // All nodes were checked as unused at the start of this poll. That check may read every partition of the
+            // cluster, so it is repeated only for a node that still runs and may have received data since.
             Optional<Outcome> obstacle = stateBefore instanceof ProvisionState.Stopped
                     ? Optional.empty()
                     : guard.checkNodes(step, context, List.of(node));
@@ -69,8 +70,8 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
         }
         Outcome outcome = tally.toOutcome(ProvisionState.Absent.class, "are gone", settings.askAgain());
         if (outcome instanceof Outcome.NeedsOperator needsOperator) {
-            // Each check of the guard reads the whole cluster, and the operator may take hours. An answer wakes the
-            // step at once.
+            // Poll less often, because each poll's safety check reads the whole cluster and the operator may take
+            // hours. The operator's confirmation triggers an immediate poll anyway.
             return new Outcome.NeedsOperator(
                     needsOperator.progress(),
                     needsOperator.request(),
@@ -82,7 +83,8 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
         Outcome finalOutcome = reliesOnConfirmation
                 ? withConfirmation(done, context.confirmation().orElseThrow())
                 : done;
-        // Data may have reached a node between the check above and its stop.
+        // Check once more that the cluster does not need the nodes, because data may have reached a node between its
+        // last check and its shutdown.
         return guard.checkNodes(step, context, step.nodes()).orElse(finalOutcome);
     }
 

@@ -15,11 +15,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Collects the differences between the effective settings of new nodes and those that the source and the plan require.
+ * Collects the differences between the effective settings of new nodes and the settings that they should have, which
+ * come from the old nodes and the plan.
  *
- * <p>An engine reads the nodes, decides which keys are critical and records its results here. A critical difference
- * could lose data, weaken security or break clients, and stops the run. The values of secret settings are never
- * recorded.
+ * <p>The product-specific caller reads the nodes, decides which keys are critical and records its results here. A
+ * critical difference could lose data, weaken security or break clients, and stops the run. The values of secret
+ * settings are never recorded.
  */
 public final class SettingsComparison {
 
@@ -61,7 +62,10 @@ public final class SettingsComparison {
         notChecked.computeIfAbsent(description, unused -> new LinkedHashSet<>()).add(node);
     }
 
-    /** Records that {@code target.settings} makes a key differ from the source. */
+    /**
+     * Records that a setting differs from the old nodes on purpose, because the inventory's {@code target.settings}
+     * overrides it.
+     */
     public void recordDeliberateChange(String key, String value) {
         deliberateChanges.put(key, value);
     }
@@ -71,8 +75,8 @@ public final class SettingsComparison {
     }
 
     /**
-     * Returns a blocked outcome if there is a critical difference, and otherwise a done outcome with the {@link
-     * #evidence}.
+     * Returns the step's result: blocked if there is a critical difference, and otherwise done, with the report lines
+     * from {@link #evidence}.
      */
     public Outcome toOutcome() {
         if (!hasCriticalDifferences()) {

@@ -1,4 +1,7 @@
-/** The web console. Its pages call the features' services directly and use the same authorisation rules as the API. */
+/**
+ * The web console. Its pages call the application services directly instead of going through the REST API, but use the
+ * same authorisation rules as that API.
+ */
 @NullMarked
 package io.convoy.ui;
 

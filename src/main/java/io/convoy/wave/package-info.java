@@ -1,6 +1,6 @@
 /**
- * Executes the program: its waves, limits and holds, and the admission that starts clusters and explains why others
- * wait.
+ * Executes the schedule of a fleet's migration. It starts clusters as their waves, concurrency limits and holds
+ * (pauses) allow, and explains why the remaining clusters wait.
  */
 @NullMarked
 package io.convoy.wave;

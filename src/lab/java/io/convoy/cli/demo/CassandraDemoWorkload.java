@@ -70,8 +70,8 @@ final class CassandraDemoWorkload implements DemoWorkload {
     }
 
     /**
-     * Requests a permit for a schema change, as a customer's job would. If the result is empty, the job tries again
-     * later.
+     * Asks Convoy for permission to change the schema during the migration, as a customer's job would. The result is
+     * empty if permission is denied, and the job then tries again later.
      */
     private static Optional<SchemaPermitSource.SchemaPermit> requestPermit(
             ConvoyClient client, String permitsPath, String table) {
@@ -79,7 +79,7 @@ final class CassandraDemoWorkload implements DemoWorkload {
             JsonNode permit = client.post(permitsPath, Map.of("ttl", "PT60S", "purpose", "change " + table));
             return Optional.of(() -> releasePermit(client, permitsPath, permit));
         } catch (ApiErrorException | UncheckedIOException e) {
-            // Any error counts as a denial: status 423, a restarting server, or an unknown cluster.
+            // Any error counts as a denied permit: status 423 (Locked), a restarting server, or an unknown cluster.
             return Optional.empty();
         }
     }
@@ -88,7 +88,7 @@ final class CassandraDemoWorkload implements DemoWorkload {
         try {
             client.delete(permitsPath + "/" + permit.path("id").asText());
         } catch (ApiErrorException | UncheckedIOException e) {
-            // The permit expires on its own.
+            // A failed release is harmless, because the schema change permit expires on its own.
             LOG.debugf("Permit %s was not released: %s", permit.path("id").asText(), e.getMessage());
         }
     }
@@ -111,7 +111,10 @@ final class CassandraDemoWorkload implements DemoWorkload {
         dropper.cutOver(sourceConfig);
     }
 
-    /** Stops the drops and the writes, then reads all rows back, including the local copies on each of these nodes. */
+    /**
+     * Stops the job that drops tables and the client that writes rows. Then reads back all acknowledged rows, both from
+     * a quorum and from each given node's own copy.
+     */
     WitnessReport stopAndVerify(List<String> nodes) {
         dropper.stop();
         return witness.stopAndReport(nodes);

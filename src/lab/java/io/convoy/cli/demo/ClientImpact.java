@@ -11,8 +11,8 @@ import java.util.Optional;
  * The effect of a migration on its clients. Requests before the migration are compared with those in each phase, to
  * distinguish a slow machine from a disruptive migration.
  *
- * @param software the name of the clients' server software, for messages
- * @param lostWrites the acknowledged rows or records that are missing, duplicated or out of order
+ * @param software the server software, such as Cassandra, for messages
+ * @param lostWrites the number of acknowledged rows or records that are missing, duplicated or out of order
  */
 record ClientImpact(String software, long lostWrites, List<WitnessReport.Phase> phases) {
 

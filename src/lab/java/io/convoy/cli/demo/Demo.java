@@ -123,7 +123,8 @@ public final class Demo {
                 narrator.printLine("At the same time " + String.join(", ", simulatedClusters.names())
                         + " move, simulated without servers");
             }
-            // The clients have been running since before the planning, so that time counts towards their baseline.
+            // The clients must run for BASELINE_PERIOD before the migration starts, to measure their normal latency.
+            // They were started before the planning, so only the rest of that period is awaited.
             Duration elapsed = Duration.ofNanos(System.nanoTime() - clientsStarted);
             Sleeper.sleep(elapsed.compareTo(BASELINE_PERIOD) < 0 ? BASELINE_PERIOD.minus(elapsed) : Duration.ZERO);
             int concurrency = options.concurrent() ? clusters.size() : 1;

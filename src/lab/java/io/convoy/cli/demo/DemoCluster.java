@@ -41,7 +41,10 @@ interface DemoCluster extends AutoCloseable {
         return List.of();
     }
 
-    /** Stops any processes of this cluster other than the lab's nodes. */
+    /**
+     * Stops any additional processes that this demo cluster started. Its Cassandra or Kafka nodes are stopped by the
+     * {@code Lab} that runs them.
+     */
     @Override
     default void close() {}
 }

@@ -13,7 +13,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * The directory in which the demo keeps its files. It includes a separate Convoy home that is recreated for each demo.
+ * The directory in which the demo keeps its files. It includes a separate data directory for the demo's Convoy server,
+ * which is recreated for each demo.
  */
 public record DemoDirectory(Path directory) {
 
@@ -42,7 +43,10 @@ public record DemoDirectory(Path directory) {
         return directory.resolve("convoy.log");
     }
 
-    /** Deletes the server's data from an earlier demo. The lab clears its own data. */
+    /**
+     * Deletes the Convoy server's data from an earlier demo. The data of the Cassandra and Kafka nodes is deleted
+     * separately, by {@code Lab}.
+     */
     @SuppressWarnings("try") // The lock is only held, never referenced.
     public void deleteServerData() {
         Path home = home().directory();

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Acts as an operator who puts a hold on the whole program midway through the demo, shows why each run is waiting, and
- * releases the hold.
+ * Demonstrates a hold, which stops runs from starting further steps. Midway through the demo, it sets a hold on all
+ * clusters as an operator would, shows why each run is waiting, and releases the hold.
  */
 final class DemoHold {
 
@@ -32,7 +32,10 @@ final class DemoHold {
         this.narrator = narrator;
     }
 
-    /** Demonstrates the hold once, as soon as every run has completed some steps and none has ended. */
+    /**
+     * Pauses all runs briefly and checks that no step starts meanwhile. This happens only once, as soon as every run
+     * has completed some steps and none has ended.
+     */
     void holdOnceIfDue(List<RunDetail> runs, ProgressBoard board) {
         if (demonstrated || runs.isEmpty() || !runs.stream().allMatch(DemoHold::isMidway)) {
             return;

@@ -7,7 +7,7 @@ import java.util.Set;
 /**
  * The options of a demo.
  *
- * @param rollback whether the runs are rolled back at their point of no return
+ * @param rollback whether the runs are rolled back just before their first irreversible step
  * @param concurrent whether the clusters are migrated at the same time; otherwise the second starts at the cutover of
  *     the first
  * @param keepRunning whether everything is left running at the end

@@ -9,7 +9,10 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/** Creates the plans of the demo's clusters and approves each by its digest, as a reviewer would. */
+/**
+ * Creates the plans of the demo's clusters and approves each, as a reviewer would. An approval names the digest of the
+ * plan's content.
+ */
 final class DemoPlanner {
 
     private final ConvoyClient client;

@@ -8,7 +8,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 
-/** The demo's program: a pilot wave with the real clusters, and a parallel wave with the simulated ones. */
+/**
+ * Creates and starts the demo's program (its migration schedule): a pilot wave with the real clusters, and a parallel
+ * wave with the simulated ones.
+ */
 final class DemoProgram {
 
     private final ConvoyClient client;
@@ -17,7 +20,7 @@ final class DemoProgram {
     private int concurrency;
 
     /**
-     * Creates the program without storing it.
+     * Creates the demo's migration schedule without sending it to the server.
      *
      * @param concurrency how many of the real clusters may be migrated at the same time
      */
@@ -59,7 +62,7 @@ final class DemoProgram {
                 .isPresent();
     }
 
-    /** Stores the program, and returns its waves. */
+    /** Sends the program (the waves and concurrency limits) to the server, and returns its waves. */
     private List<Map<String, Object>> saveProgram() {
         List<Map<String, Object>> waves = new ArrayList<>(List.of(Map.of("name", "pilot", "clusters", realClusters)));
         if (!simulatedClusters.isEmpty()) {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Follows one cluster's run in the demo and answers its gates. It acts both as the owners of the clients and as the
- * operator who confirms the point of no return.
+ * Follows one cluster's run in the demo and performs the actions that its steps ask of people. It switches the clients,
+ * as their owners would, and confirms the first irreversible step, as the operator would.
  */
 final class DemoRunDriver {
 
@@ -79,14 +79,15 @@ final class DemoRunDriver {
         boolean undoing = step.status().equals("UNDOING");
         workload.startPhase(undoing ? ROLLING_BACK : step.phase());
         String kind = RunView.findActiveKind(step);
-        // Wait for Convoy's first poll of this step. A client that restarts before it would appear to be an old
-        // connection.
+        // The leave-clients step waits for Kafka clients to reconnect with the new bootstrap servers. The demo restarts
+        // its clients only after the step's first poll, because Convoy would take an earlier connection for one that
+        // still uses the old servers.
         boolean hasBeenPolled = !kind.equals("leave-clients") || step.progress().isPresent();
         if (INTERACTIVE_STEP_KINDS.contains(kind) && hasBeenPolled && answeredSteps.add(step.id() + undoing)) {
             answerStep(runId, step, undoing);
         }
-        // Clients with the new bootstrap list may still contact an old broker, and Convoy then leaves the decision to
-        // the operator.
+        // A client that has the new bootstrap servers may still contact an old broker. Convoy then cannot tell that it
+        // has switched and asks the operator to confirm, which the demo does here.
         if (kind.equals("leave-clients")
                 && RunView.awaitsConfirmation(step)
                 && answeredSteps.add(step.id() + " confirmed")) {

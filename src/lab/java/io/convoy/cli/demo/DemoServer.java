@@ -39,8 +39,8 @@ final class DemoServer implements AutoCloseable {
         ProcessBuilder command = new ProcessBuilder(List.of(
                         ProcessHandle.current().info().command().orElse("java"),
                         "-XX:+UseSerialGC",
-                        // The server shares its cores with the clusters and runs only for minutes, so it uses only C1.
-                        // Benchmarks set level 4.
+                        // The server shares its cores with the clusters and runs only for minutes, so it uses only the
+                        // JVM's cheap C1 compiler (level 1). Benchmarks set level 4 for full optimisation.
                         "-XX:TieredStopAtLevel=" + Integer.getInteger("convoy.demo.compiler", 1),
                         "-XX:MetaspaceSize=192m",
                         "-Xms192m",

@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Verifies the result of the demo with the clients' records, the clusters' own tools and the audit record. After a
- * rollback it also plans again to confirm that the source is unchanged.
+ * Verifies the result of the demo against the writes that the clients recorded, with the clusters' own tools, and by
+ * checking the audit log. After a rollback it also plans the migration again to confirm that the original cluster is
+ * unchanged.
  */
 final class DemoVerifier {
 
@@ -27,7 +28,7 @@ final class DemoVerifier {
         this.directory = directory;
     }
 
-    /** Prints the evidence, writes all measurements to the report file, and returns the faults found. */
+    /** Prints what was verified, writes all measurements to the report file, and returns the faults found. */
     List<String> verify(List<DemoReport> reports, Map<String, JsonNode> plans, Consumer<String> printer)
             throws IOException {
         List<String> faults = new ArrayList<>();
@@ -53,7 +54,10 @@ final class DemoVerifier {
         return faults;
     }
 
-    /** Plans the cluster again and checks that every fact on which the first plan relied is unchanged. */
+    /**
+     * Checks that a rollback has restored the cluster: it plans the migration again, and compares the properties of the
+     * cluster that the new and the original plan record. Returns the faults found.
+     */
     private List<String> checkSourceUnchanged(String cluster, JsonNode originalPlan, Consumer<String> printer) {
         JsonNode newPlan = client.post("/clusters/" + cluster + "/plans", Map.of());
         List<String> changedFacts = SourceFacts.findChangedFacts(originalPlan, newPlan);

@@ -6,7 +6,10 @@ import java.util.Optional;
 /** The clients that use a cluster throughout its migration and report afterwards how it affected them. */
 interface DemoWorkload extends AutoCloseable {
 
-    /** Starts a new phase, so that the clients' requests are measured for each phase. */
+    /**
+     * Tells the clients that the migration has entered a new phase, such as the cutover. Their latency and errors are
+     * reported separately for each phase.
+     */
     void startPhase(String name);
 
     /** Switches the clients to the new nodes' addresses, as their owners would at the cutover. */
@@ -18,7 +21,10 @@ interface DemoWorkload extends AutoCloseable {
     /** Stops the clients, reads back everything that they wrote, and returns the result. */
     WorkloadResult verifyAndReport(boolean rolledBack);
 
-    /** Closes the clients' connections. Clients with lightweight transactions are also closed before each switch. */
+    /**
+     * Closes the clients' connections. It is also called before clients that use lightweight transactions switch
+     * datacenters, because they must not run in both at once.
+     */
     @Override
     void close();
 

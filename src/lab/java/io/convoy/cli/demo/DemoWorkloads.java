@@ -35,7 +35,8 @@ final class DemoWorkloads implements AutoCloseable {
 
     /** Verifies each cluster's data and returns one report for each. */
     List<DemoReport> collectReports(Map<String, RunDetail> runs, boolean rolledBack) {
-        // The independent checks run in parallel, because each starts tools in separate processes and takes seconds.
+        // The checks that use the clusters' own command-line tools run in parallel, because each starts separate
+        // processes and takes seconds.
         Map<DemoCluster, CompletableFuture<List<String>>> problemsByCluster = new HashMap<>();
         workloadsByCluster
                 .keySet()

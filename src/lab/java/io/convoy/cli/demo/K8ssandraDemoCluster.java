@@ -63,8 +63,9 @@ public final class K8ssandraDemoCluster implements DemoCluster {
     }
 
     /**
-     * Returns the server settings for this cluster. They allow the inventory to name files in its directory, and they
-     * declare the CQL login of the lab's Kubernetes operators a tool instead of a client.
+     * Returns the environment variables that the Convoy server needs for this cluster. They let it read secret files
+     * from the demo's directory, and mark the CQL login of the Kubernetes operators as a tool, so that its connections
+     * do not count as application clients.
      */
     @Override
     public Map<String, String> secrets() {

@@ -96,7 +96,8 @@ public final class OrdersDemoCluster implements DemoCluster {
     }
 
     /**
-     * Returns the operator's {@code user:password}, as the value for the environment variable that the inventory names.
+     * Returns the CQL administrator's {@code user:password}. The server reads it from the environment variable that the
+     * demo's inventory names.
      */
     static String operatorSecret() {
         return operatorClientConfig().user() + ":" + operatorClientConfig().password();

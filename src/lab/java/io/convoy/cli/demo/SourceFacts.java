@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Compares the facts that two plans record about the same cluster. */
+/**
+ * Compares the facts that two plans record about the same cluster. A fact is a named property that was read from the
+ * cluster at planning time, such as a keyspace's replication.
+ */
 final class SourceFacts {
 
     private SourceFacts() {}

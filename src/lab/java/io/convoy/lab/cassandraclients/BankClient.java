@@ -11,9 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * A lab workload that uses lightweight transactions. It claims consecutive numbers and tries to claim earlier ones
- * again, which must never succeed. It also keeps changing the branch of half of the accounts, which moves their rows in
- * a materialized view.
+ * A test workload for lightweight transactions. It inserts consecutive numbers with {@code IF NOT EXISTS} and tries to
+ * insert earlier ones again, which must never succeed. It also keeps updating the {@code branch} column in half of the
+ * rows of {@code bank.accounts}, which moves these rows within a materialized view.
  */
 public final class BankClient {
 
@@ -72,7 +72,10 @@ public final class BankClient {
         return claims.count();
     }
 
-    /** Stops the workload and describes lost claims or failed requests. The result is empty if there were none. */
+    /**
+     * Stops the workload and describes any failed requests, or any acknowledged {@code IF NOT EXISTS} inserts that were
+     * later lost or overwritten. The result is empty if there were none.
+     */
     public Optional<String> stopAndFindFailure(CqlClientConfig clientConfig) {
         stop();
         BitSet lost = claims.toBitSet();

@@ -33,8 +33,9 @@ public final class BankTables {
     private BankTables() {}
 
     /**
-     * Creates and fills the tables in a datacenter of three nodes. The receipts get their third replica after they are
-     * written and are never repaired, so only a quorum holds each row.
+     * Creates and fills the test tables in a datacenter of three nodes. The table {@code stale.receipts} is written
+     * with replication factor 2, which is then raised to 3 without a repair, so each of its rows is on only two of its
+     * three replicas.
      */
     public static void create(CqlClientConfig operator) {
         String datacenter = operator.localDatacenter();

@@ -46,7 +46,10 @@ public final class CassandraWitness implements AutoCloseable {
         worker.setDaemon(true);
     }
 
-    /** Creates the witness's keyspace and table and grants the application role access to them. */
+    /**
+     * Creates the keyspace and the table to which this test client writes, and grants the application role access to
+     * them.
+     */
     public static void createSchema(CqlClientConfig operator, Map<String, Integer> replicationFactors) {
         try (CqlSession session = operator.connect(CqlClientConfig.SCHEMA_TIMEOUT)) {
             WitnessStatements.createSchema(session, new KeyspaceLayout.NetworkTopology(KEYSPACE, replicationFactors));
@@ -54,7 +57,7 @@ public final class CassandraWitness implements AutoCloseable {
     }
 
     /**
-     * Starts a witness on a background thread.
+     * Starts a client that writes and reads back numbered rows on a background thread.
      *
      * @param writesPerSecond the write rate; every write is followed by one read
      */
@@ -143,8 +146,8 @@ public final class CassandraWitness implements AutoCloseable {
     }
 
     /**
-     * Counts, for each contact point, how many of the given rows are missing from that node's own replica. The witness
-     * keeps running.
+     * Counts, for each contact point, how many of the given rows are missing from that node's own replica. The
+     * background writes and reads continue meanwhile.
      */
     public Map<String, Long> countMissingByNode(CqlClientConfig clientConfig, BitSet acknowledged) {
         try (CqlSession session = clientConfig.connect()) {

@@ -32,8 +32,8 @@ public final class DataLoader {
     }
 
     /**
-     * Creates the keyspaces, each with a table named {@code data}, and fills them. The listener is called after each
-     * further percent.
+     * Creates the keyspaces, each with a table named {@code data}, and fills them. The listener is called each time
+     * another percent of the rows has been written.
      */
     public static void load(CqlClientConfig operator, DataLoadSpec spec, Consumer<LoadProgress> listener) {
         DataLoader loader = new DataLoader(spec, listener);

@@ -4,11 +4,11 @@ import io.convoy.lab.files.LabFiles;
 import java.util.List;
 
 /**
- * The results of a {@link TableDropper}.
+ * The results of a {@link TableDropper}, a test job that keeps creating and dropping tables.
  *
  * @param created the number of tables created
  * @param done the number of tables dropped
- * @param deferred how often a permit was denied, so that the job retried later
+ * @param deferred how often the job was denied permission to change the schema, and retried later
  * @param refused how often the server refused a drop because of a guardrail or a missing permission
  * @param errors the number of other failed requests
  * @param messages the first few distinct messages of refusals and errors

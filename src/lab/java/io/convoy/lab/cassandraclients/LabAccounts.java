@@ -118,7 +118,7 @@ public final class LabAccounts {
                     .setConsistencyLevel(DefaultConsistencyLevel.ALL));
             return true;
         } catch (DriverException e) {
-            // The next attempt uses another coordinator.
+            // The caller retries the read, and the driver then chooses another coordinator node.
             return false;
         }
     }

@@ -64,7 +64,10 @@ public record LabTlsKey(Path keyStoreFile) {
                 "{internode_encryption: all, " + storeOptions);
     }
 
-    /** Returns the values of the {@code env:} secret references that appear in a node's order. */
+    /**
+     * Returns the key store's path and password, keyed by the {@code env:} references with which a request to provision
+     * a node refers to them.
+     */
     public Map<String, String> nodeSecrets() {
         Map<String, String> secrets = new TreeMap<>();
         for (String side : List.of("CLIENT", "SERVER")) {

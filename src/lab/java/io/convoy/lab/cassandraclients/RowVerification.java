@@ -7,8 +7,9 @@ import java.util.BitSet;
 import java.util.function.IntFunction;
 
 /**
- * The result of reading back all rows that were acknowledged to a witness. If one bucket cannot be read within the
- * timeout, the cluster is assumed to be down and all remaining buckets count as unreadable without being tried.
+ * The result of reading back all rows whose writes the cluster acknowledged to the test client. Rows are read by
+ * bucket, which is one partition of consecutive rows. If a bucket cannot be read within the timeout, the cluster is
+ * assumed to be down and all remaining buckets count as unreadable without being tried.
  *
  * @param lost the number of acknowledged rows that are missing
  * @param unreadable the number of acknowledged rows in buckets that could not be read
@@ -18,7 +19,12 @@ record RowVerification(long lost, long unreadable) {
     private static final Duration BUCKET_TIMEOUT = Duration.ofSeconds(20);
     private static final long RETRY_DELAY_MILLIS = 1_000;
 
-    /** Reads every bucket that contains an acknowledged row and counts the missing rows. */
+    /**
+     * Reads every bucket (a partition of consecutive rows) that contains an acknowledged row, and counts the missing
+     * rows.
+     *
+     * @param readBucket returns the numbers of the rows that exist in a bucket
+     */
     public static RowVerification verifyRows(BitSet acknowledged, IntFunction<BitSet> readBucket) {
         long lost = 0;
         long unreadable = 0;

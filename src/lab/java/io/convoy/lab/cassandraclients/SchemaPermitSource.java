@@ -2,7 +2,10 @@ package io.convoy.lab.cassandraclients;
 
 import java.util.Optional;
 
-/** Grants a lab job permission to create or drop a table, in the way that a real job asks Convoy for a permit. */
+/**
+ * Grants a test job permission to create or drop a table. It models how a real job asks Convoy before a schema change,
+ * so that the change does not happen while a migration streams data.
+ */
 @FunctionalInterface
 public interface SchemaPermitSource {
 

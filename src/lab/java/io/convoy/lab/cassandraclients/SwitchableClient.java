@@ -19,7 +19,10 @@ final class SwitchableClient<T> implements AutoCloseable {
         this.prepared = prepare.apply(session);
     }
 
-    /** Applies a request to the current session's prepared state. No cutover can happen during the call. */
+    /**
+     * Calls the function with the state that belongs to the current session, such as its prepared statements. The
+     * session cannot be replaced during the call.
+     */
     synchronized <R> R withPrepared(Function<T, R> request) {
         return request.apply(prepared);
     }

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Simulates a nightly batch job. With an unprivileged role, it repeatedly creates a table {@code scratch_<n>}, inserts
- * some rows and drops the table. It requests a permit before each create and drop, because both write to the permission
- * tables.
+ * some rows and drops the table. It asks a {@code SchemaPermitSource} for permission before each drop and also before
+ * each create, because both write to the permission tables in {@code system_auth}.
  */
 public final class TableDropper implements AutoCloseable {
 

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class WitnessStatements {
 
     /**
-     * The number of rows in a partition. It is small, so that writes to a partition end quickly and its replicas can
-     * then be compared.
+     * The number of consecutive rows in one partition (bucket). It is small, so that the test client soon moves on to
+     * the next partition and the replicas of a finished one can be compared.
      */
     public static final int ROWS_PER_BUCKET = 50;
 
@@ -73,14 +73,18 @@ final class WitnessStatements {
                 statement.setConsistencyLevel(ConsistencyLevel.LOCAL_QUORUM).setIdempotent(true));
     }
 
-    /** Returns the numbers of a bucket's rows that are intact when read at {@code LOCAL_QUORUM}. */
+    /**
+     * Returns the numbers of the rows in one partition (bucket) that have the expected payload when read at {@code
+     * LOCAL_QUORUM}.
+     */
     BitSet readPresentRows(int bucket) {
         return readPresentRows(bucketStatement(bucket, ConsistencyLevel.LOCAL_QUORUM));
     }
 
     /**
-     * Returns the numbers of a bucket's rows that are intact on one node. The node answers from its own data only if it
-     * is a replica and ranks itself first.
+     * Returns the numbers of the intact rows in one partition (bucket), read at {@code LOCAL_ONE} with the given node
+     * as coordinator. The result reflects that node's own data only if it is a replica and its snitch prefers it to the
+     * other replicas.
      */
     private BitSet readPresentRowsOn(Node node, int bucket) {
         return readPresentRows(

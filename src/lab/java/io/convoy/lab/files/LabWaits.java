@@ -3,7 +3,10 @@ package io.convoy.lab.files;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-/** Blocking waits for the lab's child processes. The rest of Convoy schedules triggers instead of blocking. */
+/**
+ * Blocking waits for the local test servers (the lab), which run as child processes. Only lab code blocks like this;
+ * the rest of Convoy schedules Quartz triggers instead.
+ */
 public final class LabWaits {
 
     private static final long POLL_INTERVAL_MILLIS = 200;

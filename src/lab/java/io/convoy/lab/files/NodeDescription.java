@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The identity and configuration of a lab node, as stored in its directory.
+ * The identity and configuration of a local test server, as stored in its directory.
  *
- * @param software the software name from the node's order
+ * @param software the name of the software that it runs, for example {@code cassandra}
  * @param settings the software's configuration keys, plus Java system properties for keys that start with {@code -D}.
  *     Cassandra also accepts {@code seeds}, and Kafka accepts {@code cluster.id} and {@code initial.controllers}.
  */
@@ -42,7 +42,7 @@ public record NodeDescription(
         this(cluster, node, datacenter, rack, address, "cassandra", version, settings);
     }
 
-    /** Returns a provisioning order for this node with the given settings. */
+    /** Returns a request to provision this node with the given settings. */
     public NodeOrder toOrder(Map<String, String> orderSettings) {
         return new NodeOrder(
                 new ClusterName(cluster),

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
  */
 public record RecordedProcess(long pid, long startedAtMillis) {
 
-    // Each JVM computes start times from its own reading of the boot time, which moves when the clock is adjusted.
+    // Two readings of one process's start time may differ by this much. Each JVM computes start times from its own
+    // reading of the boot time, which moves when the clock is adjusted.
     private static final long TOLERANCE_MILLIS = 2_000;
 
     static RecordedProcess of(ProcessHandle process) {
@@ -50,7 +51,8 @@ public record RecordedProcess(long pid, long startedAtMillis) {
         try (Stream<Path> threads = Files.list(process.resolve("task"))) {
             String status = Files.readString(process.resolve("stat"));
             char state = status.charAt(status.lastIndexOf(')') + 2);
-            // The main thread may have exited while other threads still hold the process's ports.
+            // Linux reports state Z (zombie) as soon as the main thread has exited, while other threads may still hold
+            // the process's ports. So the process counts as dead only when no other thread is left.
             return (state == 'Z' || state == 'X') && threads.count() <= 1;
         } catch (IOException | UncheckedIOException e) {
             return false;

@@ -8,8 +8,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
- * Stores a node's last launch in the node's directory, and completes it with the pid that the launched process writes
- * itself.
+ * Stores the record of the last attempt to start a test server, in that server's directory. If the record has no pid
+ * yet, the pid is read from the file that the started process writes itself.
  */
 public final class ServerLaunchStore {
 
@@ -45,7 +45,10 @@ public final class ServerLaunchStore {
                 .ifPresent(this::write);
     }
 
-    /** Adds the process to a launch whose launcher died before it could store the pid. */
+    /**
+     * Returns the launch record with its process filled in, if it has none and its pid file names a live process. This
+     * recovers a server whose launching process died before it could store the pid.
+     */
     public ServerLaunch resolveProcess(ServerLaunch launch) {
         if (launch.process() != null) {
             return launch;
@@ -60,9 +63,10 @@ public final class ServerLaunchStore {
     }
 
     /**
-     * Prevents a process of this launch from starting later, by creating the pid file that the process would create.
+     * Cancels an attempt to start a server whose process has not appeared yet. It creates the attempt's pid file, which
+     * the process must create itself in order to start.
      *
-     * @return false if such a process has already started and is alive
+     * @return false if the process has already started and is alive
      */
     public boolean preventLateStart(ServerLaunch launch) {
         if (launch.process() != null) {

@@ -112,8 +112,9 @@ final class CassandraDatacenterReconciler {
     }
 
     /**
-     * Creates the superuser from the secret unless another datacenter is responsible for that, and registers the login
-     * for later sessions. The ring may be older than this datacenter.
+     * Creates the superuser from the Kubernetes secret, unless that was done before or the datacenter is annotated to
+     * skip user creation. A datacenter with additional seeds joins an existing cluster, so the role is created through
+     * an existing superuser. The login is then remembered for the simulated operators' later CQL sessions.
      */
     private void ensureSuperuser(CassandraDatacenterSpec spec, Map<CassandraPod, String> addresses, ObjectNode status) {
         KubernetesObject resource = spec.resource();

@@ -40,7 +40,10 @@ record CassandraDatacenterSpec(String context, KubernetesObject resource) {
         return resource.spec().path("clusterName").asText();
     }
 
-    /** Returns the cluster's name in the lab. */
+    /**
+     * Returns the name under which the local test servers of this Cassandra cluster are grouped: its Cassandra name,
+     * reduced to the characters that Kubernetes accepts.
+     */
     ClusterName ringName() {
         return new ClusterName(K8ssandraNames.toKubernetesName(clusterName()));
     }

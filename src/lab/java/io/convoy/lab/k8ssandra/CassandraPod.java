@@ -2,5 +2,9 @@ package io.convoy.lab.k8ssandra;
 
 import io.convoy.provision.NodeOrder;
 
-/** One pod of a simulated datacenter, with the order for the lab node that backs it. */
+/**
+ * One pod of a simulated datacenter.
+ *
+ * @param order the request to provision the real local Cassandra node that stands in for the pod
+ */
 record CassandraPod(String name, String rack, NodeOrder order) {}

@@ -22,7 +22,10 @@ final class CassandraTaskReconciler {
         this.api = api;
     }
 
-    /** Polls the job of the current pod, or starts the job of the next one. */
+    /**
+     * Advances a CassandraTask, which runs one Management API job on each pod in turn: polls the job of the current
+     * pod, or starts the job of the next pod.
+     */
     void reconcile(KubernetesObject task) {
         if (task.isBeingDeleted() || task.hasCondition("Complete")) {
             return;

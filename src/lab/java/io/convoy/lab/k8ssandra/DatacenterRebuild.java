@@ -46,8 +46,8 @@ final class DatacenterRebuild {
     }
 
     /**
-     * Performs the next rebuild step for a datacenter, and returns true once nothing is left to do. A rebuild counts as
-     * finished even if it failed on every node.
+     * Performs the next rebuild step for a datacenter, and returns true once nothing is left to do. As in the real
+     * k8ssandra-operator, a rebuild counts as finished even if it failed on every node.
      */
     boolean advanceRebuild(KubernetesObject cluster, DatacenterManifest datacenter, Map<String, Integer> readySizes) {
         if (!cluster.annotation(K8ssandraNames.REBUILD_DATACENTER).equals(Optional.of(datacenter.name()))) {
@@ -93,8 +93,10 @@ final class DatacenterRebuild {
     }
 
     /**
-     * Adds the datacenter to the replication of the user keyspaces. The annotation must list every user keyspace, and a
-     * factor of zero skips one.
+     * Adds the datacenter to the replication of the user keyspaces.
+     *
+     * @param factors the replication factor for each keyspace, from the {@code k8ssandra.io/dc-replication} annotation;
+     *     it must list every user keyspace, and a factor of zero leaves that keyspace unchanged
      */
     private static void addUserReplicas(ClusterAdministrator administrator, String datacenter, JsonNode factors) {
         Map<String, Map<String, Integer>> userKeyspaces = new TreeMap<>(administrator.readReplication());
@@ -116,8 +118,8 @@ final class DatacenterRebuild {
     }
 
     /**
-     * Returns the configured source datacenter if it is ready, or else the first other ready datacenter. An external
-     * datacenter is never chosen.
+     * Returns the datacenter from which to rebuild: the configured source if it is ready, or else the first other ready
+     * datacenter. A datacenter outside this K8ssandraCluster is never chosen.
      */
     private static String chooseSource(
             KubernetesObject cluster, DatacenterManifest datacenter, Map<String, Integer> readySizes) {

@@ -158,8 +158,9 @@ final class K8ssandraClusterReconciler {
     }
 
     /**
-     * Returns the sizes of the datacenters that have been up before, by Cassandra name. They count towards system
-     * replication regardless of the order of reconciliation.
+     * Returns the node counts of the datacenters that have been up at some time, by Cassandra name. The system
+     * keyspaces keep their replicas in these datacenters, even if the current reconciliation pass has not reached them
+     * yet.
      */
     private static Map<String, Integer> findInitialisedSizes(Collection<KubernetesObject> datacenters) {
         Map<String, Integer> sizes = new TreeMap<>();

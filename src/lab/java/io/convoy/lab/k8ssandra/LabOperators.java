@@ -47,7 +47,8 @@ public final class LabOperators implements AutoCloseable {
     }
 
     /**
-     * Makes the next rebuild of a pod fail. Its node receives no data, and the operators carry on as the real ones do.
+     * Makes the next rebuild of a pod fail. Its node receives no data, and the simulated operators still continue and
+     * treat the rebuild as finished, as the real ones do.
      */
     public void failNextRebuildOf(String pod) {
         managementApis.failNextRebuildOf(pod);

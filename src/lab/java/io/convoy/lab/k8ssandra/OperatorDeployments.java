@@ -34,7 +34,11 @@ final class OperatorDeployments {
                 buildDeployment(operator, name)));
     }
 
-    /** Annotates the Deployment that is named after its release, as Helm does. */
+    /**
+     * Adds the annotation that marks a Deployment as installed by Helm.
+     *
+     * @param name the name of both the Deployment and its Helm release
+     */
     void markAsHelmRelease(String name) {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.withObject("/metadata/annotations").put("meta.helm.sh/release-name", name);

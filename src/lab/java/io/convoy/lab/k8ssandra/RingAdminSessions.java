@@ -16,8 +16,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Superuser sessions with the lab's Cassandra rings, for the simulated operators. The real operators need no login
- * inside a pod. The simulated ones try every superuser that a secret has named, on every datacenter.
+ * Superuser CQL sessions with the local test Cassandra clusters, for the simulated K8ssandra operators. The real
+ * operators act inside a pod and need no login. The simulated ones do, so they try the credentials of every known
+ * superuser secret on every datacenter until a login succeeds.
  */
 final class RingAdminSessions implements AutoCloseable {
 
@@ -73,7 +74,8 @@ final class RingAdminSessions implements AutoCloseable {
                     return ClusterAdministrator.login(new CqlClientConfig(
                             datacenter.getValue(), datacenter.getKey(), superuser.getKey(), superuser.getValue()));
                 } catch (DriverException e) {
-                    // Another datacenter may have the roles that this one lacks.
+                    // The login is tried on the next datacenter, which may have the replicas of the role that this one
+                    // lacks.
                 }
             }
         }

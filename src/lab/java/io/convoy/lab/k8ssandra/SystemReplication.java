@@ -24,8 +24,9 @@ final class SystemReplication {
     private SystemReplication() {}
 
     /**
-     * Returns the replication factor by datacenter. Every external datacenter gets three replicas regardless of its
-     * size, and a datacenter in neither argument gets none.
+     * Returns the system keyspaces' replication factor by datacenter. The operator's own datacenters get one replica
+     * per node, up to three. Every external datacenter gets three regardless of its size, and any other datacenter gets
+     * none.
      *
      * @param sizes the node counts of the operator's own datacenters that are up
      */

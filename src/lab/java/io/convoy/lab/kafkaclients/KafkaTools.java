@@ -39,8 +39,8 @@ public final class KafkaTools {
     }
 
     /**
-     * Describes what shows that a migration is incomplete: replicas outside the expected brokers, running
-     * reassignments, or throttles.
+     * Returns a description of each sign that a migration is incomplete: replicas outside the expected brokers, running
+     * reassignments, or replication throttles.
      */
     public List<String> findMigrationLeftovers(List<Integer> expectedBrokers) {
         List<String> problems = new ArrayList<>();

@@ -9,9 +9,9 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A lab client that produces and consumes numbered records throughout a migration. At the end it reports whether every
- * acknowledged record exists exactly once and in order. Run only one witness per cluster, because it assumes that it
- * owns the whole topic.
+ * A test client that produces and consumes numbered records throughout a migration. At the end it reports whether every
+ * acknowledged record exists exactly once and in order. Run only one instance per cluster, because it assumes that no
+ * other client writes to its topic.
  */
 public final class KafkaWitness implements AutoCloseable {
 
@@ -32,14 +32,14 @@ public final class KafkaWitness implements AutoCloseable {
         this.consumer = new WitnessConsumer(clientFactory, partitions, errors);
     }
 
-    /** Creates the witness's topic with the brokers' default replication factor, unless it exists. */
+    /** Creates this test client's topic with the brokers' default replication factor, unless it exists. */
     public static void createTopic(String bootstrapServers, int partitions) {
         try (LabTopicCreator topics = new LabTopicCreator(new LabKafkaClientFactory(bootstrapServers))) {
             topics.createTopic(TOPIC, partitions);
         }
     }
 
-    /** Starts the witness's producer and consumer on background threads. */
+    /** Starts a producer and a consumer of numbered test records on background threads. */
     public static KafkaWitness start(String bootstrapServers, int recordsPerSecond) {
         LabKafkaClientFactory clientFactory = new LabKafkaClientFactory(bootstrapServers);
         KafkaWitness witness = new KafkaWitness(

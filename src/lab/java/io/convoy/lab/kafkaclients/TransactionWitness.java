@@ -51,14 +51,14 @@ public final class TransactionWitness implements AutoCloseable {
         worker.setDaemon(true);
     }
 
-    /** Creates the witness's topic with the brokers' default replication factor, unless it exists. */
+    /** Creates this test client's topic with the brokers' default replication factor, unless it exists. */
     public static void createTopic(String bootstrapServers, int partitions) {
         try (LabTopicCreator topics = new LabTopicCreator(new LabKafkaClientFactory(bootstrapServers))) {
             topics.createTopic(TOPIC, partitions);
         }
     }
 
-    /** Starts the witness with the given pause between transactions. */
+    /** Starts a client that sends test transactions on a background thread, with the given pause between them. */
     public static TransactionWitness start(String bootstrapServers, Duration pause) {
         TransactionWitness witness = new TransactionWitness(new LabKafkaClientFactory(bootstrapServers), pause);
         witness.worker.start();
@@ -79,7 +79,10 @@ public final class TransactionWitness implements AutoCloseable {
         }
     }
 
-    /** Runs one transaction. The method is synchronized so that a cutover cannot replace the producer meanwhile. */
+    /**
+     * Runs one transaction. The method is synchronized so that {@code cutOver}, which switches to other bootstrap
+     * servers, cannot replace the producer meanwhile.
+     */
     private synchronized void runTransaction(boolean abort) {
         List<NumberedRecord> records = LongStream.range(sent, sent + RECORDS_PER_TRANSACTION)
                 .mapToObj(number -> NumberedRecord.nextRoundRobin(number, acknowledged.size()))
@@ -96,8 +99,8 @@ public final class TransactionWitness implements AutoCloseable {
                 commitWithRetries(records);
             }
         } catch (KafkaException e) {
-            // The outcome of this transaction is unknown. Sending more records could make the report blame the cluster
-            // wrongly.
+            // The client stops, because it does not know whether this transaction was committed. If it continued, the
+            // final report could blame the cluster for missing or duplicate records.
             errors.add(e);
             stopped = true;
         }

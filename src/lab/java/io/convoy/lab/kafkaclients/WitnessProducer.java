@@ -75,15 +75,16 @@ final class WitnessProducer {
     }
 
     /**
-     * Sends one record. The lock excludes a concurrent restart, and time spent waiting for a restart is not counted as
-     * cluster latency.
+     * Sends one record. The method is synchronized so that {@code restart} cannot replace the producer meanwhile. The
+     * latency is measured only after the lock is acquired, so that waiting for a restart does not count as cluster
+     * latency.
      */
     private synchronized void sendRecord(NumberedRecord record) {
         inFlight.acquireUninterruptibly();
         PhaseLatencies phase = phases.current();
         long startNanos = System.nanoTime();
         try {
-            // The callback receives the same result as the future.
+            // The returned future is ignored, because the callback receives the same result.
             var unused = producer.send(
                     record.toProducerRecord(KafkaWitness.TOPIC),
                     (metadata, failure) -> recordResult(record, phase, System.nanoTime() - startNanos, failure));

@@ -29,7 +29,10 @@ record ApiServerCertificate(Path certificate) {
 
     private static final char[] NO_PASSWORD = {};
 
-    /** Returns a TLS context with which another server on the same address presents this identity. */
+    /**
+     * Returns a TLS context with the API server's certificate and key, so that another test server on the same address,
+     * such as a webhook, can reuse them.
+     */
     SSLContext serverContext() {
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
@@ -55,8 +58,8 @@ record ApiServerCertificate(Path certificate) {
     }
 
     /**
-     * Reads the private key. Go writes it as PKCS #1 and Java reads only PKCS #8, so this method prepends the algorithm
-     * identifier.
+     * Reads the private key. kube-apiserver writes it as PKCS #1 and Java reads only PKCS #8, so this method wraps it
+     * in a PKCS #8 header with the RSA algorithm identifier.
      */
     private PrivateKey readPrivateKey() throws GeneralSecurityException, IOException {
         String text = Files.readString(certificate.resolveSibling("apiserver.key"));

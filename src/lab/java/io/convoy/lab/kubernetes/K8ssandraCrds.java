@@ -53,7 +53,10 @@ final class K8ssandraCrds {
         return definitions;
     }
 
-    /** Lets a raw configuration be an object as well as a string, as K8ssandra's own installation does. */
+    /**
+     * Removes the type restriction from the CRD schema's free-form fields, which are declared as base64 strings, so
+     * that they also accept objects. K8ssandra's own installation does the same.
+     */
     private static void relaxByteFields(JsonNode node) {
         node.forEach(K8ssandraCrds::relaxByteFields);
         if (node instanceof ObjectNode schema

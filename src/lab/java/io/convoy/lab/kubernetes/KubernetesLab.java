@@ -105,7 +105,7 @@ public final class KubernetesLab implements AutoCloseable {
                 "--listen-peer-urls=" + peerUrl,
                 "--initial-advertise-peer-urls=" + peerUrl,
                 "--initial-cluster=default=" + peerUrl,
-                // K8ssandra's definitions exceed etcd's default request size.
+                // K8ssandra's CRDs exceed etcd's default request size limit.
                 "--max-request-bytes=10485760");
     }
 
@@ -120,8 +120,8 @@ public final class KubernetesLab implements AutoCloseable {
                 "--bind-address=" + endpoint.host(),
                 "--advertise-address=" + endpoint.host(),
                 "--secure-port=" + endpoint.port(),
-                // The reconciler would publish the server's address as an endpoint, and loopback endpoints are not
-                // allowed.
+                // The API server's endpoint reconciler would publish the server's loopback address in an Endpoints
+                // object, which Kubernetes does not allow.
                 "--endpoint-reconciler-type=none",
                 "--service-cluster-ip-range=10.0.0.0/24",
                 "--token-auth-file=" + directory.resolve("tokens.csv"),

@@ -81,7 +81,7 @@ public final class LabKubernetesClient {
         ignoreStatus(HttpURLConnection.HTTP_CONFLICT, () -> create(path, object));
     }
 
-    /** Merges into an object or its {@code …/status}; null deletes a field. */
+    /** Applies a JSON merge patch to an object or its {@code status} subresource. A null value deletes a field. */
     public ObjectNode mergePatch(String path, JsonNode patch) {
         return patch(path, PatchContext.of(PatchType.JSON_MERGE), patch);
     }
@@ -103,7 +103,8 @@ public final class LabKubernetesClient {
 
     /** Requests the object's deletion, which its finalizers may delay. Does nothing if the object is absent. */
     public void delete(String path) {
-        // fabric8 sends a request without a body as a GET. A body other than the empty one would hide the query.
+        // The body is an empty string: fabric8 would send a request with a null body as a GET, and with a non-empty
+        // body the API server would ignore the delete options in the query string.
         ignoreStatus(HttpURLConnection.HTTP_NOT_FOUND, () -> send("DELETE", path, ""));
     }
 
@@ -119,7 +120,10 @@ public final class LabKubernetesClient {
         return parse(client.raw("/" + path, method, body));
     }
 
-    /** A raw request cannot carry the content type of a patch, so patches address the object by the parts of its path. */
+    /**
+     * Patches the object at this API path. fabric8's raw requests cannot set the content type that a patch needs, so
+     * the path is split into group, version, namespace and name for its generic resource API.
+     */
     private ObjectNode patch(String path, PatchContext context, JsonNode patch) {
         Matcher parts = OBJECT_PATH.matcher(path);
         if (!parts.matches()) {

@@ -4,8 +4,8 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 
 /**
- * The bearer tokens for the lab's API servers. They are random, because write access to these servers can start
- * processes in the lab.
+ * The bearer tokens for the test Kubernetes API servers. They are random, because any user who can create resources
+ * there can make the simulated operators start local processes.
  *
  * @param administrator the token of a member of {@code system:masters}
  * @param convoy the token of Convoy's user, whose rights depend on its roles

@@ -9,7 +9,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Builds the node orders for one small Cassandra datacenter with one node per rack ({@code r1}, {@code r2} and so on).
+ * Builds the requests to provision the nodes of one small Cassandra test datacenter, with one node per rack ({@code
+ * r1}, {@code r2} and so on).
  *
  * @param addressPrefix the first three octets of the addresses, for example {@code 127.11.1}; the last octet counts
  *     from 1

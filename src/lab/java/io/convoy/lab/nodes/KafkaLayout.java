@@ -17,17 +17,17 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Builds the node orders for a small Kafka cluster in one datacenter. By default every node is both broker and
- * controller and has its own rack ({@code <datacenter>-r1} and so on).
+ * Builds the node specifications ({@code NodeOrder}) for a small local test cluster of Kafka in one datacenter. By
+ * default every node is both broker and controller and has its own rack ({@code <datacenter>-r1} and so on).
  *
- * @param controllers the {@code address:port} endpoints of the quorum that the nodes join as observers, or an empty
- *     list to form a new quorum
+ * @param controllers the {@code address:port} endpoints of an existing quorum that the nodes join as observers, or an
+ *     empty list to form a new quorum
  * @param settings additional {@code server.properties} settings for every node
  */
 public record KafkaLayout(
         ClusterName cluster, Brokers brokers, List<String> controllers, Map<String, String> settings) {
 
-    /** The Kafka version that labs run by default. */
+    /** The Kafka version that local test clusters run by default. */
     public static final String DEFAULT_VERSION = "4.3.1";
 
     private static final int NODE_ID_OFFSET = 100;
@@ -90,8 +90,8 @@ public record KafkaLayout(
     }
 
     /**
-     * Returns the layout of additional nodes in another datacenter. Their node ids are 100 higher, and they join the
-     * quorum as observers.
+     * Returns the layout of additional nodes for this cluster in another datacenter. Their node ids start 100 higher
+     * than this layout's, and they join its KRaft quorum as observers.
      */
     public KafkaLayout additionalDatacenter(String datacenter, String addressPrefix, int count) {
         Brokers newBrokers = new Brokers(
@@ -219,8 +219,8 @@ public record KafkaLayout(
     private void addQuorumSettings(Map<String, String> nodeSettings) {
         nodeSettings.putIfAbsent(KafkaNodeSettings.CLUSTER_ID, DeterministicKafkaIds.derivedFrom(cluster.value()));
         nodeSettings.putIfAbsent(KafkaNodeSettings.ROLES, KafkaNodeSettings.BOTH_ROLES);
-        // Include this layout's own controllers, because only they remain if a node restarts after the others are
-        // retired.
+        // List this layout's own controllers as well as those of the quorum that it joins. A node that restarts after
+        // that quorum's original controllers are deleted can reach only this layout's.
         nodeSettings.putIfAbsent(
                 KafkaNodeSettings.BOOTSTRAP_CONTROLLERS,
                 Stream.concat(controllers.stream(), isBrokerOnly() ? Stream.empty() : controllerEndpoints().stream())

@@ -13,9 +13,11 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * A lab that this process owns. Closing it, or pressing Ctrl-C, kills every node in the lab's directory, regardless of
- * which process started the node. If the owner is killed, the next process that opens a lab with the same home kills
- * the leftover nodes.
+ * A lab, which is a set of real servers that run as local processes for tests and the demo, owned by this process.
+ *
+ * <p>Closing the lab, or pressing Ctrl-C, kills every node in its directory, regardless of which process started the
+ * node. If the owning process is killed, the next process that opens any lab with the same cache directory ({@code
+ * LabHome}) kills the leftover nodes.
  */
 public final class Lab implements AutoCloseable {
 
@@ -32,8 +34,8 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Takes ownership of a lab and kills the nodes that dead owners left. Throws {@link LabException} if another owner
-     * is alive.
+     * Makes this process the owner of the local test servers under {@code root}, and kills any servers that dead owner
+     * processes left running. Throws {@link LabException} if a live process already owns the directory.
      */
     public static Lab open(LabHome home, Path root) {
         LabDirectory directory = new LabDirectory(root);
@@ -65,8 +67,8 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Defines a Cassandra cluster's nodes without starting them. Orders without an address are assigned one, and data
-     * from an earlier run is reused.
+     * Defines a Cassandra cluster's nodes without starting them. A node whose specification ({@code NodeOrder}) has no
+     * address is assigned one, and data that a node left on disk earlier is reused.
      */
     public LabCluster defineCassandraCluster(ClusterName name, List<NodeOrder> orders) {
         return defineCluster(name, orders);
@@ -80,7 +82,9 @@ public final class Lab implements AutoCloseable {
     }
 
     /**
-     * Defines the servers of a ZooKeeper ensemble. The name is that of the cluster in whose directory they are stored.
+     * Defines the servers of a ZooKeeper ensemble without starting them.
+     *
+     * @param name the cluster in whose directory the servers' files are stored
      */
     public LabCluster defineZooKeeperEnsemble(ClusterName name, List<NodeOrder> orders) {
         return defineCluster(name, orders);
@@ -91,7 +95,10 @@ public final class Lab implements AutoCloseable {
                 name, home, orders.stream().map(directory::registerNode).toList());
     }
 
-    /** Returns a provisioner for this lab. A provisioner in another process with the same directory is equivalent. */
+    /**
+     * Returns a provisioner that creates and deletes nodes in this lab's directory. The nodes' state is on disk, so a
+     * provisioner that another process creates for the same directory manages the same nodes.
+     */
     public LabProvisioner provisioner() {
         return new LabProvisioner(home, directory.root());
     }
@@ -101,7 +108,7 @@ public final class Lab implements AutoCloseable {
         directory.nodes().forEach(LabNode::retire);
     }
 
-    /** Kills every node and gives up ownership. The nodes' data is kept. */
+    /** Kills every node and releases this process's ownership of the lab directory. The nodes' data is kept. */
     @Override
     public void close() {
         killNodes();

@@ -11,15 +11,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** The nodes of one lab cluster, which are started together. */
+/** The nodes of one local test cluster, which are started together. */
 public final class LabCluster {
 
-    /** The Cassandra version that labs run by default. */
+    /** The Cassandra version that local test clusters run by default. */
     public static final String DEFAULT_VERSION = "5.0.9";
 
     /**
      * Settings that stop Cassandra from flushing a dozen tables at each schema change, which is most of a small node's
-     * work. Use them only for nodes that are never killed.
+     * work. Use them only for nodes that are never killed, because a killed node could lose the unflushed changes.
      */
     public static final Map<String, String> SKIP_SCHEMA_FLUSH_SETTINGS =
             Map.of("-Dcassandra.test.flush_local_schema_changes", "false");

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The directory of one lab, laid out as {@code <root>/<cluster>/<node>}. Any process with access to it can manage the
- * lab's nodes.
+ * The directory that holds the files of one lab (a set of local test servers), laid out as {@code
+ * <root>/<cluster>/<node>}. Any process with access to it can manage the lab's nodes.
  */
 public record LabDirectory(Path root) {
 
@@ -41,8 +41,9 @@ public record LabDirectory(Path root) {
     }
 
     /**
-     * Stores and returns the node for an order. A known node keeps its address. A new node gets the ordered address, or
-     * else one from its cluster's loopback block.
+     * Writes a node's specification ({@code order}) to the node's directory and returns the node. An existing node
+     * keeps its address. A new node gets the specified address, or else a free one from its cluster's range of loopback
+     * addresses.
      */
     LabNode registerNode(NodeOrder order) {
         LabNodeDirectory directory = nodeDirectoryOf(order.cluster().value(), order.node());
@@ -58,7 +59,10 @@ public record LabDirectory(Path root) {
         return new LabNode(description, directory);
     }
 
-    /** The default settings of a cluster's nodes, which an order can override. They model a team's machine image. */
+    /**
+     * The default settings of a cluster's nodes, which a node's own specification can override. They simulate the
+     * settings built into a team's machine image.
+     */
     record MachineImage(Map<String, String> settings) {}
 
     /** Sets the default settings for every node of the cluster that any process creates from now on. */

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * A handle to one node of a lab. All state is on disk, so any process can hold a handle, regardless of which process
- * started the node.
+ * A handle to one server of a local test cluster. All state is on disk, so any process can hold a handle, regardless of
+ * which process started the server.
  */
 public final class LabNode {
 

@@ -78,8 +78,8 @@ public final class LabProvisioner implements Provisioner {
     }
 
     /**
-     * Waits briefly for the software. Cached software is ready almost at once, whereas the caller's next poll comes
-     * only seconds later.
+     * Waits briefly for the server's jars to be prepared, and returns whether the preparation has ended. Cached jars
+     * are ready almost at once, so this wait saves the seconds until the caller's next poll.
      */
     private static boolean completesQuickly(CompletableFuture<ServerSoftware> preparedSoftware) {
         return preparedSoftware

@@ -8,7 +8,7 @@ import jakarta.enterprise.context.Dependent;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Registers the lab as the provisioner named {@code lab} in a Convoy server. */
+/** Registers the provisioner named {@code lab}, which runs nodes as local processes, in a Convoy server. */
 @Dependent
 class LabProvisionerProducer {
 

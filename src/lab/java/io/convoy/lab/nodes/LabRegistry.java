@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Records the directories of owned labs, so that the next owner of any lab can find the nodes that a killed owner left
- * running.
+ * Records the directory of every open lab (a set of local test servers that one process owns). If an owner process is
+ * killed, the next process that opens any lab can thus find the servers that were left running.
  */
 final class LabRegistry {
 
@@ -34,7 +34,10 @@ final class LabRegistry {
         LabFiles.deleteTree(entryFileOf(directory));
     }
 
-    /** Kills the nodes of every lab whose owner is dead. A lab that never had an owner is left alone. */
+    /**
+     * Kills the servers of every registered lab directory whose owner process has died. A directory that records no
+     * owner is left alone.
+     */
     void cleanUpAbandonedLabs() {
         for (Path entry : listEntryFiles()) {
             LabFiles.read(entry).map(Path::of).map(LabDirectory::new).ifPresent(this::cleanUpIfAbandoned);

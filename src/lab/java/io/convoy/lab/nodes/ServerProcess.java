@@ -40,7 +40,9 @@ final class ServerProcess {
     private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(2);
     private static final long POLL_INTERVAL_MILLIS = 20;
 
-    // $0 is the launch's marker. ln is atomic and never replaces a file, so a cancelled launch stays cancelled.
+    // The shell script that publishes its pid in the file $1 and then becomes the server. $0 is a string that
+    // identifies this launch. A launch is cancelled by creating its pid file first: ln is atomic and never replaces a
+    // file, so the script then exits.
     private static final String WRITE_PID_THEN_EXEC =
             "echo $$ > \"$1.$$\" && ln \"$1.$$\" \"$1\" && rm \"$1.$$\" || exit 75; shift; exec \"$@\"";
 
@@ -84,8 +86,8 @@ final class ServerProcess {
 
     private Process forkShell(ServerLaunch launch, ServerCommand command) {
         List<String> commandLine = new ArrayList<>();
-        // With a separate session, Ctrl-C in a terminal reaches only the lab's owner, which then stops the servers
-        // itself.
+        // Start the server in its own session, so that Ctrl-C in a terminal reaches only the process that owns the test
+        // servers, which then stops them itself.
         findSetsid().ifPresent(commandLine::add);
         commandLine.addAll(List.of("/bin/sh", "-c", WRITE_PID_THEN_EXEC, launch.mark()));
         commandLine.add(directory.pidFileOf(launch).toString());

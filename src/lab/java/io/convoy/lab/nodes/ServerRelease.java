@@ -12,7 +12,10 @@ import java.util.Optional;
 /** One version of one kind of lab server, such as Cassandra 5.0.9. */
 record ServerRelease(ServerKind kind, String version) {
 
-    /** Fetches the jars and creates the class archive unless they are cached. The first call can take a minute. */
+    /**
+     * Fetches the server's jars and creates its JVM class data sharing archive, unless they are cached. The first call
+     * can take a minute.
+     */
     ServerSoftware prepareSoftware(LabHome home) {
         ServerJars jars = new ServerJarResolver(home)
                 .resolveJars(kind.artifactOf(version))

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Builds the node orders for the voters of one ZooKeeper ensemble, whose ids count from 1.
+ * Builds the node specifications ({@code NodeOrder}) for the voters of one local ZooKeeper ensemble, whose server ids
+ * count from 1.
  *
  * @param addressPrefix the first three octets of the addresses, for example {@code 127.31.1}; the last octet is the
  *     server id
@@ -44,7 +45,7 @@ public record ZooKeeperLayout(
 
     private NodeOrder buildOrder(int serverId) {
         Map<String, String> settings = new TreeMap<>(extraSettings);
-        // The AdminServer would listen on every interface.
+        // Disable ZooKeeper's AdminServer, because it would listen on every network interface.
         settings.putIfAbsent("admin.enableServer", "false");
         serverIds()
                 .forEach(peerId ->

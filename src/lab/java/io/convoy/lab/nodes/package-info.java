@@ -1,4 +1,7 @@
-/** Starts, finds and stops the nodes of a lab. The entry points are {@link Lab} and {@link LabCluster}. */
+/**
+ * Starts, finds and stops the nodes of a lab, which is a set of real servers that run locally for tests and the demo.
+ * The entry points are {@link Lab} and {@link LabCluster}.
+ */
 @NullMarked
 package io.convoy.lab.nodes;
 

@@ -58,8 +58,8 @@ final class CassandraCommandLine {
     private CassandraCommandLine() {}
 
     /**
-     * Writes the node's JVM argument file and returns its command. With the class path inline, the command line would
-     * be too long to identify the process by.
+     * Writes the node's JVM argument file and returns the command that starts the node. The class path goes into that
+     * file, because the process is later identified by its command line, which must therefore stay short.
      */
     static ServerCommand prepare(
             NodeDescription node, LabNodeDirectory directory, ServerSoftware software, List<String> archiveOptions) {
@@ -128,16 +128,19 @@ final class CassandraCommandLine {
                 "cassandra-foreground=yes",
                 "cassandra.skip_wait_for_gossip_to_settle=0",
                 "cassandra.ring_delay_ms=2000",
-                // The default is twice the ring delay. A peer that is still starting would then be evicted after one
-                // silent second, lose its recorded messaging version, and receive no more schema changes.
+                // The gossip quarantine delay defaults to twice the ring delay, which is shortened to 2 s here. With
+                // that default, a peer that is still starting would be evicted from gossip after one silent second,
+                // lose its recorded messaging version, and receive no more schema changes.
                 "cassandra.gossip_quarantine_delay_ms=20000",
                 "cassandra.superuser_setup_delay_ms=0",
                 "cassandra.consistent.rangemovement=false",
-                // By default, measuring the exact row overhead adds three seconds to each start.
+                // Measure the memtable row overhead with fewer rows, because the default measurement adds three seconds
+                // to each start.
                 "cassandra.memtable_row_overhead_computation_step=100",
                 // This is how often a background thread reads the clock. The default is every 2 ms.
                 "cassandra.approximate_time_precision_ms=50",
-                // The default bcrypt cost takes 100 ms per connection.
+                // Use the lowest bcrypt cost, because checking a password at the default cost takes 100 ms per
+                // connection.
                 "cassandra.auth_bcrypt_gensalt_log2_rounds=4",
                 // The lab kills processes, but the machine never loses power, so fsync is unnecessary.
                 "cassandra.skip_sync=true",

@@ -32,8 +32,9 @@ public record CassandraJmxOperations(String address) {
     }
 
     /**
-     * Runs an action while the node ranks replicas by the static snitch alone: itself first, then its rack. The dynamic snitch
-     * otherwise sends even a pinned {@code LOCAL_ONE} read to a faster replica, which hides a gap in the node's own copy.
+     * Runs an action with the node's dynamic snitch disabled, so that the node prefers itself as a replica, then its
+     * rack. The dynamic snitch could forward even a {@code LOCAL_ONE} read that is sent to this node to a faster
+     * replica, which would hide rows missing from this node's own copy.
      */
     public <T> T withStaticReplicaOrder(Supplier<T> action) {
         try (JMXConnector connector = LabCassandraProbe.connectJmx(address)) {

@@ -68,10 +68,14 @@ public record CassandraServerKind() implements ServerKind {
         return new LabCassandraProbe(node.address());
     }
 
-    /** Checks that the nodes and their running seeds see each other as live ring members and agree on the schema. */
+    /**
+     * Describes why the nodes do not yet form one cluster. Returns empty once they and their running seeds see each
+     * other as live ring members and agree on the schema.
+     */
     @Override
     public Optional<String> findMembershipProblem(List<NodeDescription> nodes) {
-        // A new node is ready seconds before its first gossip round, so only its settings show which peers to expect.
+        // Take the expected peers from the configured seeds. A new node reports itself ready seconds before its first
+        // gossip round, so it may not know any peer yet.
         Stream<String> seeds = nodes.stream()
                 .flatMap(node -> contactAddresses(node.settings()).stream())
                 .distinct()
@@ -97,8 +101,8 @@ public record CassandraServerKind() implements ServerKind {
                 .orElse("unknown");
     }
 
-    // Gossip reports a node as live before its tokens are known. Until they are, its datacenter cannot be given
-    // replicas.
+    // Returns the nodes that the given node sees as both live and owning tokens. Gossip reports a node as live before
+    // its tokens are known, and until then no keyspace can be replicated to its datacenter.
     private static Set<String> readLiveRingMembers(String address) {
         Set<String> live = readLiveNodes(address);
         return new LabCassandraProbe(address)

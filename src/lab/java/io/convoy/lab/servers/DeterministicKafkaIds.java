@@ -4,7 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.apache.kafka.common.Uuid;
 
-/** Derives Kafka cluster and directory ids from text, so that the lab knows them in advance. */
+/**
+ * Derives Kafka cluster ids and log directory ids from text, so that the ids of a local test cluster are known before
+ * it starts.
+ */
 public final class DeterministicKafkaIds {
 
     private DeterministicKafkaIds() {}

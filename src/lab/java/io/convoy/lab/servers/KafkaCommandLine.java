@@ -30,7 +30,8 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
         List<String> commandLine = new ArrayList<>();
         commandLine.add("@" + javaArguments());
         commandLine.add(KafkaStarter.class.getName());
-        // A broker in ZooKeeper mode formats its own storage, so it is given a marker file that always exists.
+        // KafkaStarter formats the storage unless the file named by this argument exists. A broker in ZooKeeper mode
+        // needs no formatting, so it is given server.properties, which always exists.
         commandLine.add((formatArguments.isPresent() ? formatMarkerFile() : serverProperties()).toString());
         commandLine.add(serverProperties().toString());
         formatArguments.ifPresent(

@@ -83,7 +83,10 @@ public record KafkaServerKind() implements ServerKind {
         return LabKafkaProbe.of(node);
     }
 
-    /** Checks that every broker reports all the given brokers as registered. */
+    /**
+     * Describes why the nodes do not yet form one cluster, or returns empty once every broker reports all the given
+     * brokers as registered.
+     */
     @Override
     public Optional<String> findMembershipProblem(List<NodeDescription> nodes) {
         List<LabKafkaProbe> brokers = nodes.stream()

@@ -19,16 +19,17 @@ import javax.management.remote.rmi.RMIConnectorServer;
 import javax.management.remote.rmi.RMIJRMPServerImpl;
 
 /**
- * The main class of a Kafka process in the lab. It formats the node's storage if necessary and then runs the server. It
- * runs without Convoy's class path, so it must use only the JDK and have no nested classes.
+ * The main class of a Kafka process in a local test cluster. It formats the node's storage if necessary and then runs
+ * the server. Only this one class file is copied to the server's class path, so it must use only the JDK and have no
+ * nested classes.
  */
 public final class KafkaStarter {
 
     private KafkaStarter() {}
 
     /**
-     * Starts Kafka. The arguments are the marker file of formatted storage, the server's properties file, and further
-     * arguments for the storage tool.
+     * Starts Kafka. The arguments are the path of a file that exists only if the storage is already formatted, the
+     * server's properties file, and further arguments for Kafka's storage tool.
      */
     public static void main(String[] arguments) throws Exception {
         String jmxEndpoint = System.getProperty("convoy.jmx");
@@ -36,7 +37,8 @@ public final class KafkaStarter {
             openJmx(jmxEndpoint.replaceFirst(":.*", ""), Integer.parseInt(jmxEndpoint.replaceFirst(".*:", "")));
         }
         try {
-            // The storage tool writes the marker file last, so an interrupted format is repeated.
+            // The first argument is the path of meta.properties. The storage tool writes that file last, so an
+            // interrupted format is repeated.
             if (Files.notExists(Path.of(arguments[0]))) {
                 formatStorage(arguments[1], Arrays.asList(arguments).subList(2, arguments.length));
             }
@@ -48,7 +50,10 @@ public final class KafkaStarter {
         }
     }
 
-    /** Opens JMX only on the node's own address, for the reasons given in {@code LoopbackDaemon}. */
+    /**
+     * Opens JMX only on the node's own address, because several nodes share this machine and the JDK's agent would open
+     * a port on every address.
+     */
     @SuppressWarnings("BanJNDI")
     private static void openJmx(String address, int port) throws Exception {
         System.setProperty("java.rmi.server.hostname", address);

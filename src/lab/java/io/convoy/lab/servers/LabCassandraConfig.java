@@ -10,13 +10,13 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 
 /**
- * Renders the configuration files of a Cassandra node in the lab. They are the files that any provisioner gets for the
- * order, plus the lab's low-memory defaults.
+ * Renders the configuration files of a Cassandra node in a local test cluster. They are the files that Convoy would
+ * generate for a production node with the same specification, plus low-memory defaults.
  */
 final class LabCassandraConfig {
 
     /**
-     * Settings that save memory or time on a machine that runs a dozen servers. The order's own values take precedence.
+     * Settings that save memory or time on a machine that runs a dozen servers. A node's own settings take precedence.
      */
     private static final Map<String, String> LAB_DEFAULTS = Map.ofEntries(
             Map.entry("commitlog_segment_size", "4MiB"),
@@ -51,8 +51,9 @@ final class LabCassandraConfig {
     }
 
     /**
-     * Replaces secret references with values from the node's machine image, stored under keys such as {@code env:NAME}.
-     * Convoy's own secrets are never used.
+     * Replaces the secret references in a setting's value. Each secret is looked up in the node's own settings under a
+     * key such as {@code env:NAME}, which simulates a secret built into the machine image. Convoy's own secrets are
+     * never used.
      */
     private static String resolveSecrets(NodeDescription node, String key, String value) {
         return Provisioning.SECRET_REFERENCE.matcher(value).replaceAll(reference -> {

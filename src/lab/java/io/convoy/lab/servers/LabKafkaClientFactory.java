@@ -22,8 +22,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 public record LabKafkaClientFactory(String bootstrapServers) {
 
     /**
-     * The client id of admin clients. The lab's provisioner queries brokers on Convoy's behalf and must not count as an
-     * application that still uses them.
+     * The client id of the admin clients, which is the same as Convoy's own. Convoy's check for remaining clients
+     * therefore does not mistake their requests for those of an application that still uses the brokers.
      */
     private static final String TOOL_CLIENT_ID = "convoy";
 

@@ -14,11 +14,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The files of a Kafka node in the lab: those that its order gives to any provisioner, with the deviations that {@code docs/development.md} lists.
+ * Renders the configuration files of a Kafka node in a local test cluster. They are the files that Convoy would
+ * generate for a production node with the same specification, with the deviations that {@code docs/development.md}
+ * lists.
  */
 final class LabKafkaConfig {
 
-    /** Settings that save memory and threads. The order's own values take precedence. */
+    /** Settings that save memory and threads. A node's own settings take precedence. */
     private static final Map<String, String> LAB_DEFAULTS = Map.of(
             "background.threads", "2",
             "log.cleaner.dedupe.buffer.size", "2097152",
@@ -32,7 +34,10 @@ final class LabKafkaConfig {
 
     private LabKafkaConfig() {}
 
-    /** Returns {@code server.properties}, and for KRaft {@code storage-format.args}, by name. */
+    /**
+     * Returns the contents of the node's files by file name: {@code server.properties} and, in KRaft mode, {@code
+     * storage-format.args}.
+     */
     static Map<String, String> brokerFiles(NodeDescription node, LabNodeDirectory directory) {
         Map<String, String> settings = new KafkaNodeSettings(node.settings()).withoutJavaOptions();
         LAB_DEFAULTS.forEach(settings::putIfAbsent);
@@ -41,7 +46,10 @@ final class LabKafkaConfig {
         return renderFiles(node, settings);
     }
 
-    /** Returns {@code mm2.properties}. MirrorMaker resolves its secret references itself. */
+    /**
+     * Returns the content of {@code mm2.properties}. References to secrets are left in it, because MirrorMaker resolves
+     * them itself.
+     */
     static String mirrorMakerFile(NodeDescription node) {
         return Objects.requireNonNull(
                 renderFiles(node, new TreeMap<>(node.settings())).get("mm2.properties"));
@@ -67,8 +75,8 @@ final class LabKafkaConfig {
     }
 
     /**
-     * Replaces secret references in a value. This is the task of the provisioner that installs the files, which here is
-     * the lab.
+     * Replaces the references to secrets in a value with the secrets themselves. Convoy leaves this to the system that
+     * installs a node's files, which for local test nodes is this class.
      */
     private static String resolveSecrets(String value) {
         return Provisioning.SECRET_REFERENCE

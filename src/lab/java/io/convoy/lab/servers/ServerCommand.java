@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The command that starts a lab server. It has two parts, because the launcher inserts a system property between them
- * that identifies the launch.
+ * The command that starts a local test server. The executable and its arguments are kept apart, because {@code
+ * ServerProcess} inserts a system property between them by which it later recognises the process.
  *
  * @param javaCommand the Java executable
  * @param arguments the JVM options, main class and program arguments

@@ -10,14 +10,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Defines how the lab obtains, starts and checks one kind of server software. */
+/** Defines how one kind of server software is downloaded, started and checked for local test clusters (the lab). */
 public sealed interface ServerKind
         permits CassandraServerKind, KafkaServerKind, ZooKeeperServerKind, MirrorMakerServerKind {
 
     List<ServerKind> ALL = List.of(
             new CassandraServerKind(), new KafkaServerKind(), new ZooKeeperServerKind(), new MirrorMakerServerKind());
 
-    /** Returns the kind for an order's software name, or empty if the lab does not support it. */
+    /**
+     * Returns the server kind for a software name such as {@code cassandra}, or empty if that software cannot be run
+     * locally.
+     */
     static Optional<ServerKind> find(String software) {
         return ALL.stream().filter(kind -> kind.software().equals(software)).findFirst();
     }
@@ -33,7 +36,7 @@ public sealed interface ServerKind
         return ALL.stream().map(ServerKind::software).collect(Collectors.joining(", "));
     }
 
-    /** Returns the software name that orders use, such as {@code cassandra}. */
+    /** Returns the name by which node specifications refer to this software, such as {@code cassandra}. */
     String software();
 
     /** Returns the product name for messages, such as {@code Cassandra}. */
@@ -48,21 +51,21 @@ public sealed interface ServerKind
     List<Integer> ports();
 
     /**
-     * Returns the addresses through which a new node finds its cluster. The node is assigned an address in the same
-     * block.
+     * Returns the addresses, such as seeds, through which a node with these settings finds its cluster. A new node is
+     * assigned a loopback address in the same range as these.
      */
     List<String> contactAddresses(Map<String, String> settings);
 
     /**
-     * Returns the settings of a single-node cluster for creating a class archive, or empty if an archive is not
-     * worthwhile.
+     * Returns the settings of a single-node cluster that is started once to create a JVM class data sharing archive,
+     * which speeds up later starts. The result is empty if this software gets no archive.
      */
     Optional<Map<String, String>> standaloneSettings(String address);
 
     /**
      * Writes the node's configuration and returns the command that starts it.
      *
-     * @param archiveOptions the JVM options that use a class archive, or that create one at exit
+     * @param archiveOptions the JVM options that use a class data sharing archive, or that create one at exit
      */
     ServerCommand prepareCommand(
             NodeDescription node, LabNodeDirectory directory, ServerSoftware software, List<String> archiveOptions);

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The Cassandra settings of the source clusters in the demo and the tests. Nodes that a migration adds get only the
- * settings in their orders.
+ * The Cassandra settings of the clusters that the demo and the tests start and then migrate. Nodes that a migration
+ * adds do not get these settings, only those from the migration plan.
  */
 public final class TestClusterSettings {
 

@@ -54,7 +54,10 @@ record ZooKeeperCommandLine(NodeDescription node, LabNodeDirectory directory, Se
         return directory.configuration().resolve("zoo.cfg");
     }
 
-    /** Returns the node's order with its data directories pointing into the lab. */
+    /**
+     * Returns the node's specification with {@code dataDir} and {@code dataLogDir} redirected to the node's local test
+     * directory.
+     */
     private NodeOrder orderWithLocalDataDir() {
         if (!node.settings().containsKey(NodeOrder.NODE_ID_KEY)) {
             throw new LabException("A ZooKeeper server's settings lack " + NodeOrder.NODE_ID_KEY);
@@ -66,8 +69,8 @@ record ZooKeeperCommandLine(NodeDescription node, LabNodeDirectory directory, Se
     }
 
     /**
-     * Deletes the dynamic configuration files that ZooKeeper has written, because an order replaces the whole
-     * configuration.
+     * Deletes the dynamic configuration files that ZooKeeper has written, because the newly generated {@code zoo.cfg}
+     * must replace the whole configuration.
      */
     private void deleteDynamicConfigFiles() {
         try (DirectoryStream<Path> leftovers = Files.newDirectoryStream(directory.configuration(), "zoo.cfg.*")) {

@@ -60,7 +60,10 @@ public record ZooKeeperServerKind() implements ServerKind {
                 .toList();
     }
 
-    /** Returns empty, because ZooKeeper starts in a second even without a class archive. */
+    /**
+     * Returns empty, so that no standalone server is run to create a JVM class data sharing archive. ZooKeeper starts
+     * in a second without one.
+     */
     @Override
     public Optional<Map<String, String>> standaloneSettings(String address) {
         return Optional.empty();
@@ -84,8 +87,8 @@ public record ZooKeeperServerKind() implements ServerKind {
     }
 
     /**
-     * Checks only that every server is ready, because a ZooKeeper server serves clients only while it leads or follows
-     * a leader.
+     * Describes the first server that does not serve clients yet, or returns empty if all do. That suffices to show
+     * membership, because a ZooKeeper server serves clients only while it leads or follows a leader.
      */
     @Override
     public Optional<String> findMembershipProblem(List<NodeDescription> nodes) {

@@ -1,4 +1,7 @@
-/** Configures, starts and probes each kind of lab server. The entry point is {@link ServerKind}. */
+/**
+ * Configures, starts and probes each kind of server that runs locally for tests and the demo. The entry point is {@link
+ * ServerKind}.
+ */
 @NullMarked
 package io.convoy.lab.servers;
 

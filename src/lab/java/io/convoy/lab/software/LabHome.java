@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The cache directory that all labs of one user share. It holds class path lists, class archives and the registry of
- * labs.
+ * The cache directory that all of one user's labs (sets of local test servers) share. It holds the servers' class path
+ * lists, their JVM class data sharing archives and the list of open labs.
  *
  * @param cache the absolute path of the directory, which is created on first use
  */

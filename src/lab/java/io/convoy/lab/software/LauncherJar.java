@@ -13,16 +13,16 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
 /**
- * Packages a server's launcher class into its own jar. A class archive requires jars, and a server must not have
- * Convoy's jars on its class path.
+ * Packages the small main class that starts a test server into its own jar. JVM class data sharing accepts only jars on
+ * the class path, and Convoy's own jars must stay off the server's class path.
  */
 public final class LauncherJar {
 
     private LauncherJar() {}
 
     /**
-     * Returns the jar's path in the lab's home. The jar is written only once per version of the class, because a class
-     * archive records the jar's modification time.
+     * Returns the path of a cached jar that contains only the launcher class. The jar is written only once per version
+     * of the class, because a new modification time would invalidate the JVM's class data sharing archive.
      */
     public static Path findOrCreate(LabHome home, Class<?> launcher) {
         byte[] bytes = readClassFile(launcher);

@@ -63,8 +63,8 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
                     new LoopbackDaemon(address, SSLServerSocketFactory.getDefault()),
                     Map.of(JMXConnectorServer.AUTHENTICATOR, (JMXAuthenticator) LoopbackDaemon::authenticate));
         }
-        // This property signals to Cassandra that JMX is already open (CASSANDRA-11540). On the command line, it would
-        // start the JDK's agent.
+        // This property tells Cassandra that JMX is already open (CASSANDRA-11540). It is set only at run time, because
+        // on the command line it would also start the JDK's own JMX agent.
         System.setProperty("com.sun.management.jmxremote.port", arguments[1]);
         try {
             Class.forName(arguments[2]).getMethod("main", String[].class).invoke(null, (Object) new String[0]);

@@ -20,8 +20,8 @@ import org.eclipse.aether.util.filter.DependencyFilterUtils;
 import org.jboss.logging.Logger;
 
 /**
- * Resolves a server's jars with the user's own Maven repository and settings. The result is cached in the lab's home,
- * so only the first start of a version uses Maven.
+ * Resolves a server's jars with the user's own Maven repository and settings. The list of jars is cached on disk, so
+ * only the first start of a version uses Maven.
  */
 public final class ServerJarResolver {
 

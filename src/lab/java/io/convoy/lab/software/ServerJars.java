@@ -32,8 +32,8 @@ public record ServerJars(ServerArtifact artifact, List<Path> jars) {
     }
 
     /**
-     * Returns a digest of every jar's path, size and modification time. The JVM rejects a class archive if any of these
-     * has changed.
+     * Returns a digest of every jar's path, size and modification time. The JVM rejects a class data sharing archive if
+     * any of these has changed since the archive was created.
      */
     public Digest fingerprint() {
         return Digest.of(

@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record ServerSoftware(ServerJars jars, Path java, Optional<Path> classArchive) {
 
-    /** Returns the JVM option that uses the class archive, or an empty list if there is no archive. */
+    /** Returns the JVM option that uses the class data sharing archive, or an empty list if there is no archive. */
     public List<String> useArchiveOptions() {
         return classArchive.stream()
                 .map(archive -> "-XX:SharedArchiveFile=" + archive)

@@ -4,7 +4,10 @@ import java.nio.charset.StandardCharsets;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** A Kafka record of a witness. The records of each partition are numbered from 0 without gaps. */
+/**
+ * A Kafka record that a test client produces during a migration to detect loss, duplication and reordering. The records
+ * of each partition are numbered from 0 without gaps.
+ */
 public record NumberedRecord(int partition, int number) {
 
     private static final String PADDING = " was here".repeat(8);

@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * The numbers of faults found in a Kafka witness's records.
+ * The numbers of faults found in the records that a test client produced and consumed during a Kafka migration.
  *
  * @param lost the acknowledged records that are no longer in the topic
  * @param undelivered the records in the topic that the consumer group never received
@@ -15,8 +15,11 @@ import java.util.List;
 public record RecordFaults(long lost, long undelivered, long duplicated, long outOfOrder, long redelivered) {
 
     /**
-     * Compares the acknowledged numbers of each partition with the records that the topic stores and those that the
-     * group received.
+     * Counts the faults by comparing what was produced, stored and consumed.
+     *
+     * @param acknowledged the sequence numbers of the records that the brokers acknowledged, as one set per partition
+     * @param stored the records that the topic holds
+     * @param delivered the records that the consumer group received
      */
     public static RecordFaults compare(List<BitSet> acknowledged, ReceivedRecords stored, ReceivedRecords delivered) {
         return new RecordFaults(

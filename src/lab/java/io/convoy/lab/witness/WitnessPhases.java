@@ -3,7 +3,10 @@ package io.convoy.lab.witness;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** The sequence of named phases in a witness's run, each with its own latencies. */
+/**
+ * Groups the request latencies of a witness, which is a test client that runs during a migration, by the named phases
+ * of that migration.
+ */
 public final class WitnessPhases {
 
     private final List<PhaseLatencies> phases = new CopyOnWriteArrayList<>();

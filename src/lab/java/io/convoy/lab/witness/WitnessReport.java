@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The observations of a Cassandra witness during a migration.
+ * The results of a witness, which is a test client that writes and reads Cassandra rows during a migration to detect
+ * data loss.
  *
  * @param acknowledged the number of rows whose write the cluster acknowledged
  * @param lost the number of acknowledged rows that were missing or had other content in the final verification
@@ -35,7 +36,7 @@ public record WitnessReport(
         missingByNode = java.util.Collections.unmodifiableMap(new TreeMap<>(missingByNode));
     }
 
-    /** The latencies of all requests that began in one phase, including failed ones. */
+    /** The latencies of all requests that began in one phase of the migration, including failed requests. */
     public record Phase(String name, long requests, long errors, double p50Millis, double p99Millis, double maxMillis) {
 
         boolean hasRequests() {

@@ -9,7 +9,10 @@ import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 
-/** Feeds the whole audit log, page by page, to the checker that looks for violations of the program's rules. */
+/**
+ * Feeds the whole audit log, page by page, to {@code HistoryCheck}, which looks for past violations of the migration
+ * program's scheduling rules, such as its concurrency limits.
+ */
 @ApplicationScoped
 class AuditHistoryVerifier {
 

@@ -5,11 +5,12 @@ import io.convoy.history.rules.HistoryReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of verifying the audit log's hash chain and of checking its history against the program's rules.
+ * The result of two checks of the audit log: that its hash chain is unbroken, and that the recorded events obeyed the
+ * migration program's scheduling rules.
  *
  * @param entries the number of entries in the unbroken chain, counted from the first
  * @param head the hash of the last of those entries; a copy stored elsewhere proves later that nothing was rewritten
- * @param reason what is wrong after those entries, or null if the log is intact
+ * @param reason why the chain breaks after those entries, or null if the log is intact
  */
 public record AuditVerificationBody(
         boolean intact, long entries, String head, @Nullable String reason, HistoryBody history) {

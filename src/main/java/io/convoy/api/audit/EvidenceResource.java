@@ -19,7 +19,10 @@ import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Serves the evidence report of a cluster's latest run, as JSON or HTML. */
+/**
+ * Serves the evidence report of a cluster's latest run, as JSON or HTML. The report lists what the run verified, in
+ * which step and when.
+ */
 @Path("/api/v1/clusters/{name}/evidence")
 @Tag(name = "Audit")
 @Blocking

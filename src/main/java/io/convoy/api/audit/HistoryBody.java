@@ -6,12 +6,13 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The result of checking the history in the audit log against the program's rules.
+ * The result of checking that the events in the audit log obeyed the migration program's scheduling rules.
  *
  * @param kept whether no rule was violated
- * @param starts the number of clusters that were admitted
+ * @param starts the number of cluster migrations that were allowed to start
  * @param steps the number of step attempts that were started
- * @param leases the number of schema freezes, permits and throttles that were acquired
+ * @param leases the number of temporary measures that were recorded: schema freezes, permits to change a schema, and
+ *     throttles
  * @param found the total number of violations
  * @param violations the first violations that were found
  */

@@ -10,7 +10,10 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Lists the rows of Convoy's database that cannot be read. */
+/**
+ * Lists the rows of Convoy's database whose stored content cannot be parsed. Convoy skips these rows and continues all
+ * other work.
+ */
 @Path("/api/v1/unreadable")
 @Blocking
 class UnreadableResource {

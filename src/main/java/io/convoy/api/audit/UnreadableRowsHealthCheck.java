@@ -11,8 +11,9 @@ import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * Reports unreadable database rows in the readiness check. If the server requires tokens, only their number is shown;
- * otherwise each row is named. Unreadable rows leave the check up, because all other work continues.
+ * Reports database rows whose content cannot be parsed as data of the readiness check. If the server requires API
+ * tokens, only the number of rows is shown; otherwise each row is named. The check's status stays UP, because all other
+ * work continues.
  */
 @Readiness
 @Singleton

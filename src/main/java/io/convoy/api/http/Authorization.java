@@ -21,11 +21,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a request pass if the caller has the permission in the operation's {@link RequiresPermission} annotation for the
- * object that the path names. A cluster or run outside all of the caller's roles is answered as if it did not exist.
+ * object that the path names. If none of the caller's roles covers the requested cluster or run, the response is 404,
+ * as if it did not exist.
  */
 class Authorization {
 
-    /** The path prefix of the console, which has already identified the caller by the session. */
+    /**
+     * The path prefix of the web console. For these requests the caller has already been identified from the browser
+     * session.
+     */
     private static final String CONSOLE_PREFIX = "/ui";
 
     private final UnknownTokenLimiter unknownTokens;

@@ -6,9 +6,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the size of request bodies. Most bodies hold a reason, comment or answer, which ends up in the audit log and
- * in every listing of it. Only documents and bulk forms may be as large as {@code quarkus.http.limits.max-body-size}
- * allows.
+ * Limits the size of request bodies. Most bodies only hold a short text, such as a reason or comment, which ends up in
+ * the audit log and in every listing of it. Only uploaded documents, such as an inventory, and the console's bulk forms
+ * may be as large as {@code quarkus.http.limits.max-body-size} allows.
  */
 final class BodyLimit {
 
@@ -45,7 +45,10 @@ final class BodyLimit {
                         "The body has " + contentLength + " bytes; at most " + MAX_BYTES + " are read"));
     }
 
-    /** Returns whether the body may need so much memory that only one such body is read at a time. */
+    /**
+     * Returns whether the request body exceeds 1 MiB or has an unknown length. The server reads only one such body at a
+     * time, to limit memory use.
+     */
     static boolean isLarge(@Nullable String contentLength, @Nullable String transferEncoding) {
         return transferEncoding != null || (contentLength != null && !isWithinLimit(contentLength, LARGE_BODY_BYTES));
     }

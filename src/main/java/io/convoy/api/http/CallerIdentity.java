@@ -45,7 +45,10 @@ public class CallerIdentity {
         isAuthenticated = true;
     }
 
-    /** Returns whether the caller has been authenticated. An unauthenticated caller is treated as the local user. */
+    /**
+     * Returns whether the caller has been authenticated. Until then the caller is the default user {@code local}, which
+     * a server that requires no tokens uses for anonymous requests.
+     */
     public boolean isAuthenticated() {
         return isAuthenticated;
     }

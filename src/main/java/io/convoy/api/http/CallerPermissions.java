@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class CallerPermissions {
 
-    /** The text that replaces a reason which the caller may not read. */
+    /**
+     * The text shown instead of the reason why a migration is waiting, if that reason may name clusters that the caller
+     * is not allowed to see.
+     */
     public static final String REDACTED_REASON = "It waits for something that you have no permission to see";
 
     private final CallerIdentity caller;
@@ -29,7 +32,10 @@ public class CallerPermissions {
         return caller.grants().allows(Permission.FLEET_READ, FleetLocation.FLEET);
     }
 
-    /** Returns the reason, or {@link #REDACTED_REASON} if it may mention clusters that the caller cannot see. */
+    /**
+     * Returns the reason why a migration is waiting, or {@link #REDACTED_REASON} if the reason may mention clusters
+     * that the caller cannot see.
+     */
     public String redactReason(String reason) {
         return WithholdReason.revealsOtherClusters(reason) && !canSeeAllClusters() ? REDACTED_REASON : reason;
     }

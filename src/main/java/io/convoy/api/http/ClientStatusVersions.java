@@ -32,7 +32,8 @@ public record ClientStatusVersions(Optional<Long> since, Set<Long> etagVersions,
     }
 
     /**
-     * Returns the ETag of a status. It is weak, because two responses of the same version may differ in {@code asOf}.
+     * Returns the ETag of a cluster status. The ETag is weak, because two responses of the same version may differ in
+     * their {@code asOf} timestamp.
      */
     public static String toEtag(ClusterStatus status) {
         return "W/\"" + status.version() + '"';

@@ -104,8 +104,8 @@ class ProblemMapper {
     }
 
     /**
-     * Handles a client that disconnected, as a browser does on every navigation. The response is never read and needs
-     * no action, so it is logged at debug level only.
+     * Handles a client that disconnected, as a browser does on every navigation. The client never reads the response
+     * and the operator need not act, so the exception is logged at debug level only.
      */
     @ServerExceptionMapper
     Response mapClosedConnection(ClosedChannelException exception, UriInfo uri) {

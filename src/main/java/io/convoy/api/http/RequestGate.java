@@ -28,7 +28,10 @@ class RequestGate {
     /** Matches percent-encoded control characters. They could forge log lines, and PostgreSQL cannot store U+0000. */
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("%[01][0-9a-fA-F]|%7[fF]");
 
-    /** The time after which a large body no longer blocks others, in case the end of its request was missed. */
+    /**
+     * Only one large request body is read at a time. After this timeout the next one is admitted anyway, in case the
+     * end of the previous request was missed.
+     */
     private static final long LARGE_BODY_TIMEOUT_NANOS = Duration.ofMinutes(5).toNanos();
 
     private static final String METRICS_PATH = "/q/metrics";
@@ -90,7 +93,10 @@ class RequestGate {
         }
     }
 
-    /** Admits one large body at a time, because each may take two fifths of the memory. Others get 503. */
+    /**
+     * Lets only one request with a large body proceed at a time, because processing one may take two fifths of the
+     * server's memory. Concurrent large requests get 503.
+     */
     private void admitLargeBody(RoutingContext context) {
         long now = System.nanoTime() | 1;
         long activeStartNanos = largeBodyStartNanos.get();
@@ -133,8 +139,8 @@ class RequestGate {
     }
 
     /**
-     * Rejects an authority that is not a loopback name. A missing one is allowed: old load balancers omit it in health
-     * checks, while browsers always send it.
+     * Rejects a request whose authority (the {@code Host} header) is not a loopback name. A request without an
+     * authority is allowed: old load balancers omit it in health checks, while browsers always send it.
      */
     private static Optional<EarlyRejection> rejectNonLoopback(@Nullable String authority) {
         return authority == null || Loopback.isLoopbackAuthority(authority)

@@ -15,8 +15,9 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.Optional;
 
 /**
- * Resolves the authorization scopes of the cluster, run, wave or hold that a request's path names. A cluster or run
- * that the caller may not see is rejected as if it did not exist.
+ * Resolves the scopes (tenant, environment, wave) of the object that a request's path names, so that they can be
+ * compared with the scopes of the caller's roles. The object is a cluster, run, wave or hold (a pause of migrations). A
+ * cluster or run that the caller may not see is rejected as if it did not exist.
  */
 @ApplicationScoped
 class RequestScopeResolver {

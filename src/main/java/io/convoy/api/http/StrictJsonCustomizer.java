@@ -14,9 +14,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes Jackson reject duplicate keys everywhere, and unknown keys in request bodies: a misspelled {@code untill} would
- * create a hold that never ends. JSON that Convoy stored itself may have unknown keys, because another release may have
- * written it.
+ * Makes Jackson reject duplicate keys everywhere, and unknown keys in request bodies. Otherwise a request to pause
+ * migrations with {@code until} misspelled would create a pause that never ends. JSON that Convoy stored itself may
+ * have unknown keys, because another release may have written it.
  */
 @Singleton
 class StrictJsonCustomizer implements ObjectMapperCustomizer {

@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks whether token holders exist who can make the decisions that a cluster's migration needs.
+ * Checks that, for each human decision that a cluster's migration needs, at least one holder of an API token is allowed
+ * to make it.
  *
  * @param holders all holders of a valid token
  * @param clusterScopes the tenant, environment and wave of the cluster
@@ -29,8 +30,8 @@ record EligibleOperators(List<TokenHolder> holders, FleetLocation clusterScopes,
     }
 
     /**
-     * Returns a message for the first step of the plan that no token holder can answer, or empty if all steps can be
-     * answered.
+     * Checks the steps of the plan that wait for an operator's answer. Returns an error message for the first one that
+     * no holder of an API token is allowed to answer, or empty if there is no such step.
      */
     Optional<String> findMissingGateOperator(ChangePlan plan, Actor approver) {
         return plan.steps().stream()
@@ -49,9 +50,10 @@ record EligibleOperators(List<TokenHolder> holders, FleetLocation clusterScopes,
     }
 
     /**
-     * Returns a message if no token holder has the permission for an action.
+     * Returns an error message if no holder of an API token has the permission for an action.
      *
-     * @param excludedActor the person who made the first decision and may not make the second
+     * @param excludedActor the person whom the four-eyes rule bars from the action, such as the plan's author when the
+     *     action is its approval
      */
     private Optional<String> findMissingOperator(
             String action, Permission permission, String role, Optional<Actor> excludedActor) {

@@ -24,8 +24,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Enforces the four-eyes rule in the configured environments. The author of a plan may not approve it. Its approver may
- * not start the cluster, confirm the point of no return, or override a step.
+ * Enforces the four-eyes rule in the configured environments. The author of a plan may not approve it. The plan's
+ * approver may not start the cluster's migration, confirm the point of no return (after which there is no rollback), or
+ * override a step.
  */
 @ApplicationScoped
 public class FourEyesPolicy {
@@ -65,7 +66,10 @@ public class FourEyesPolicy {
                         "You started the wave of " + plan.cluster() + ": someone else must approve its plan"));
     }
 
-    /** Rejects the start if the caller approved the plan of one of these clusters. */
+    /**
+     * Rejects starting the migration of these clusters if the caller approved the plan of one of them and the four-eyes
+     * rule applies to that cluster.
+     */
     public void checkStart(Supplier<List<ClusterName>> clusters) {
         if (environments.isEmpty()) {
             return;
@@ -81,7 +85,10 @@ public class FourEyesPolicy {
         }
     }
 
-    /** Rejects the answer if the step is the point of no return and the caller approved the run's plan. */
+    /**
+     * Enforces the four-eyes rule for an operator's answer to a waiting step. The approver of the run's plan may not
+     * confirm the point of no return, the step after which there is no rollback.
+     */
     public void checkAnswer(Run run, StepId step) {
         if (requiresTwoPeople(run.cluster()) && isPointOfNoReturn(run, step)) {
             rejectIfApprover(run, Permission.GATE_ANSWER, "confirm its point of no return");

@@ -11,8 +11,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 
 /**
- * Reports, before a cluster starts, an approval or a step that no token holder is able to answer. If the server
- * requires no tokens, every caller can answer everything.
+ * Detects, before a cluster's migration starts, that it would wait forever because no holder of an API token may
+ * approve its plan or answer one of its manual steps. If the server requires no tokens, every caller may do both and
+ * nothing is reported.
  */
 @ApplicationScoped
 class TokenHolderCoverageCheck implements OperatorCoverageCheck {

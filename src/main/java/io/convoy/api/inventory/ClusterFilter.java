@@ -63,7 +63,8 @@ public record ClusterFilter(
     }
 
     /**
-     * Parses {@code select}, which uses the selector syntax of waves: {@code tier=gold; region=aws/*; label:app=shop}.
+     * Parses the {@code select} query parameter into a cluster filter. Its syntax is the one with which waves select
+     * their clusters: {@code tier=gold; region=aws/*; label:app=shop}.
      */
     Predicate<Cluster> toSelectorPredicate() {
         if (nonBlank(select).isEmpty()) {

@@ -30,7 +30,7 @@ record ClusterSortOrder(SortKey key, boolean descending) {
         WAVE(Comparator.comparing(cluster -> String.valueOf(cluster.wave()))),
         STATE(Comparator.comparing(ClusterSummary::state));
 
-        // The comparators are stateless.
+        // The warning about a mutable enum field is suppressed, because the comparators are stateless.
         @SuppressWarnings("ImmutableEnumChecker")
         private final Comparator<ClusterSummary> comparator;
 

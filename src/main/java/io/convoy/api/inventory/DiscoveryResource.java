@@ -40,7 +40,8 @@ class DiscoveryResource {
     public String discoverAsYaml(@Nullable DiscoveryRequest request) {
         Fleet fleet = discoverFleet(request);
         String comments = discoveryService.findWarnings(request == null ? "" : request.requireAddress(), fleet).stream()
-                // A warning may quote a node, whose text must not break out of the YAML comment.
+                // A warning may quote text from a node. Line breaks and control characters are replaced, so that it
+                // stays inside the YAML comment.
                 .map(warning -> "# Warning: " + warning.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ") + "\n")
                 .collect(Collectors.joining());
         return comments + InventoryExport.toYaml(fleet);

@@ -11,17 +11,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of an import or of its dry run.
+ * The result of an inventory import or of its dry run.
  *
  * @param added the names of clusters that were not stored before
- * @param removed the names of the fleet's clusters that the files no longer contain, with {@code prune=true}
- * @param missing the names of such clusters without {@code prune=true}; they are kept
+ * @param removed the stored clusters that the files no longer contain and that were deleted, because the request had
+ *     {@code prune=true}
+ * @param missing the stored clusters that the files no longer contain but that were kept, because the request did not
+ *     have {@code prune=true}
  * @param unchanged the number of unchanged clusters
  * @param facts a short description of each added, removed and missing cluster
  * @param recognisedAs the format that was detected for each file
- * @param understood what was found in the files
- * @param guessed the values that were inferred, each with its line
- * @param left the valid content that was not imported, each with its line
+ * @param understood descriptions of what was found in the files
+ * @param guessed the values that were inferred, each with its line number
+ * @param left the valid content that was not imported, each with its line number
  * @param questions the information that no file contains and that an operator must supply
  */
 public record ImportBody(

@@ -9,8 +9,9 @@ import org.jboss.logging.Logger;
 import org.jboss.logging.Logger.Level;
 
 /**
- * Caches one reading for ten seconds, so that all metrics of a scrape share it. A failed reading is cached too: its
- * metrics are NaN, and the scrape still returns all other metrics while the database is unavailable.
+ * Caches the result of one database read for ten seconds, so that all metrics of a Prometheus scrape share it. A failed
+ * read is cached too: the metrics derived from it are NaN, and the scrape still returns all other metrics while the
+ * database is unavailable.
  */
 final class CachedReading<T> {
 

@@ -5,9 +5,11 @@ import io.convoy.provision.files.OrderDocument;
 import io.convoy.provision.orders.PlanOrders.PlannedOrder;
 
 /**
- * A provisioning order with the plan revision and step that it comes from.
+ * The JSON form of a provisioning order: the specification from which an operator or a tool creates one new node. It
+ * also names the plan revision and step that need the node.
  *
- * @param blocked whether the plan has blockers, in which case the order may be incomplete
+ * @param blocked whether planning found problems that prevent the plan's approval, in which case the order may be
+ *     incomplete
  * @param action {@code start}, or {@code reconfigure} for a node that an earlier step has started
  */
 public record OrderBody(

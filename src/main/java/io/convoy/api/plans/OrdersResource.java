@@ -15,7 +15,10 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the provisioning orders for a cluster's new nodes. */
+/**
+ * Lists the provisioning orders of a cluster's migration. An order specifies one new node for the operator or tool that
+ * creates it: placement, version, ports and configuration.
+ */
 @Path("/api/v1/clusters/{name}/orders")
 @Tag(name = "Plans")
 class OrdersResource {

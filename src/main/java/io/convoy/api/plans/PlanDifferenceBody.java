@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The differences between two revisions of a plan.
  *
- * @param against the revision that {@code revision} is compared with
- * @param fields the changes outside of steps, facts and findings
+ * @param against the number of the earlier revision that {@code revision} is compared with
+ * @param fields the changes that none of the other lists covers
+ * @param facts the changes to the cluster properties that the plan relies on
+ * @param findings the changes to the results of the checks made during planning
  */
 public record PlanDifferenceBody(
         int revision,
@@ -49,7 +51,12 @@ public record PlanDifferenceBody(
         }
     }
 
-    /** The change of one fact that the plan relies on. The weight is INFORMATIVE, REVIEW or BINDING. */
+    /**
+     * A change to one cluster property that the plan relies on, such as a keyspace's replication.
+     *
+     * @param weight the effect on an approved plan: INFORMATIVE (none), REVIEW (it must be approved again) or BINDING
+     *     (a new plan is required)
+     */
     public record FactDifference(
             String name, @Nullable String then, @Nullable String now, String weight) {
 
@@ -62,7 +69,10 @@ public record PlanDifferenceBody(
         }
     }
 
-    /** A finding that is new (ADDED) or no longer there (REMOVED). */
+    /**
+     * A result of the planning checks that only the newer plan revision has (kind ADDED) or only the older one (kind
+     * REMOVED).
+     */
     public record FindingChange(String kind, String severity, String subject, String message, String remedy) {
 
         static FindingChange of(PlanDifference.FindingChange change) {

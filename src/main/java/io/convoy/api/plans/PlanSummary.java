@@ -6,7 +6,7 @@ import java.time.Instant;
 /**
  * One row of the list of a cluster's plan revisions.
  *
- * @param blocked whether the plan has a blocking finding, which prevents its approval
+ * @param blocked whether planning found a problem that prevents the plan's approval
  */
 public record PlanSummary(
         int revision, String digest, Instant createdAt, String createdBy, int steps, boolean blocked) {

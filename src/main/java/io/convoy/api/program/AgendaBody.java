@@ -15,15 +15,15 @@ public record AgendaBody(Standings standings, List<Item> items) {
     private static final int MAX_LISTED_CLUSTERS = 10;
 
     /**
-     * One action item.
+     * One task that waits for an operator.
      *
      * @param kind ANSWER, ACT, REPAIR, RESUME, REVIEW, PLAN, WAVE, HOLD, PROGRAM or WEBHOOK
      * @param act what the operator has to do
      * @param instructions the full manual instructions
-     * @param clusters the first ten clusters that the item concerns
+     * @param clusters the first ten clusters that the task concerns
      * @param count the total number of clusters that it concerns
-     * @param heldUp the number of clusters that cannot start until the item is done
-     * @param work the duration of their migrations, added up where they wait for each other
+     * @param heldUp the number of clusters whose migrations cannot start until the task is done
+     * @param work the duration of the longest sequence of those blocked migrations that must run one after another
      */
     public record Item(
             String kind,

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Issues calendar feed URLs. A URL contains a token that shows its owner's part of the calendar and allows nothing
- * else.
+ * Issues URLs at which a calendar application can subscribe to the migration schedule. Each URL contains a token that
+ * may only read the calendar, and only for the clusters that its owner may see.
  */
 @ApplicationScoped
 public class CalendarFeedIssuer {

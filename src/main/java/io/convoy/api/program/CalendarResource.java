@@ -24,7 +24,10 @@ import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves windows, freezes and expected migrations as JSON and as an iCalendar feed. */
+/**
+ * Serves the migration calendar as JSON and as an iCalendar feed: maintenance windows, change freezes and the expected
+ * dates of migrations.
+ */
 @Path("/api/v1/calendar")
 @Blocking
 class CalendarResource {

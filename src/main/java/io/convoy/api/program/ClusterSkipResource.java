@@ -16,7 +16,10 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Skips one cluster of the program, or starts a skipped or rolled-back cluster again. */
+/**
+ * Skips the migration of one cluster so that its wave continues without it, or starts the migration of a skipped or
+ * rolled-back cluster again.
+ */
 @Path("/api/v1/clusters/{name}")
 @Blocking
 class ClusterSkipResource {

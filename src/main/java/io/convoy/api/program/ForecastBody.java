@@ -9,9 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The forecast of when the program will end.
+ * The forecast of when the migration of the whole fleet will end, computed by repeated simulation.
  *
- * @param criticalChain the chain of waits that determines the end, if every step takes its expected time
+ * @param criticalChain the critical path: the sequence of migrations and waits that determines the end if every step
+ *     takes its expected time
  * @param runs the number of simulations
  * @param unfinished the number of simulations in which some cluster never finished
  * @param left the clusters that would never finish under current conditions, each with the reason

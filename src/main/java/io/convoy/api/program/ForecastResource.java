@@ -8,7 +8,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Serves the forecast of when the program will end. */
+/** Serves the forecast of when the migration of the whole fleet will end. */
 @Path("/api/v1/forecast")
 @Blocking
 class ForecastResource {

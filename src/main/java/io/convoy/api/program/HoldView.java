@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The JSON form of an active hold.
+ * The JSON form of an active hold, which pauses the migrations of the clusters in its scope.
  *
  * @param clusters the number of clusters that the hold pauses
  * @param until the end of the hold; absent if it lasts until it is removed

@@ -23,8 +23,8 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists, sets and removes holds. A hold pauses one scope: {@code program}, {@code wave:NAME}, {@code cluster:NAME} or
- * {@code region:PROVIDER/REGION}.
+ * Lists, sets and removes holds. A hold pauses the migrations in one scope: {@code program} (all clusters), {@code
+ * wave:NAME}, {@code cluster:NAME} or {@code region:PROVIDER/REGION}.
  */
 @Path("/api/v1/holds")
 @Blocking
@@ -40,7 +40,7 @@ class HoldsResource {
         this.permissions = permissions;
     }
 
-    /** The request body for setting a hold: its reason and optional end. */
+    /** The request body for setting a hold, which pauses migrations: its reason and optional end. */
     public record HoldOrder(
             @Nullable String reason, @Nullable Instant until) {}
 
@@ -57,8 +57,9 @@ class HoldsResource {
     }
 
     /**
-     * Returns whether the caller may see a hold in full. A hold on more than one cluster requires access to the whole
-     * fleet, because its reason and cluster count concern other tenants.
+     * Returns whether the caller may see all details of a hold (a pause of migrations) with this scope. A scope wider
+     * than one cluster requires access to the whole fleet, because the hold's reason and cluster count concern other
+     * tenants.
      */
     static boolean isVisible(HoldScope scope, CallerPermissions permissions) {
         return permissions.canSeeAllClusters()
@@ -87,7 +88,7 @@ class HoldsResource {
                 caller.actor()));
     }
 
-    /** Removes the hold. Answers 204 even if there was none. */
+    /** Removes the hold that pauses the migrations in this scope. Answers 204 even if there was none. */
     @DELETE
     @RequiresPermission(Permission.MOVE_START)
     @Path("/{scope: .+}")

@@ -39,8 +39,8 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves and replaces the program: its limits, windows, freezes, waves, dependencies and failure thresholds. See {@code
- * docs/program.md}.
+ * Serves and replaces the program, the document that schedules the migration of the whole fleet. It defines concurrency
+ * limits, maintenance windows, change freezes, waves, dependencies and failure thresholds. See {@code docs/program.md}.
  */
 @Path("/api/v1/program")
 @Blocking

@@ -11,7 +11,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Serves the progress of each wave and the usage of each limit. */
+/** Serves the progress of each wave, and how much of each limit on concurrent migrations is in use. */
 @Path("/api/v1/program/progress")
 @Blocking
 class ProgressResource {

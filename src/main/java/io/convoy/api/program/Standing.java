@@ -3,7 +3,13 @@ package io.convoy.api.program;
 import io.convoy.wave.service.WorkWindow;
 import java.util.List;
 
-/** A cluster's window, and the holds on it, its wave, its region or the program. */
+/**
+ * The scheduling restrictions on one cluster.
+ *
+ * @param window the state of the cluster's maintenance window
+ * @param holds the pauses that apply to the cluster, whether they were set on the cluster, its wave, its region or all
+ *     migrations
+ */
 public record Standing(WorkWindow window, List<HoldView> holds) {
     public Standing {
         holds = List.copyOf(holds);

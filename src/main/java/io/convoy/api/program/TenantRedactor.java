@@ -11,14 +11,14 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Removes the names and counts of clusters that the caller may not see from responses, including from the reasons why
- * other clusters wait.
+ * Hides other tenants' clusters in API responses. It removes the names and counts of clusters that the caller may not
+ * see, also from the texts that explain why one of the caller's own clusters is waiting.
  */
 final class TenantRedactor {
 
     /**
-     * The kinds of withhold reason that mention only the cluster itself, its wave and its plan, and so need no
-     * redaction.
+     * The kinds of reason for a waiting migration whose text mentions only the cluster itself, its wave and its plan.
+     * They reveal nothing about other tenants and need no redaction.
      */
     private static final Set<String> CLUSTER_LOCAL_REASONS = Set.of(
             "WAVE_STANDS",
@@ -51,8 +51,9 @@ final class TenantRedactor {
     }
 
     /**
-     * Returns the caller's part of the timeline. A caller who may not see the whole fleet gets no forecast of the
-     * program or its waves, and only the windows and freezes that apply to all clusters.
+     * Returns the part of the migration timeline that the caller may see. A caller without access to the whole fleet
+     * gets no forecast for the fleet or its waves, and only those maintenance windows and change freezes that apply to
+     * all clusters.
      */
     static Timeline redactTimeline(Timeline timeline, CallerPermissions permissions) {
         if (permissions.canSeeAllClusters()) {
@@ -100,16 +101,20 @@ final class TenantRedactor {
                 : new Waits(waitReason.kind(), CallerPermissions.REDACTED_REASON, waitReason.expectedRelease());
     }
 
-    /** Returns the hold without its reason and without the number of other clusters that it affects. */
+    /**
+     * Returns a copy of a hold (a pause of migrations) that hides its reason and the number of other clusters that it
+     * affects.
+     */
     static HoldView redactHold(HoldView hold) {
         return new HoldView(
                 hold.scope(), 1, CallerPermissions.REDACTED_REASON, hold.until(), hold.setBy(), hold.setAt());
     }
 
     /**
-     * Returns the explanation with its reason redacted if that may mention other clusters.
+     * Returns the explanation of why a cluster is waiting, with its reason hidden if that may mention other clusters.
      *
-     * @param reasonRedactor redacts the run's own reason, which may still quote a hold that has since been removed
+     * @param reasonRedactor redacts the reason stored with the cluster's run, which may still quote a pause of several
+     *     clusters that has since been lifted
      */
     static Explanation redactExplanation(Explanation explanation, UnaryOperator<String> reasonRedactor) {
         boolean isClusterLocal = explanation

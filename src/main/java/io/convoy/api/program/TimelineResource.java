@@ -16,7 +16,10 @@ import java.time.format.DateTimeParseException;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the program's timeline, which is the data of the console's Gantt chart. */
+/**
+ * Serves the actual and expected start and end times of all waves and clusters, from which the web console draws its
+ * Gantt chart.
+ */
 @Path("/api/v1/program/timeline")
 @Blocking
 class TimelineResource {

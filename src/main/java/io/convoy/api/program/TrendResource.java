@@ -9,7 +9,10 @@ import jakarta.ws.rs.Path;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Serves the hourly history of the program's forecast end and limit usage for the last week. */
+/**
+ * Serves hourly samples from the last week of two values: the forecast end of the fleet's migration, and the usage of
+ * each limit on concurrent migrations.
+ */
 @Path("/api/v1/program/trend")
 @Blocking
 class TrendResource {
@@ -20,7 +23,12 @@ class TrendResource {
         this.trendStore = trendStore;
     }
 
-    /** The hourly samples of the forecast end and of limit usage, oldest first. */
+    /**
+     * The hourly samples, oldest first.
+     *
+     * @param ends the forecast end of the fleet's migration at each hour
+     * @param limits the usage of the limits on concurrent migrations at each hour
+     */
     public record TrendBody(List<TrendStore.EndSample> ends, List<TrendStore.LimitSample> limits) {}
 
     @GET

@@ -16,7 +16,9 @@ import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the stored versions of the program. */
+/**
+ * Serves the stored versions of the program, the document with the waves and scheduling rules of the fleet's migration.
+ */
 @Path("/api/v1/program/versions")
 @Blocking
 class VersionsResource {

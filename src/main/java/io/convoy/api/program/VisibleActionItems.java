@@ -28,8 +28,8 @@ public class VisibleActionItems {
     }
 
     /**
-     * Returns whether the caller may see an item. An item that does not belong to a run requires access to the whole
-     * fleet.
+     * Returns whether the caller may see a task that waits for an operator. A task that does not belong to a run is
+     * visible only with access to the whole fleet.
      */
     private boolean isVisible(ActionItem actionItem) {
         return permissions.canSeeAllClusters()

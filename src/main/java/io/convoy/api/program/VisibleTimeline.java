@@ -13,18 +13,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Provides the program's timeline and calendar without the parts that the caller may not see. The API and the console
- * share it.
+ * Provides the timeline and calendar of the fleet's migration without the parts that the caller may not see. The API
+ * and the console share it.
  */
 @ApplicationScoped
 public class VisibleTimeline {
 
-    /** How long a request waits for the first forecast after the program has changed. */
+    /** How long a request waits for the first forecast of end dates after the scheduling rules have changed. */
     private static final Duration FORECAST_TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * How long a request for only the program's end waits for a forecast. It is short, because such requests are
-     * frequent.
+     * How long a request that needs only the expected end of the fleet's migration waits for the forecast to be
+     * computed. The timeout is short, because such requests are frequent.
      */
     private static final Duration END_FORECAST_TIMEOUT = Duration.ofMillis(300);
 
@@ -42,7 +42,7 @@ public class VisibleTimeline {
         return TenantRedactor.redactTimeline(timelines.currentTimeline(span, FORECAST_TIMEOUT), permissions);
     }
 
-    /** Returns the expected end of the program, or UNKNOWN if the caller may not see the whole fleet. */
+    /** Returns the expected end of the fleet's migration, or UNKNOWN if the caller may not see the whole fleet. */
     public Timeline.Outcome forecastEnd() {
         return permissions.canSeeAllClusters() ? timelines.forecastEnd(END_FORECAST_TIMEOUT) : Timeline.Outcome.UNKNOWN;
     }

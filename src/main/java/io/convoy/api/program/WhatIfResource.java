@@ -20,7 +20,10 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Forecasts the effect of a change to the program without storing it. */
+/**
+ * Forecasts how a change to the program (the waves and scheduling rules of the fleet's migration) would move the end
+ * dates, without storing the change.
+ */
 @Path("/api/v1/program/what-if")
 @Blocking
 class WhatIfResource {
@@ -34,7 +37,7 @@ class WhatIfResource {
     }
 
     /**
-     * The request body that describes the changed program.
+     * The request body that describes the changed program (the waves and scheduling rules) to simulate.
      *
      * @param document the whole program as YAML or JSON; if absent, the stored program is used
      * @param changes changes to single values, such as {@code limits.clusters=12}, {@code freezes=[]} or {@code

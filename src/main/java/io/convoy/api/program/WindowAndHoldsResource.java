@@ -13,7 +13,10 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Serves the state of a cluster's window and the holds that pause the cluster. */
+/**
+ * Serves whether a cluster's maintenance window is open, and which holds (pauses set by an operator or an outside
+ * system) stop its migration.
+ */
 @Path("/api/v1/clusters/{name}/standing")
 @Blocking
 class WindowAndHoldsResource {

@@ -15,7 +15,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Overrides steps, waives objections and abandons stuck runs on behalf of the caller, for the API and the console. Each
+ * Executes the commands that unblock a stuck run, for the API and the console: marking a step as done by hand
+ * (override), excluding named clients, groups or tables from the run's checks (waive), and abandoning the run. Each
  * command needs a reason and is subject to the four-eyes rule.
  */
 @ApplicationScoped
@@ -57,7 +58,10 @@ public class CallerOverrideCommands {
         abandonment.abandon(run, authorizeWithReason(run, reason), caller.actor());
     }
 
-    /** Checks the reason and the four-eyes rule, and returns the trimmed reason. */
+    /**
+     * Rejects the command if the caller gave no valid reason or is barred by the four-eyes rule. Returns the trimmed
+     * reason.
+     */
     private String authorizeWithReason(RunId run, @Nullable String reason) {
         if (reason == null || reason.isBlank()) {
             throw Refusal.invalidAt("/reason", "A reason is required; it appears in the audit record and the evidence");

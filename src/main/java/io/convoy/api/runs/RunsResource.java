@@ -106,7 +106,7 @@ class RunsResource {
         return RunSummary.of(commands.resumeRun(RunId.parse(id), Reason.textOrEmpty(reason)), permissions);
     }
 
-    /** Retries the step that needs attention. */
+    /** Retries the failed step of a run that is in the state NEEDS_ATTENTION. */
     @POST
     @RequiresPermission(Permission.MOVE_START)
     @Path("/{id}/retry")
@@ -140,9 +140,10 @@ class RunsResource {
     }
 
     /**
-     * The request body for overriding a step.
+     * The request body for overriding a step, which marks it as done by hand.
      *
-     * @param lose the names of exactly the losses to which a guard objects
+     * @param lose the names of the data losses that the operator accepts; if a safety check objects to the step, they
+     *     must be exactly the losses that it reports
      */
     public record OverrideRequest(
             @Nullable String reason, @Nullable List<String> lose) {}
@@ -161,9 +162,9 @@ class RunsResource {
     }
 
     /**
-     * The request body for a waiver.
+     * The request body for a waiver, which excludes named clients, consumer groups or tables from the run's checks.
      *
-     * @param names the names as they appear in the objections of the current step, for example {@code group:reports}
+     * @param names the names under which the current step reports them as obstacles, for example {@code group:reports}
      */
     public record WaiverRequest(
             @Nullable String reason, @Nullable List<String> names) {}

@@ -12,10 +12,11 @@ import java.util.Optional;
 /**
  * The JSON form of one step of a run.
  *
- * @param kind the step's tag, for example {@code set-replication}
- * @param undo the tag of the undo step; absent if there is none
+ * @param kind the step's type, for example {@code set-replication}
+ * @param undo the type of the step that reverses it in a rollback; absent if there is none
  * @param status PENDING, UNDER_WAY, DONE, FAILED, UNDOING or UNDONE
- * @param seconds the time from the first attempt in the current direction until the step ended, or until now
+ * @param seconds the time from the first attempt in the current direction (forward or rollback) until the step ended,
+ *     or until now
  * @param progress the progress of the running attempt
  * @param evidence what Convoy observed when the step finished
  */

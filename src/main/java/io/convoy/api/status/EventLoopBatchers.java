@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Batches tasks for each Vert.x event loop, so that responding to thousands of connections at once takes one hand-over
- * per thread.
+ * Batches tasks for each Vert.x event loop. When thousands of waiting connections are answered at once, this needs one
+ * {@code runOnContext} call per event loop instead of one per connection.
  */
 final class EventLoopBatchers {
 

@@ -4,7 +4,7 @@ import io.convoy.hooks.permits.Permit;
 import java.time.Instant;
 
 /**
- * The JSON form of a permit for a schema change.
+ * The JSON form of a permit: a client job's time-limited right to change a Cassandra schema during a migration.
  *
  * @param expiresAt the time from which the permit counts as released
  */

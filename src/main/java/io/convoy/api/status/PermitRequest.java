@@ -6,7 +6,7 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The request body for acquiring or renewing a permit.
+ * The request body for acquiring or renewing a permit, which is a client job's time-limited right to change a schema.
  *
  * @param ttl the permit's lifetime, from PT10S to PT1H; forms such as 10s and 5m are accepted too
  * @param purpose what the permit is for, in at most 200 characters; not needed for a renewal

@@ -135,7 +135,8 @@ class PermitResource {
         UUID permitId = parsePermitId(id);
         requireManageablePermit(cluster.name(), permitId);
         SchemaPermits.validateTimeToLive(requestOrEmpty.timeToLive());
-        // An unknown or expired permit gets its specific error, regardless of the state of the nodes.
+        // Only an open permit is refused because schema changes are not allowed now. For an unknown or expired one,
+        // renew() reports the more specific error.
         if (permits.listOpen(cluster.name()).stream()
                 .anyMatch(openPermit -> openPermit.id().equals(permitId))) {
             requireSchemaChangesAllowed(cluster);
@@ -160,7 +161,7 @@ class PermitResource {
         }
     }
 
-    /** Returns whether the caller holds the permit or may manage all permits of its cluster. */
+    /** Returns whether the caller owns this schema-change permit or may manage all permits of its cluster. */
     private boolean canManage(Permit permit) {
         return permit.holder().person().equals(caller.actor().person())
                 || permissions.hasPermission(Permission.PERMIT_MANAGE, permit.cluster());

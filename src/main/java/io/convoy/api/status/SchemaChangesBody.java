@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The response that schema changes are allowed.
+ * The body of the 200 response which tells a client that it may change the cluster's schema now.
  *
  * @param asOf when the cluster was last observed
  * @param ttlSeconds how long after {@code asOf} the response is valid

@@ -4,10 +4,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON form of an operator's schema freeze.
+ * The JSON form of a schema freeze that an operator has set. During a freeze, the Cassandra nodes refuse to drop or
+ * truncate tables.
  *
- * @param enforcedAt when all nodes began to refuse drops; null while permits are open or a node does not respond
- * @param openPermits the number of permits from before the freeze that are still open
+ * @param enforcedAt when all nodes began to refuse; null while {@code openPermits} is above zero or a node does not
+ *     respond
+ * @param openPermits the number of permits to change the schema that client jobs obtained before the freeze and still
+ *     hold
  */
 public record SchemaFreezeBody(
         String cluster,

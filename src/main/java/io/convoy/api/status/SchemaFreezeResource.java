@@ -24,7 +24,8 @@ import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages an operator's time-limited schema freeze, which protects work on a cluster that Convoy does not do itself.
+ * Lets an operator set and lift a time-limited schema freeze, during which a Cassandra cluster refuses to drop or
+ * truncate tables. The freeze protects maintenance work that is done outside Convoy.
  */
 @Path("/api/v1/clusters/{name}/schema-freeze")
 @Tag(name = "For automation")

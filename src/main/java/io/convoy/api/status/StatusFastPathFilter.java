@@ -25,7 +25,9 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class StatusFastPathFilter {
 
-    /** The priority that runs this filter right after the gate that rejects malformed requests. */
+    /**
+     * The priority that runs this filter right after {@code RequestGate}, the filter that rejects malformed requests.
+     */
     private static final int FILTER_PRIORITY = 900;
 
     private static final String PATH_PREFIX = "/api/v1/clusters/";

@@ -3,8 +3,8 @@ package io.convoy.cassandra.access;
 import java.io.IOException;
 
 /**
- * Thrown when a jump command exits with an error message. The message describes the tunnel to the node, not the node's
- * port.
+ * Thrown when the external command that tunnels to a node, such as {@code ssh -W}, exits with an error message. The
+ * failure then lies in the tunnel and says nothing about the node's port.
  */
 final class CommandEndedException extends IOException {
 

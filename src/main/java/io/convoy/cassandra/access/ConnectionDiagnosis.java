@@ -104,7 +104,10 @@ public final class ConnectionDiagnosis {
                             "it accepts connections, but does not answer. Look at the node's log: it may be starting, overloaded or"
                                     + " frozen"));
 
-    /** Whether the symptom identifies the cause without doubt. If it does not, the connection is probed once more. */
+    /**
+     * Whether a matching exception identifies the cause of the connection failure without doubt. If not, a test
+     * connection is opened to find a more specific cause.
+     */
     private final boolean isConclusive;
 
     private final Predicate<Throwable> symptom;
@@ -136,8 +139,8 @@ public final class ConnectionDiagnosis {
     }
 
     /**
-     * Returns the diagnosis that matches the exception, starting with its innermost cause. Returns empty if a jump
-     * command has reported its own error.
+     * Returns the diagnosis that matches the exception, starting with its innermost cause. Returns empty if the
+     * external tunnel command, such as {@code ssh}, has failed with its own error message.
      */
     static Optional<ConnectionDiagnosis> findByCause(Throwable failure) {
         List<Throwable> causes = new ArrayList<>();

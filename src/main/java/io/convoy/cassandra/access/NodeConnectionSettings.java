@@ -17,8 +17,10 @@ import java.util.function.Function;
 /**
  * The settings for connecting to the nodes of one cluster, as the inventory specifies them.
  *
- * @param jumpCommands the commands from the server's configuration, by the names that inventories use
- * @param portForwarder returns sockets that are forwarded through the platform which runs the node with a given address
+ * @param jumpCommands the tunnel commands, such as {@code ssh -W}, from the server's configuration, keyed by the names
+ *     that inventories use
+ * @param portForwarder given a node's address, returns sockets that use the port forwarding of the node's platform,
+ *     such as Kubernetes
  */
 public record NodeConnectionSettings(
         Cluster cluster,
@@ -27,7 +29,10 @@ public record NodeConnectionSettings(
         Function<String, HostSockets> portForwarder,
         Duration connectTimeout) {
 
-    /** The name of the built-in command that uses the platform's port forwarding and needs no configuration. */
+    /**
+     * The value of {@code access.jmx.command} in an inventory that selects the port forwarding of the node's platform,
+     * such as Kubernetes. Unlike other tunnel commands, it needs no server configuration.
+     */
     private static final String PORT_FORWARD = "port-forward";
 
     /** Returns the socket factory for a node's CQL port, given the endpoint that the ring advertises. */

@@ -16,12 +16,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Stops the run while clients send requests to a datacenter that has no data yet. Until the datacenter has replicas,
- * such requests fail; afterwards they wrongly return no rows.
+ * Stops the run while clients send requests to a newly added datacenter that has no data yet. As long as no keyspace is
+ * replicated there, these requests fail. Once the replication is extended, they would wrongly return no rows until the
+ * data has been streamed.
  *
- * <p>The request counters are cumulative, so the step normally ends at its first poll. It waits longer if it has seen
- * requests, or until drivers that may use all datacenters have had time to retry the new nodes after these began to
- * accept logins.
+ * <p>The nodes' request counters are cumulative, so one poll normally suffices. If there were requests, the step waits
+ * for a short period without any. If the new nodes have only just begun to accept logins, it also waits until drivers
+ * that may use all datacenters have had time to reconnect.
  */
 @Singleton
 final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDatacenter> {
@@ -52,15 +53,15 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
             return ClientMessages.blockOnUnreadNodes(sample.unreadLiveNodes());
         }
         NewDatacenterClientTracker tracker = new NewDatacenterClientTracker(datacenter, context);
-        // A later batch of keyspaces follows the comparison of the first batch, so the counters may include Convoy's
-        // own reads.
+        // Keyspaces can be migrated in batches. Convoy verifies each batch by reading rows through the new nodes, so
+        // before a later batch their request counters may include Convoy's own reads.
         ClientActivity.OwnReads ownReads =
                 step.followsComparison() ? ClientActivity.OwnReads.POSSIBLE : ClientActivity.OwnReads.NONE;
         ClientActivityLog previousLog = tracker.findOrCreateLog().clearAlertIfWaived(datacenter, context);
         ClientActivity activity = previousLog.computeActivity(sample, ownReads, context);
         Set<String> senders = activity.isQuiet() ? Set.of() : listSenders(previousLog, sample, activity, context);
-        // A client's first requests cannot be distinguished from its login, so they raise an alert only until the
-        // client has been identified.
+        // A new client's first requests look like its login, so they have no known sender and raise an alert for the
+        // operator. Once a sender is identified, the alert is dropped and the client is reported by name.
         ClientActivityLog log = senders.isEmpty()
                 ? previousLog.addSample(sample, activity, activity.hasUnknownSender())
                 : previousLog.withoutAlert().addSample(sample, activity, false);
@@ -78,7 +79,10 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
                 .orElseGet(() -> toDoneOutcome(datacenter, log));
     }
 
-    /** Returns the connected clients that are not waived and that are sending requests or have sent some before. */
+    /**
+     * Returns the names of the connected clients that are sending requests or have sent some before, except those that
+     * the operator has excluded from the check (waived).
+     */
     private static Set<String> listSenders(
             ClientActivityLog previousLog, ClientSample sample, ClientActivity activity, StepContext context) {
         return sample.clients()

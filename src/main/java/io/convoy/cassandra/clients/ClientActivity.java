@@ -13,16 +13,19 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * The requests that applications sent to the nodes of a datacenter between two samples.
+ * The requests that applications sent to the nodes of a datacenter between two readings (samples) of the nodes'
+ * counters.
  *
  * <p>The per-table counters decide whether there were requests, because they ignore heartbeats and include short-lived
  * clients. The per-connection counters only indicate which client probably sent them.
  *
- * @param requests the request counts by table, without those that waived clients explain
- * @param activeClients the names of the clients that sent more than heartbeats to a node with such requests
+ * @param requests the request counts by table, without those attributed to clients that the operator has excluded from
+ *     the check
+ * @param activeClients the names of the clients that sent more than heartbeats to a node on which requests were counted
  * @param hasUnknownSender whether a node had requests that no client in either sample explains
  * @param restartedNodes the nodes that restarted between the samples and so lost their counters
- * @param comparedTables the tables whose reads in this interval may come from Convoy's own comparison
+ * @param comparedTables the tables whose reads in this interval may be Convoy's own, made to compare rows between
+ *     datacenters
  */
 record ClientActivity(
         Map<String, Long> requests,
@@ -34,23 +37,28 @@ record ClientActivity(
     static final ClientActivity NONE = new ClientActivity(Map.of(), Set.of(), false, Set.of(), Set.of());
 
     /**
-     * The number of requests attributed to one message of a waived client. It exceeds one, because a message can be a
-     * batch over several tables and a node's counters are not read atomically.
+     * The number of table requests that are discounted for each protocol message of a client that the operator has
+     * excluded from the check. It exceeds one, because a message can be a batch over several tables and a node's
+     * counters are not read atomically.
      */
     private static final int REQUESTS_PER_MESSAGE = 2;
 
     /**
-     * The number of extra messages up to which a client still counts as idle. An idle driver rereads the ring and the
-     * schema after a change, which must not cause Convoy's own reads to be attributed to it.
+     * The number of protocol messages, beyond logins and heartbeats, up to which a client still counts as idle. An idle
+     * driver rereads the topology and the schema after a change. Without this tolerance it would be taken for the
+     * sender of the reads that Convoy itself makes to verify data.
      */
     private static final int METADATA_MESSAGES = 50;
 
-    /** States whether Convoy itself may have read rows for a comparison between the samples. */
+    /**
+     * States whether the nodes' request counters may include reads that Convoy itself made to compare rows between
+     * datacenters.
+     */
     enum OwnReads {
         NONE,
         /**
-         * Convoy may have compared rows. A comparison scans a table and then reads single rows, so reads of a scanned
-         * table count only if a client is busy on that node.
+         * Convoy may have read rows to compare two datacenters. It does so by scanning a table and then rereading
+         * single rows, so reads of a scanned table count as client requests only if a client is busy on that node.
          */
         POSSIBLE
     }
@@ -67,9 +75,10 @@ record ClientActivity(
     }
 
     /**
-     * Computes the activity between two samples.
+     * Computes the application requests between two readings of a datacenter's counters.
      *
-     * @param underComparison the tables from which an earlier comparison may still be reading single rows
+     * @param underComparison the tables from which Convoy itself may still be reading single rows, to finish a
+     *     comparison of two datacenters
      */
     static ClientActivity between(
             ClientSample previousSample,

@@ -19,16 +19,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The accumulated results of a series of client samples of one datacenter. The log is stored in the run notes and
- * becomes a table in the evidence.
+ * Accumulates what successive samples of one datacenter's connections and request counters have shown. The log is
+ * stored with the run and becomes a table in the run's final report.
  *
  * @param begun the time of the first sample
  * @param latest the sample with which the next one is compared
  * @param requests all counted requests, by table
  * @param clients every client that was connected at a sample, by name
  * @param lastRequest the time of the latest sample that found new requests
- * @param alert the requests that the operator has not acknowledged yet
- * @param compared when each table last had reads that may be Convoy's own
+ * @param alert the unexpected requests that the operator has not acknowledged yet
+ * @param compared when each table last had reads that Convoy itself may have made to compare datacenters
  * @param gaps what could not be observed, one sentence each
  */
 record ClientActivityLog(
@@ -42,8 +42,9 @@ record ClientActivityLog(
         Set<String> gaps) {
 
     /**
-     * The time without reads after which the comparison of a table counts as finished. A running comparison rereads
-     * doubtful rows at every poll.
+     * The time without reads of a table after which Convoy's own comparison of that table between datacenters counts as
+     * finished, so that later reads are attributed to clients. A running comparison is never idle that long, because it
+     * rereads rows that seem to differ at every poll.
      */
     private static final Duration COMPARISON_IDLE_TIMEOUT = Duration.ofMinutes(2);
 
@@ -57,7 +58,12 @@ record ClientActivityLog(
      */
     record Sighting(String description, boolean isTool, boolean hasWorked) {}
 
-    /** The unacknowledged requests that arrived after {@code since}, by table. */
+    /**
+     * Unexpected client requests that the operator has not acknowledged yet.
+     *
+     * @param since the time after which the requests arrived
+     * @param requests the request counts by table
+     */
     record Alert(Instant since, Map<String, Long> requests) {
 
         Alert {
@@ -96,8 +102,9 @@ record ClientActivityLog(
     }
 
     /**
-     * Returns a copy with the sample and the preceding activity added.
+     * Returns a copy of this log with a new sample of the datacenter's counters added.
      *
+     * @param activity the client requests between the previous sample and this one
      * @param raisesAlert whether new requests need the operator's acknowledgement
      */
     ClientActivityLog addSample(ClientSample sample, ClientActivity activity, boolean raisesAlert) {
@@ -144,8 +151,9 @@ record ClientActivityLog(
     }
 
     /**
-     * Returns the objection for the open alert, if there is one. Its name includes the alert's time, so that a waiver
-     * acknowledges these requests but no later ones.
+     * Returns an objection that tells the operator about unacknowledged client requests, or empty if there are none.
+     * The operator acknowledges them by waiving the objection by its name. The name includes a timestamp, so that the
+     * waiver does not cover later requests.
      */
     Optional<StepObjection> findAlertObjection(String datacenter) {
         return alert.map(
@@ -160,8 +168,9 @@ record ClientActivityLog(
     }
 
     /**
-     * Clears the alert if the operator has waived it. Call this before adding a sample, because the operator has not
-     * seen that sample's requests.
+     * Clears the alert about unexpected client requests if the operator has acknowledged (waived) it. Call this before
+     * adding a new sample of the counters, so that the acknowledgement does not cover requests that the operator has
+     * not seen.
      */
     ClientActivityLog clearAlertIfWaived(String datacenter, StepContext context) {
         boolean isWaived = findAlertObjection(datacenter)

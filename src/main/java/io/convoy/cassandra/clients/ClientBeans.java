@@ -4,7 +4,10 @@ import io.convoy.cassandra.model.KnownTools;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Produces the {@link KnownTools} that planning and the client checks share. */
+/**
+ * Produces the {@link KnownTools} bean, with which planning and the checks for connected clients recognize operational
+ * tools such as Reaper.
+ */
 @Singleton
 final class ClientBeans {
 

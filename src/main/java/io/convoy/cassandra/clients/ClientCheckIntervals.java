@@ -3,17 +3,21 @@ package io.convoy.cassandra.clients;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The poll intervals and the quiet period that the client checks share. */
+/** The timing constants shared by the steps that check whether clients use a Cassandra datacenter. */
 final class ClientCheckIntervals {
 
     /** The poll interval while a check waits for the operator. */
     static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    /** The time without requests that a check requires if no periodic job is expected. */
+    /**
+     * How long a datacenter must receive no client requests to count as unused, in cases where no periodic job is
+     * expected to connect to it.
+     */
     static final Duration SHORT_QUIET_PERIOD = Duration.ofSeconds(10);
 
     /**
-     * The maximum time between samples. It is short enough to identify a client that connects for only a few minutes.
+     * The maximum time between two readings of the nodes' client lists. It is short enough to identify a client that
+     * connects for only a few minutes.
      */
     private static final Duration MAX_POLL_INTERVAL = Duration.ofMinutes(1);
 

@@ -24,14 +24,17 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
         down = Set.copyOf(down);
     }
 
-    /** Returns a sample without nodes. Compared with it, every request since a node's start counts as new. */
+    /**
+     * Returns a sample without nodes, to serve as a baseline. When a real sample is compared with it, every request
+     * since a node's start counts as new.
+     */
     static ClientSample empty(Instant taken) {
         return new ClientSample(taken, Map.of(), Map.of(), Set.of());
     }
 
     /**
-     * Returns a copy that keeps the previous counters of the nodes that could not be read, so that a later sample
-     * covers the gap.
+     * Returns a copy in which each node that could not be read keeps its counters from the previous sample. The
+     * requests that it served in the meantime are then counted when it can be read again.
      */
     ClientSample fillUnreadNodesFrom(ClientSample previousSample) {
         Map<String, NodeSample> mergedNodes = new TreeMap<>(previousSample.nodes);
@@ -40,7 +43,10 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
         return new ClientSample(taken, mergedNodes, unread, down);
     }
 
-    /** Returns the unread nodes that are not down and so may serve clients, each with the reason. */
+    /**
+     * Returns the nodes that could not be read although gossip does not report them as down, so they may be serving
+     * clients. The map goes from address to the reason for the failure.
+     */
     Map<String, String> unreadLiveNodes() {
         Map<String, String> reasonsByNode = new TreeMap<>(unread);
         reasonsByNode.keySet().removeAll(down);

@@ -30,7 +30,7 @@ record ConnectedClient(
         addresses = List.copyOf(addresses);
     }
 
-    /** Returns the name by which an operator waives this client. */
+    /** Returns the name that an operator gives to exclude (waive) this client from a run's checks. */
     String waiverName() {
         return "client:" + name;
     }

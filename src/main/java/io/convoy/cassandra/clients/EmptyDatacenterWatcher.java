@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Warns about clients that use a new datacenter between the replication of its first user keyspace and the end of its
- * verification. It does not stop the run: such clients miss rows until the rebuild has ended, so stopping would prolong
- * the harm.
+ * Warns about clients that use a new datacenter while its data is incomplete: from when the first user keyspace is
+ * replicated there until its rows have been verified against the old datacenter. It does not stop the run, because
+ * these clients miss rows until the rebuild has ended, so stopping would prolong the harm.
  */
 @Singleton
 final class EmptyDatacenterWatcher implements RunWatcher {
@@ -47,7 +47,8 @@ final class EmptyDatacenterWatcher implements RunWatcher {
                 Optional<Outcome> datacenterWarning = watchDatacenter(tracker, datacenter, context);
                 warning = warning.or(() -> datacenterWarning);
             } else if (!tracker.isVerified()) {
-                // A run that an earlier release started may be past the verification without having a log.
+                // The datacenter's data has been verified, so its clients are sampled a last time. A run started by an
+                // earlier Convoy release may have no client log.
                 tracker.findLog().ifPresent(log -> tracker.saveLog(addSample(log, datacenter, context)));
                 tracker.markVerified();
             }
@@ -105,8 +106,8 @@ final class EmptyDatacenterWatcher implements RunWatcher {
     }
 
     /**
-     * Returns the initial comparisons from a step index on. Comparisons with {@code again} follow the cutover and are
-     * left out.
+     * Returns the steps, from index {@code fromStep} on, that verify a new datacenter's data for the first time.
+     * Repeated verifications (marked {@code again}) come after the cutover and are left out.
      */
     private static Stream<VerifyDatacenter> listFirstVerifications(Position position, int fromStep) {
         return position.plan().steps().stream()

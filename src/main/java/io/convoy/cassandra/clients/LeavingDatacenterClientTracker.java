@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Tracks the clients of a datacenter that will be removed, from the proof that no client is left until its replicas are
- * withdrawn.
+ * Tracks the clients of a datacenter that will be removed. Tracking lasts from the {@code ProveNoClients} step, which
+ * checks that no client uses the datacenter, until it is removed from the keyspaces' replication.
  */
 final class LeavingDatacenterClientTracker {
 
@@ -34,7 +34,8 @@ final class LeavingDatacenterClientTracker {
     }
 
     /**
-     * Returns an objection for each application that is connected.
+     * Returns an objection (a reason why the step cannot proceed) for each application that is still connected to the
+     * datacenter.
      *
      * @param allowsIdlePools whether to ignore a client that sends only heartbeats, is also connected to another
      *     datacenter, and has a driver that keeps pools to all nodes. Any other idle client may be a forgotten job
@@ -62,7 +63,10 @@ final class LeavingDatacenterClientTracker {
                 .toList();
     }
 
-    /** Returns the log that starts with the last sample of the proof, if there is one. */
+    /**
+     * Returns the log of client activity since the {@code ProveNoClients} step found the datacenter unused, or empty if
+     * none is stored.
+     */
     Optional<ClientActivityLog> findLog() {
         return context.notes().find(logKey(), ClientActivityLog.class);
     }

@@ -10,15 +10,18 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Tracks the clients of a new datacenter in the run notes, from the replication of its first user keyspace until it has
- * been verified.
+ * Records, in the run's persistent notes, which clients use a new datacenter while its data is incomplete: from the
+ * replication of its first user keyspace until its rows have been verified against the old datacenter.
  */
 final class NewDatacenterClientTracker {
 
     private final String datacenter;
     private final StepContext context;
 
-    /** The run note that records that the datacenter was verified and is no longer watched. */
+    /**
+     * A marker, stored with the run, that the new datacenter's data has been verified, so its clients no longer need to
+     * be watched.
+     */
     record Verified(Instant at) {}
 
     NewDatacenterClientTracker(String datacenter, StepContext context) {
@@ -30,7 +33,10 @@ final class NewDatacenterClientTracker {
         return context.notes().find(logKey(), ClientActivityLog.class);
     }
 
-    /** Returns the stored log or a new one. In a new log, all requests since the nodes started count as new. */
+    /**
+     * Returns the stored log of the datacenter's client activity, or a new one. A new log has an empty baseline, so its
+     * first sample counts all requests since the nodes started.
+     */
     ClientActivityLog findOrCreateLog() {
         return findLog().orElseGet(() -> ClientActivityLog.startWith(ClientSample.empty(context.now())));
     }
@@ -46,8 +52,8 @@ final class NewDatacenterClientTracker {
     }
 
     /**
-     * Returns an objection for each connected client that has sent requests, and one for requests that the operator has
-     * not acknowledged.
+     * Returns the problems to report to the operator: one for each connected client that has sent requests to the new
+     * datacenter, and one for any requests that the operator has not acknowledged.
      */
     List<StepObjection> listObjections(ClientActivityLog log, Predicate<String> isActive) {
         Stream<StepObjection> clients = log.latest().distinctClients().stream()
@@ -66,8 +72,8 @@ final class NewDatacenterClientTracker {
     }
 
     /**
-     * Returns whether the run is rolling back before the datacenter was verified. Returns false for a run of an earlier
-     * release, which has no log to tell from.
+     * Returns whether the run is rolling back before the new datacenter's data was verified. Returns false for a run
+     * started by an earlier Convoy release, which did not record this.
      */
     boolean isRolledBackUnverified() {
         return context.direction() == RunState.Direction.BACK && findLog().isPresent() && !isVerified();

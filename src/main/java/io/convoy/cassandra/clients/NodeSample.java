@@ -33,8 +33,8 @@ record NodeSample(
     }
 
     /**
-     * Returns the state of the same process at its start. It keeps this sample's time, because the node's clock may
-     * differ from Convoy's.
+     * Returns a baseline with zero counters and no clients, as at the node's start. It keeps this sample's timestamp
+     * instead of using the node's start time, because the node's clock may differ from Convoy's.
      */
     NodeSample withZeroCounters() {
         return new NodeSample(taken, startMillis, Map.of(), Map.of(), Map.of(), 0, Map.of(), List.of());

@@ -19,9 +19,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Waits until a datacenter has been quiet for the step's quiet period. Quiet means that no application was connected at
- * any sample and that no node coordinated a request for an application's table, even for a short-lived client. {@link
- * ReturnedClientsGuard} continues from the last sample.
+ * Checks that clients have stopped using a datacenter, by waiting until it has been quiet for the period that the step
+ * specifies. Quiet means that no application was connected at any poll and that no node coordinated a request for an
+ * application's table, even for a short-lived client. The last counter values are stored, so that {@link
+ * ReturnedClientsGuard} can detect later requests.
  */
 @Singleton
 final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNoClientsHandler.Memory> {
@@ -29,11 +30,13 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
     private final ClientSampler sampler;
 
     /**
-     * The progress of the proof, stored between polls.
+     * The state that the wait for a datacenter without clients keeps between polls.
      *
-     * @param taken when the quiet period began
-     * @param requests unused; earlier releases stored their sample here, and their proof starts again
-     * @param hasUnknownSender whether the quiet period began with requests that no client explains
+     * @param taken when the current period without client activity began
+     * @param requests unused; earlier Convoy releases stored their counters here, and a step begun by one of them
+     *     starts its wait again
+     * @param hasUnknownSender whether the last requests before this period could not be attributed to a connected
+     *     client
      */
     record Memory(
             Instant taken,
@@ -105,8 +108,8 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
     }
 
     /**
-     * Returns the required quiet period. It is short in the rollback of a datacenter that was never verified, because
-     * no client or periodic job was directed there.
+     * Returns how long the datacenter must receive no client requests. The period is short when a rollback removes a
+     * new datacenter whose data was never verified, because no client or periodic job has been directed there.
      */
     private static Duration requiredQuietPeriod(ProveNoClients step, StepContext context) {
         return new NewDatacenterClientTracker(step.datacenter(), context).isRolledBackUnverified()

@@ -27,9 +27,9 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Checks that no client has returned to a datacenter since the proof that none was left. It compares the request
- * counters at the point of no return and before each user keyspace loses its replicas there. Days may have passed since
- * the proof, in which a periodic job can appear.
+ * Checks that no client has returned to a datacenter since the {@code ProveNoClients} step found it unused. Days may
+ * have passed since then, in which a periodic job can appear. The guard rereads the request counters at the point of no
+ * return and before each user keyspace loses its replicas in the datacenter.
  *
  * <p>This guard protects clients, whose requests would fail, rather than stored data.
  */
@@ -74,8 +74,8 @@ final class ReturnedClientsGuard implements DeletionGuard {
     private Optional<Outcome> checkDatacenter(String datacenter, Duration quietPeriod, StepContext context) {
         LeavingDatacenterClientTracker tracker = new LeavingDatacenterClientTracker(sampler, datacenter, context);
         Optional<ClientActivityLog> storedLog = tracker.findLog();
-        // No client was directed to a datacenter that was never verified. A client that uses it anyway misses rows
-        // until the rollback withdraws the replicas, so the guard must not delay that.
+        // A rollback may remove a new datacenter whose data was never verified. No client was directed there, and one
+        // that uses it anyway misses rows until the replicas are removed, so this check must not delay the removal.
         if (storedLog.isEmpty() && new NewDatacenterClientTracker(datacenter, context).isRolledBackUnverified()) {
             return Optional.empty();
         }
@@ -105,8 +105,9 @@ final class ReturnedClientsGuard implements DeletionGuard {
     }
 
     /**
-     * The end of the quiet period that the guard itself waits for if the proof step was overridden or ran in an earlier
-     * release.
+     * The time until which the guard waits to see that no client uses the datacenter. The guard waits itself if the
+     * {@code ProveNoClients} step stored no result, because an operator overrode it or an earlier Convoy release
+     * executed it.
      */
     record LateProof(Instant end) {
 
@@ -120,7 +121,10 @@ final class ReturnedClientsGuard implements DeletionGuard {
         }
     }
 
-    /** Returns the datacenters that the step gives up, each with its required quiet period. */
+    /**
+     * Returns the datacenters that must have no clients before this step, because it removes their replicas or is the
+     * point of no return. Each maps to the required time without client requests.
+     */
     private static Map<String, Duration> findQuietPeriods(Step step, Position position) {
         boolean isForward = position.direction() == RunState.Direction.FORWARD;
         Stream<ProveNoClients> proofs =

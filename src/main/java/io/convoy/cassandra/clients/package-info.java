@@ -1,5 +1,6 @@
 /**
- * Finds the clients that use a datacenter while it is still empty or about to leave. Every check compares two {@link ClientSample}s in a
+ * Finds the clients that use a Cassandra datacenter while it has no data yet or is about to be removed. Every check
+ * takes two readings of connections and request counters ({@link ClientSample}s) and evaluates their difference, a
  * {@link ClientActivity}.
  */
 @NullMarked

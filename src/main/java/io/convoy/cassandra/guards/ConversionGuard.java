@@ -22,9 +22,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Allows a conversion from SimpleStrategy that changes a keyspace's replicas only after a repair, and only if no hint
- * has been lost since that repair began. The new strategy may keep just one of a row's replicas, so that replica must
- * have every write.
+ * Guards the conversion of a keyspace from SimpleStrategy to NetworkTopologyStrategy when that moves replicas to other
+ * nodes. Only one of a row's current replicas may remain a replica, so each of them must have every write. The guard
+ * therefore requires a full repair, and that no hint has been lost since that repair began; otherwise it repairs again.
  */
 @Singleton
 final class ConversionGuard implements DeletionGuard {
@@ -43,8 +43,9 @@ final class ConversionGuard implements DeletionGuard {
     }
 
     /**
-     * Returns the repair that directly follows a replication change before any node has joined. Plans of every release
-     * have such a repair exactly if the change moves replicas.
+     * Returns the repair step that directly follows this replication change, if the change precedes the joining of the
+     * new datacenter. The repair identifies a risky change: plans of every Convoy release contain it exactly if the
+     * change moves replicas to other nodes.
      */
     private static Optional<RepairKeyspace> findRepairAfter(Step step, Position position) {
         if (!(step instanceof SetReplication change)
@@ -87,8 +88,8 @@ final class ConversionGuard implements DeletionGuard {
             if (!(outcome instanceof Outcome.Done)) {
                 return Optional.of(outcome);
             }
-            // If the nodes keep no hints, no repair stays valid, so the repair that has just ended is the best
-            // available proof.
+            // The next poll checks that no hint was lost during the repair. If the nodes store no hints, that check can
+            // never pass, so the finished repair is accepted.
             if (currentSnapshot.keepsHints()) {
                 return Optional.of(Outcome.waiting(
                         "Keyspace " + repair.keyspace() + " was repaired; the marks are read again", Duration.ZERO));

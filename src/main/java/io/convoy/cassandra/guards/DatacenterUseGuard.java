@@ -31,9 +31,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Prevents a node from leaving or being deleted while a keyspace has replicas in its datacenter, for example a keyspace
- * that was created during the run. It also guards the point of no return against keyspaces that no later step removes
- * from the old datacenter.
+ * Prevents a node from being decommissioned or deleted while a keyspace has replicas in its datacenter, for example a
+ * keyspace that was created during the run. It also stops the run at the point of no return if a keyspace has replicas
+ * in the old datacenter that no later step removes.
  */
 @Singleton
 final class DatacenterUseGuard implements DeletionGuard {

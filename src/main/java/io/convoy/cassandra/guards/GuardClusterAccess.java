@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The cluster operations that the deletion guards need: reads of the cluster's state, and polls of long-running
- * comparisons and repairs. A failed read throws.
+ * The cluster operations for the guards, which are safety checks that run before replicas or nodes are removed. They
+ * read the cluster's state, and drive long-running repairs and data comparisons between datacenters. A failed read
+ * throws.
  */
 interface GuardClusterAccess {
 
@@ -51,13 +52,22 @@ interface GuardClusterAccess {
 
     HintLossSnapshot readHintLossSnapshot(Cluster cluster, List<String> addresses, Instant now);
 
-    /** Returns whether a replica can miss a write to the keyspace without a {@link HintLossSnapshot} showing it. */
+    /**
+     * Returns whether a replica can miss a write to the keyspace without a {@link HintLossSnapshot} showing a lost
+     * hint. This is the case for counters, materialized views and tables whose hints expire quickly.
+     */
     boolean canMissWritesUndetected(Cluster cluster, String keyspace);
 
-    /** Polls a comparison once. When the comparison is done, it has stored its {@link HintLossSnapshot}. */
+    /**
+     * Starts or advances the comparison of rows between two datacenters, and returns its current outcome. A finished
+     * comparison has stored a {@link HintLossSnapshot}, against which later restarts and lost hints are detected.
+     */
     Outcome pollComparison(VerifyDatacenter comparison, StepContext context);
 
-    /** Polls a repair once. When the repair is done, it has stored its {@link RepairBaseline}. */
+    /**
+     * Starts or advances the repair of a keyspace, and returns its current outcome. A finished repair has stored a
+     * {@link RepairBaseline}, against which hints lost since its start are detected.
+     */
     Outcome pollRepair(RepairKeyspace repair, StepContext context);
 
     /** Returns the index of the last step of the plan that the run has started, in either direction. */

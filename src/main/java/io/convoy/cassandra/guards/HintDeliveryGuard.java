@@ -21,12 +21,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Allows a datacenter to give up replicas only when its nodes hold no hints for another datacenter. Each such hint is a
- * write that the remaining datacenter lacks, even though no hint was lost and the last comparison therefore counts as
- * valid.
+ * Blocks the removal of a datacenter's replicas while its nodes hold hints for another datacenter. Each pending hint is
+ * a write that the remaining datacenter does not have yet. {@link ReplicaComparisonGuard} alone is not enough, because
+ * it trusts an earlier comparison of the datacenters' rows as long as no hint was lost, and a pending hint is not lost.
  *
- * <p>Guards run in the alphabetical order of their class names, so hints are delivered before {@link
- * ReplicaComparisonGuard} compares.
+ * <p>Guards run in the alphabetical order of their class names, so hints are delivered before that guard compares rows.
  */
 @Singleton
 final class HintDeliveryGuard implements DeletionGuard {
@@ -61,7 +60,7 @@ final class HintDeliveryGuard implements DeletionGuard {
             return Optional.empty();
         }
         Ring ring = clusterAccess.readReplicaLayout(context.cluster()).ring();
-        // Nodes that are down are skipped here, because ReplicaComparisonGuard objects to them.
+        // Nodes that are down are skipped here, because ReplicaComparisonGuard already blocks the step for them.
         List<String> downAddresses = clusterAccess.listDownNodes(context.cluster(), ring).stream()
                 .map(Peer::address)
                 .toList();

@@ -35,8 +35,8 @@ import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Gives the deletion guards access to real nodes. It polls the comparison and repair handlers with a step memory that
- * is stored in the run notes.
+ * Implements the cluster operations of the pre-deletion safety checks against real nodes. For a data comparison or a
+ * repair it calls the normal step handler, and keeps that handler's state between polls in the run's persistent notes.
  */
 @Singleton
 final class LiveGuardClusterAccess implements GuardClusterAccess {

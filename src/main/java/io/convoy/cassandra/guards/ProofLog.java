@@ -6,10 +6,16 @@ import io.convoy.execution.run.StepContext;
 import java.time.Instant;
 import java.util.List;
 
-/** Collects the proofs for all keyspaces that leave a datacenter into one table of the evidence. */
+/**
+ * Records, for each keyspace, why it was safe to remove its replicas from a datacenter. The entries of one datacenter
+ * form one table in the run's evidence report.
+ */
 final class ProofLog {
 
-    /** The evidence text that lists what hint loss snapshots, called marks in the evidence, cannot detect. */
+    /**
+     * A caveat for the run's evidence report: the kinds of write loss that Convoy cannot detect. The text uses "marks"
+     * for snapshots of the nodes' start times and lost-hint counters.
+     */
     static final String HINT_ASSUMPTION =
             "The marks do not show hinted handoff or replication that was switched off and on again between two marks, or files that were lost on a running node. Hints that were truncated or whose delivery is paused may go unnoticed.";
 

@@ -21,16 +21,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Allows a keyspace to give up replicas in one datacenter only while a comparison with the other datacenter is valid.
- * This applies forwards and in a rollback.
+ * Blocks the removal of a keyspace's replicas from a datacenter unless the remaining datacenter is known to have the
+ * same data. The plan compares the rows of both datacenters, but a write may have been missed since then. The guard
+ * applies both forwards and in a rollback.
  *
  * <ol>
- * <li>A node that is down cannot report lost hints, so the operator must start it or accept its loss.
- * <li>The last comparison is valid if no node was restarted and no hint was lost since it began. Hints do not cover
- * counters, views and tables with short-lived hints; for these, the leaving datacenter must also have coordinated no
- * write since then.
- * <li>Otherwise the guard compares again. It repeats the comparison if the leaving datacenter meanwhile took writes
- * that may have been missed.
+ * <li>A node that is down cannot report lost hints, so the operator must start it or accept the loss of its writes.
+ * <li>The last comparison is still valid if no node was restarted and no hint was lost since it began, because hints
+ * then cover every missed write. They do not cover counters, views and tables with short-lived hints; for these, the
+ * datacenter being removed must also have coordinated no write since then.
+ * <li>Otherwise the guard compares the rows again. It repeats this if the datacenter being removed meanwhile took
+ * writes that may have been missed.
  * </ol>
  */
 @Singleton
@@ -140,8 +141,8 @@ final class ReplicaComparisonGuard implements DeletionGuard {
     }
 
     /**
-     * Returns whether the leaving datacenter has more undelivered hints than at the comparison. The count is ignored
-     * while a node is down, because hints for that node stay undelivered too.
+     * Returns whether the datacenter being removed has more undelivered hints now than when the datacenters' rows were
+     * last compared. Returns false while a node is down, because the hints for that node raise the count too.
      */
     private static boolean hasMissingHints(
             ReplicaRemoval removal, HintLossSnapshot baseline, HintLossSnapshot currentSnapshot, List<Peer> downNodes) {

@@ -22,11 +22,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The removal of one keyspace's replicas from one of two datacenters that the plan compares: from the old one after the
- * point of no return, or from the new one in a rollback.
+ * The removal of one keyspace's replicas from a datacenter: from the old one after the point of no return, or from the
+ * new one in a rollback.
  *
- * @param replicasLeft the number of replicas in the leaving datacenter after the step
- * @param initialComparison the plan's first comparison of the keyspace
+ * @param replicasLeft the replication factor in the leaving datacenter after the step
+ * @param initialComparison the plan's first step that compares the keyspace's rows between the two datacenters
  */
 record ReplicaRemoval(
         String keyspace,
@@ -35,7 +35,10 @@ record ReplicaRemoval(
         int replicasLeft,
         VerifyDatacenter initialComparison) {
 
-    /** Lists the removals of a step according to the plan alone, without reading the cluster. */
+    /**
+     * Lists the keyspaces and datacenters from which the step removes replicas, according to the plan alone and without
+     * reading the cluster.
+     */
     static List<ReplicaRemoval> listPlanned(Step step, Position position) {
         boolean isRollback = position.direction() == Direction.BACK;
         boolean changesReplicas =
@@ -87,8 +90,9 @@ record ReplicaRemoval(
     }
 
     /**
-     * Lists the removals that have not happened yet and that need a proof. A rollback needs none for a datacenter that
-     * was never verified: it differs from its source anyway, and no client was directed there.
+     * Lists the step's replica removals that have not happened yet and that require a check that the remaining
+     * datacenter has all data. A rollback needs no check to remove a new datacenter whose data was never verified: it
+     * differs from the old one anyway, and no client was directed there.
      */
     static List<ReplicaRemoval> listPending(
             Step step, Position position, StepContext context, GuardClusterAccess clusterAccess) {
@@ -117,12 +121,18 @@ record ReplicaRemoval(
                         && comparison.datacenter().equals(initialComparison.datacenter()));
     }
 
-    /** Joins the distinct values of one property of the removals with {@code +}, for use in the name of a loss. */
+    /**
+     * Joins the distinct keyspace or datacenter names of the removals with {@code +}. The result becomes part of the
+     * name by which an operator accepts a possible data loss.
+     */
     static String joinNames(List<ReplicaRemoval> removals, Function<ReplicaRemoval, String> property) {
         return removals.stream().map(property).distinct().sorted().collect(Collectors.joining("+"));
     }
 
-    /** Returns the objection for a node that is down and so cannot report which writes it holds. */
+    /**
+     * Describes the data that may be lost if replicas are removed while this node is down: writes that it holds and
+     * that have not reached the remaining datacenter.
+     */
     static StepObjection describeNodeLoss(Peer node) {
         return StepObjection.loss(
                 "node",
@@ -140,8 +150,10 @@ record ReplicaRemoval(
     }
 
     /**
-     * Returns a comparison of this keyspace alone: a full one, or one that is limited to what lost hints and restarts
-     * require.
+     * Returns a step that compares this keyspace's rows between the two datacenters.
+     *
+     * @param isFull whether to repeat the whole initial comparison, rather than only the part that lost hints and node
+     *     restarts have made necessary
      */
     VerifyDatacenter toComparison(boolean isFull) {
         return new VerifyDatacenter(

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Prevents a step from overwriting a replication change that was made outside the run, because replicas that the plan
- * does not know would be removed without a comparison. It also refuses a change to or from SimpleStrategy while new
- * nodes are in the ring.
+ * Prevents a step from overwriting a change to a keyspace's replication that was made outside the run. The step would
+ * remove replicas that the plan does not know, without checking that other nodes have their data. The guard also
+ * refuses a change to or from SimpleStrategy while new nodes are in the ring.
  */
 @Singleton
 final class ReplicationDriftGuard implements DeletionGuard {

@@ -1,6 +1,6 @@
 /**
- * The guards that repeat their proofs before replicas or nodes of a Cassandra cluster are removed. Start with {@link
- * ReplicaComparisonGuard}.
+ * Safety checks (guards) that verify again, immediately before replicas or nodes of a Cassandra cluster are removed,
+ * that no data will be lost. Start with {@link ReplicaComparisonGuard}.
  */
 @NullMarked
 package io.convoy.cassandra.guards;

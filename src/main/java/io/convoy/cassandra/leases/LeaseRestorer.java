@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** A kind of lease that is stored in {@link Leases}. All settings of one run are restored together. */
+/**
+ * The base class for restoring one kind of setting that a run changed temporarily, such as stream limits. Each original
+ * value is stored in {@link Leases} as a lease. All settings of one run are restored together.
+ */
 public abstract class LeaseRestorer implements LeaseKind<List<Lease>> {
 
     protected final Leases leases;
@@ -20,10 +23,16 @@ public abstract class LeaseRestorer implements LeaseKind<List<Lease>> {
         this.description = description;
     }
 
-    /** Selects the leases of this kind. */
+    /**
+     * Returns those leases (records of temporarily changed settings) whose setting this class is responsible for
+     * restoring.
+     */
     public abstract List<Lease> selectOwnLeases(List<Lease> candidates);
 
-    /** Restores the original values and releases the leases, as far as their nodes or tools can be reached. */
+    /**
+     * Restores the original values of temporarily changed settings and deletes their lease records. A lease is kept if
+     * its node or tool cannot be reached.
+     */
     public abstract void restoreSettings(Cluster cluster, List<Lease> heldLeases);
 
     @Override

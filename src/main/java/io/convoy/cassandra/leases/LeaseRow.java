@@ -9,7 +9,7 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.util.UUID;
 
-/** A row of {@code cassandra_lease}. */
+/** A row of {@code cassandra_lease}: the original value of a setting that a run has changed temporarily. */
 @Entity
 @Table(name = "cassandra_lease")
 @IdClass(LeaseRow.Key.class)

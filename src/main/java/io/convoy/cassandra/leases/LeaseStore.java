@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Stores leases in PostgreSQL. Each call commits its own transaction, so that a lease is durable before the setting is
- * changed.
+ * Stores leases, the original values of temporarily changed settings, in PostgreSQL. Each call commits its own
+ * transaction, so that the original value is durable before the setting is changed.
  */
 @ApplicationScoped
 class LeaseStore implements PanacheRepositoryBase<LeaseRow, LeaseRow.Key>, Leases {

@@ -55,8 +55,9 @@ final class NodeStreamLimits {
     }
 
     /**
-     * Writes one limit. The MBeans accept only integers, so a fractional value, such as the old default of 200 Mbit/s,
-     * is written in Mbit/s.
+     * Writes one stream limit. The MBeans accept only integers, so a limit that is not a whole number of MiB/s is
+     * written to the Mbit/s attribute instead, where one exists. An example is Cassandra's old default of 200 Mbit/s,
+     * which is 23.84 MiB/s.
      */
     private static void writeLimit(MBeanServerConnection beans, String name, double mebibytes)
             throws IOException, JMException {

@@ -101,7 +101,8 @@ public class RebuildStreamThrottle extends LeaseRestorer {
         changes.entrySet()
                 .removeIf(limit -> isSame(limit.getValue(), currentLimits.getOrDefault(limit.getKey(), -1.0)));
         if (!changes.isEmpty()) {
-            // The leases are kept until the step ends, because client latency may rise again at any time.
+            // The original limits stay recorded until the step ends, even if the throttle is relaxed, because client
+            // latency may rise again at any time.
             leases.acquireLeases(cluster, createMissingLeases(run, node, originalLimits, targetLimits, heldLeases));
             limits.writeLimits(changes);
         }
@@ -129,7 +130,10 @@ public class RebuildStreamThrottle extends LeaseRestorer {
         return Math.abs(first - second) < TOLERANCE;
     }
 
-    /** Restores all stream limits that are still leased on the cluster's nodes. */
+    /**
+     * Restores the original value of every stream limit that Convoy has changed on the cluster's nodes and not yet
+     * restored.
+     */
     public void restoreAllSettings(Cluster cluster) {
         lastCheckNanos.remove(cluster.name());
         List<Lease> heldLeases = selectOwnLeases(leases.listLeases(cluster.name()));

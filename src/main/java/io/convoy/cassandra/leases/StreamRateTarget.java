@@ -8,15 +8,18 @@ import java.util.Optional;
 /**
  * The rate at which old nodes may currently stream to new ones.
  *
- * @param plannedMebibytes the rate in MiB/s that the plan specifies, if any
- * @param share the fraction of the full rate that the clients currently tolerate
+ * @param plannedMebibytes the full rate in MiB/s that the plan specifies, if any
+ * @param share the fraction of the full rate to use: 1, or 0.5 or 0.25 while client latency is high
  */
 record StreamRateTarget(Optional<Long> plannedMebibytes, double share) {
 
     private static final int FULL_RATE_CONCURRENCY = 4;
     private static final int HALF_RATE_CONCURRENCY = 2;
 
-    /** Cassandra's default limit in MiB/s. It is the full rate for an unlimited node that must be slowed down. */
+    /**
+     * Cassandra's default stream limit in MiB/s. If a node has no limit and the plan specifies none, throttling takes a
+     * fraction of this value.
+     */
     private static final double DEFAULT_MEBIBYTES = 24;
 
     static StreamRateTarget of(Optional<Long> bytesPerSecond, AdaptiveConcurrencyLimit concurrencyLimit) {

@@ -65,8 +65,8 @@ public final class CassandraConnections implements AutoCloseable {
     }
 
     /**
-     * Opens separate connections to an untrusted cluster, without Convoy's own superuser login. The caller must close
-     * them.
+     * Opens separate connections for reading a cluster at a user-supplied address. They never log in as Convoy's own
+     * superuser, so that its password cannot leak to that address. The caller must close them.
      */
     public ClusterConnections openForDiscovery(Cluster cluster) {
         return openConnections(cluster, logins::listUntrustedLogins);

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses the logins that Convoy tries on a cluster. Convoy's own superuser comes first, because the role {@code
- * cassandra} is read at QUORUM and is locked out when a datacenter is gone. The inventory's credentials are used until
- * that superuser exists.
+ * Chooses the logins that Convoy tries on a cluster. It first tries the superuser role that it creates for itself,
+ * because Cassandra reads the default role {@code cassandra} at QUORUM, so that role cannot log in when a datacenter is
+ * gone. The inventory's credentials are used until Convoy's role exists.
  */
 public final class CassandraLogins {
 
@@ -32,9 +32,9 @@ public final class CassandraLogins {
     /**
      * Creates the login provider.
      *
-     * @param wasEverApproved whether a plan of the cluster has ever been approved; the superuser's password is sent
-     *     only then, because an import alone can name any address
-     * @param platforms supplies the logins of clusters whose inventory has none
+     * @param wasEverApproved whether a plan of the cluster has ever been approved. Only then is the password of
+     *     Convoy's own superuser sent to it, because an unreviewed inventory entry could point to any address.
+     * @param platforms looks up the login on the cluster's platform, such as Kubernetes, if the inventory has none
      */
     public CassandraLogins(
             CredentialResolver credentials,

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The timeouts and jump commands for connections to Cassandra nodes. */
+/**
+ * The timeouts for connections to Cassandra nodes, and the external commands (such as {@code ssh -W}) that tunnel to
+ * their JMX ports.
+ */
 @ConfigMapping(prefix = "convoy.cassandra.nodes")
 public interface CassandraSettings {
 

@@ -35,7 +35,8 @@ public final class ClusterConnections implements AutoCloseable {
     /**
      * Creates the holder without opening any connection.
      *
-     * @param platformEndpoints supplies the nodes that the platform knows; used only if no other node responds
+     * @param platformEndpoints supplies the nodes that the cluster's platform, such as Kubernetes, lists; used only if
+     *     no other node responds
      */
     ClusterConnections(
             Cluster cluster,
@@ -54,8 +55,8 @@ public final class ClusterConnections implements AutoCloseable {
     }
 
     /**
-     * Returns a CQL session to any node that responds. It tries known members, contact points, the inventory's nodes
-     * and finally the platform's nodes.
+     * Returns a CQL session to any node that responds. It tries, in this order, the ring members seen so far, the
+     * contact points, the nodes in the inventory, and the nodes that the cluster's platform (such as Kubernetes) lists.
      */
     public CqlNode connectToAnyNode() {
         Map<Endpoint, String> failures = new LinkedHashMap<>();
@@ -104,7 +105,8 @@ public final class ClusterConnections implements AutoCloseable {
     }
 
     /**
-     * Returns the consistency levels that clients use on these nodes. Rates are known only from the second sample on.
+     * Returns the consistency levels that clients use on these nodes. Request rates are the difference between two
+     * readings of the nodes' counters, so the first call returns only totals.
      */
     public ClientConsistencyUsage sampleClientUsage(Collection<String> nodes, Executor executor) {
         return requestSampler.sampleIfDue(

@@ -36,8 +36,8 @@ final class ConsistencyLevelSampler {
     }
 
     /**
-     * Returns whether both samples contain every node. Nodes may join, and a new node has no counters before its first
-     * request.
+     * Returns whether the last two samples both contain every node, so that request rates can be computed for all of
+     * them. A node may be missing because it has just joined or has no counters before its first request.
      */
     private boolean isComparable(Collection<String> nodes) {
         Sample older = previousSample;

@@ -58,8 +58,9 @@ public final class ContactPoints {
     }
 
     /**
-     * Guesses the endpoint of a node whose port the ring has not reported yet. A new node is assumed to use the port in
-     * its provisioning order, and any other node the port of the contact points.
+     * Guesses the CQL endpoint of a node whose port the ring has not reported yet. A node that the migration adds is
+     * assumed to use the {@code native_transport_port} configured for new nodes, and any other node the port of the
+     * contact points.
      */
     private Endpoint presumedEndpoint(String address) {
         boolean isTargetNode = cluster.target().stream()

@@ -16,8 +16,9 @@ public final class CredentialResolver {
      * Creates a resolver.
      *
      * @param environment returns the value of an environment variable, or null
-     * @param trustedReferences the references from the server's own configuration; they bypass the access rules in
-     *     {@link #findSecret}, but not when an inventory names them as a login
+     * @param trustedReferences the secret references from the server's own configuration. {@link #findSecret} reads
+     *     them without checking the {@code convoy.secrets} allowlist; the allowlist still applies if an inventory names
+     *     one of them as a login.
      */
     public CredentialResolver(UnaryOperator<String> environment, Set<SecretReference> trustedReferences) {
         this.environment = environment;

@@ -114,8 +114,9 @@ public final class JmxNode implements AutoCloseable {
     }
 
     /**
-     * Starts an operation like {@link #startOperation}, but waits without a time limit for its result, because the node
-     * keeps no record of it. The future fails if the node rejects the call or the response is lost.
+     * Starts a long JMX operation on its own connection, like {@link #startOperation}. Unlike that method, it waits for
+     * the return value without a time limit, because the node does not store the value for a later query. The future
+     * fails if the node rejects the call or the response is lost.
      */
     <T> Future<T> startOperationForResult(JmxCall<T> jmxCall) {
         return executor.submit(() -> UntrustedJmx.callFiltered(() -> {

@@ -8,8 +8,8 @@ import java.time.Instant;
  * The exponential backoff for a node whose last calls have all failed.
  *
  * @param failures the number of consecutive failures
- * @param retryAt the time before which nothing new is started on the node; gossip needs about 20 seconds to notice that
- *     a source is down
+ * @param retryAt the time before which no new operation is started on the node. An immediate retry could fail again,
+ *     because gossip needs about 20 seconds to notice that a node to stream from is down.
  * @param cause the cause of the last failure
  */
 public record NodeBackoff(

@@ -35,7 +35,10 @@ public final class NodeLocalTables {
         this.node = node;
     }
 
-    /** Returns the running and finished streams of the last days. Versions before 4.1 do not report streams. */
+    /**
+     * Returns the node's running streams and those that finished in the last days. Cassandra versions before 4.1 do not
+     * report streams.
+     */
     public List<StreamPlan> readStreams() {
         return node.queryRows("SELECT * FROM system_views.streaming").stream()
                 .map(StreamPlan::of)
@@ -55,7 +58,10 @@ public final class NodeLocalTables {
                 .anyMatch(row -> "verify".equalsIgnoreCase(row.getString("kind")));
     }
 
-    /** Returns the rows of {@code system_views.settings}. They may contain passwords, because 4.1 redacts nothing. */
+    /**
+     * Returns the rows of {@code system_views.settings}. They may contain passwords, because Cassandra 4.1 redacts
+     * nothing.
+     */
     public Map<String, Optional<String>> readSettings() {
         return node.queryRows("SELECT name, value FROM system_views.settings").stream()
                 .collect(Collectors.toMap(

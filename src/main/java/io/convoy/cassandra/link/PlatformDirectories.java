@@ -32,7 +32,10 @@ public record PlatformDirectories(List<PlatformNodeDirectory> directories) {
                 .findFirst();
     }
 
-    /** Returns a socket factory that reaches a node's loopback ports through the platform that runs the node. */
+    /**
+     * Returns a socket factory that reaches a node's loopback ports through the port forwarding of the platform that
+     * runs it, such as Kubernetes.
+     */
     HostSockets createPortForwarder(Cluster cluster, String address) {
         return port -> {
             for (PlatformNodeDirectory directory : directories) {

@@ -17,8 +17,8 @@ import io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The five Netty threads that all CQL sessions share. The driver would otherwise start as many for each session, and
- * Convoy has one session per node.
+ * Provides five Netty threads that all CQL sessions share. The driver would otherwise start separate threads for each
+ * session, and Convoy has one session per node.
  */
 final class SharedNettyOptions implements NettyOptions, AutoCloseable {
 

@@ -15,7 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Stores the latest comparison baseline of each keyspace and datacenter in PostgreSQL. */
+/**
+ * Stores in PostgreSQL, for each keyspace and datacenter, the nodes' hint counters from the start of the last
+ * successful row comparison between datacenters. Later counters are checked against this baseline to tell whether a
+ * write may have been lost since.
+ */
 @ApplicationScoped
 class ComparisonBaselineStore implements PanacheRepositoryBase<MarkRow, MarkRow.Key>, ComparisonBaselines {
 

@@ -5,12 +5,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Stores the baseline of each successful comparison: the {@link HintLossSnapshot} that was taken when the comparison
- * began.
+ * Stores a baseline for each successful comparison of a keyspace's rows between two datacenters. The baseline is the
+ * {@link HintLossSnapshot} (node start times and hint counters) from when the comparison began. A later snapshot shows
+ * against it whether a write may have been lost since.
  */
 public interface ComparisonBaselines {
 
-    /** Returns the oldest baseline of these keyspaces, or empty if one of them has none. */
+    /**
+     * Returns the oldest of the hint counter snapshots that were taken when these keyspaces were last compared between
+     * datacenters. Returns empty if one of the keyspaces has no snapshot.
+     */
     Optional<HintLossSnapshot> findOldestBaseline(ClusterName cluster, String datacenter, Set<String> keyspaces);
 
     void saveBaseline(ClusterName cluster, String datacenter, Set<String> keyspaces, HintLossSnapshot snapshot);

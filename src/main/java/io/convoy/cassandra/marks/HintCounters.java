@@ -9,8 +9,9 @@ import java.util.Map;
 import javax.management.ObjectName;
 
 /**
- * The number of hints that each node of a datacenter has written since it started. A node lists a new hint only after
- * flushing it, so an empty list of pending hints is proof only if these counters have been unchanged for a while.
+ * The number of hints that each node of a datacenter has written since it started. A node lists a new hint as pending
+ * only after flushing it. An empty list therefore shows that all hints were delivered only if these counters have been
+ * unchanged for a while.
  *
  * @param written the counters by node address
  * @param since when these values were first read
@@ -34,8 +35,9 @@ public record HintCounters(Map<String, Long> written, Instant since) {
     }
 
     /**
-     * Returns the counters with the time since which they have been unchanged. They are stored in the run notes, so
-     * that a later step need not wait again.
+     * Records the nodes' current counts of written hints, and returns them with the time since which they have been
+     * unchanged. The result is stored with the run, so that a later step that also needs stable counts does not have to
+     * wait again.
      */
     public static HintCounters trackCounters(StepContext context, String datacenter, Map<String, Long> written) {
         String key = "hint-counters/" + datacenter;
@@ -47,7 +49,10 @@ public record HintCounters(Map<String, Long> written, Instant since) {
         return counters;
     }
 
-    /** Returns whether every written hint has had enough time to be listed as pending. */
+    /**
+     * Returns whether every hint that the nodes have written has had time to be flushed, so that it appears in {@code
+     * system_views.pending_hints} unless it was delivered.
+     */
     public boolean areAllListed(Instant now) {
         return written.values().stream().allMatch(count -> count == 0) || !now.isBefore(since.plus(LISTING_DELAY));
     }

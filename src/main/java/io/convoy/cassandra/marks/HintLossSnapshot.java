@@ -10,16 +10,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The counters of all nodes at one moment that reveal whether writes can have been lost. Evidence texts call it a mark.
- * A replica that misses a write later receives it as a hint, unless the coordinator keeps no hints, has stopped storing
- * hints for that replica (which it counts), or was restarted.
+ * The start times and hint counters of all nodes at one moment. Two snapshots show whether a replica may have
+ * permanently missed a write between them. A replica normally receives a missed write later as a hint, unless the
+ * coordinator has hints disabled, has stopped storing hints for that replica (which it counts), or was restarted. Run
+ * reports and the database call a snapshot a "mark".
  *
  * @param startTimes the start time of each node's process, by host id; nodes that did not respond are left out
  * @param lostHints the number of hints that were not stored for a node, by its address
  * @param keepsHints whether every node stores hints
- * @param writes the number of coordinated writes, by {@link #writesKey}; empty in snapshots of older releases
+ * @param writes the number of coordinated writes, by {@link #writesKey}; empty in snapshots of older Convoy releases
  * @param undelivered hints written minus hints delivered, by the datacenter that wrote them; empty in snapshots of
- *     older releases
+ *     older Convoy releases
  */
 public record HintLossSnapshot(
         Instant at,
@@ -45,8 +46,9 @@ public record HintLossSnapshot(
     }
 
     /**
-     * Returns the nodes that may have missed a write since an earlier snapshot, or an empty Optional if any node may
-     * have.
+     * Returns the addresses of the nodes for which hints were dropped since an earlier snapshot, so that they may lack
+     * writes. Returns an empty Optional if any node may lack writes, because a node was restarted or does not store
+     * hints.
      */
     public Optional<Set<String>> findNodesMissingWritesSince(HintLossSnapshot earlier) {
         if (!keepsHints || !earlier.keepsHints || !startTimes.equals(earlier.startTimes)) {
@@ -81,9 +83,9 @@ public record HintLossSnapshot(
     }
 
     /**
-     * Returns whether the datacenter has more undelivered hints than in the earlier snapshot. If it lists no pending
-     * hints, they have expired, were truncated, or are in the open file of a node whose delivery is paused, which
-     * Cassandra does not list.
+     * Returns whether the number of hints that the datacenter has written but not delivered has grown since the earlier
+     * snapshot. This reveals hints that Cassandra does not list as pending: those that expired, were truncated, or are
+     * in the open file of a node whose hint delivery is paused.
      */
     public boolean hasMoreUndeliveredHints(HintLossSnapshot earlier, String datacenter) {
         return countUndelivered(datacenter) > earlier.countUndelivered(datacenter);
@@ -94,8 +96,9 @@ public record HintLossSnapshot(
     }
 
     /**
-     * Returns a copy whose counts of undelivered hints do not exceed those of the earlier snapshot. A comparison that
-     * relied on that snapshot has not checked the writes of hints that went missing since.
+     * Returns a copy whose counts of undelivered hints do not exceed those of the earlier snapshot. It serves as the
+     * new baseline after a partial row comparison based on that snapshot. Such a comparison skips the writes of hints
+     * that have gone undelivered since, so they must still show as an increase later.
      */
     public HintLossSnapshot withUndeliveredCappedAt(HintLossSnapshot earlier) {
         Map<String, Long> lowest = new HashMap<>(undelivered.orElse(Map.of()));
@@ -104,8 +107,9 @@ public record HintLossSnapshot(
     }
 
     /**
-     * Returns a copy without the nodes whose loss an operator has accepted. Their share of a sum is unknown and could
-     * hide as many later events on other nodes, so the sums are reset to zero if the snapshot included these nodes.
+     * Returns a copy without the given nodes, which are down and whose loss an operator has accepted. The counts of
+     * lost hints and of writes are sums over all nodes, and the unknown share of the removed nodes could mask later
+     * increases on the remaining ones. If this snapshot included the nodes, these sums are therefore reset to zero.
      */
     public HintLossSnapshot withoutNodes(Collection<String> hostIds, Collection<String> addresses) {
         Map<String, Long> remainingStartTimes = new HashMap<>(startTimes);

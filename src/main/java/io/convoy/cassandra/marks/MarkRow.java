@@ -8,8 +8,8 @@ import jakarta.persistence.Table;
 import java.io.Serializable;
 
 /**
- * A row of {@code cassandra_mark}, which stores the {@link HintLossSnapshot} from the start of a keyspace's last
- * successful comparison.
+ * A row of {@code cassandra_mark}. It stores the {@link HintLossSnapshot} (node start times and hint counters) from
+ * when a keyspace's rows were last successfully compared between datacenters.
  */
 @Entity
 @Table(name = "cassandra_mark")

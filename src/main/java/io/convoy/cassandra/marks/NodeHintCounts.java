@@ -95,8 +95,8 @@ public record NodeHintCounts(
     }
 
     /**
-     * Returns the number of delivered hints. The metric exists only after the node has loaded its class, which may be
-     * at the first delivery.
+     * Returns the number of hints that the node has delivered. Cassandra may register the metric only at the first
+     * delivery, so a missing metric counts as 0.
      */
     private static long countDelivered(JmxNode node) {
         return node.call(beans -> beans.isRegistered(HINTS_SUCCEEDED)

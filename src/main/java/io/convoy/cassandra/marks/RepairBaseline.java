@@ -4,7 +4,9 @@ import io.convoy.execution.notes.RunNotes;
 import java.util.Optional;
 
 /**
- * The run note that holds the {@link HintLossSnapshot} from the start of the last repair of a SimpleStrategy keyspace.
+ * The nodes' hint counters from the start of the last repair of a SimpleStrategy keyspace, stored with the run.
+ * Comparing them with a later {@link HintLossSnapshot} shows whether a replica may have missed a write since the
+ * repair.
  *
  * @param begun the snapshot that was taken when the repair began
  * @param isComplete whether the repair has succeeded
@@ -20,7 +22,10 @@ public record RepairBaseline(HintLossSnapshot begun, boolean isComplete) {
                 .ifPresent(repair -> notes.put(noteKey(keyspace), new RepairBaseline(repair.begun, true)));
     }
 
-    /** Returns the snapshot from the start of the keyspace's last repair, if that repair has succeeded. */
+    /**
+     * Returns the nodes' hint counters from the start of the keyspace's last repair, or empty unless that repair has
+     * succeeded.
+     */
     public static Optional<HintLossSnapshot> findComplete(RunNotes notes, String keyspace) {
         return notes.find(noteKey(keyspace), RepairBaseline.class)
                 .filter(RepairBaseline::isComplete)

@@ -19,7 +19,7 @@ public record CassandraVersion(int major, int minor) {
         return new CassandraVersion(Integer.parseInt(matcher.group(1)), minor == null ? 0 : Integer.parseInt(minor));
     }
 
-    /** Returns the explanation of why a version before 4.1 is not supported. */
+    /** Returns the message that explains why Convoy does not support a Cassandra version before 4.1. */
     static String describeTooOld(String version) {
         return "Cassandra " + version
                 + " does not report its streams (system_views.streaming came with 4.1), so Convoy could"

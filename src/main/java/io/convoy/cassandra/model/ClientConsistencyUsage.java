@@ -7,12 +7,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The consistency levels and lightweight transactions that a cluster's clients use, derived from the nodes' counters.
+ * The consistency levels and lightweight transactions that a cluster's clients use, derived from two samples of the
+ * nodes' request counters.
  *
- * @param interval the time between the two compared samples; zero if there is only one sample so far
+ * @param interval the time between the two samples; zero if there is only one sample so far
  * @param recentCounts the requests between the samples, by the address of each node that is in both
  * @param totalCounts the requests since each node started
- * @param tools the tools whose keyspaces are ignored
+ * @param tools the operational tools, such as Reaper, whose keyspaces are ignored
  */
 public record ClientConsistencyUsage(
         Duration interval,
@@ -22,7 +23,10 @@ public record ClientConsistencyUsage(
 
     public static final ClientConsistencyUsage UNKNOWN = new ClientConsistencyUsage(Duration.ZERO, Map.of(), Map.of());
 
-    /** The placeholder keyspace for transactions that no replica has counted. It is not a valid keyspace name. */
+    /**
+     * The placeholder that is reported when coordinators have counted lightweight transactions but no per-keyspace
+     * metric shows in which keyspace. It cannot collide with a real keyspace, because it is not a valid name.
+     */
     public static final String UNKNOWN_KEYSPACE = "unknown-keyspace";
 
     public ClientConsistencyUsage {
@@ -79,8 +83,9 @@ public record ClientConsistencyUsage(
     }
 
     /**
-     * Returns an upper bound for the tools' transactions. Coordinators do not count transactions by keyspace, but at
-     * least one replica counts a prepare for each.
+     * Returns an upper bound for the lightweight transactions of operational tools such as Reaper, to be subtracted
+     * from the requests at SERIAL. Coordinators do not count transactions by keyspace, so the bound uses the Paxos
+     * prepares in the tools' keyspaces: at least one replica counts a prepare for each transaction.
      */
     private long maxToolTransactions(CrossDatacenterLevel level, Map<String, RequestCounts> countsByNode) {
         if (level != CrossDatacenterLevel.SERIAL) {
@@ -106,7 +111,7 @@ public record ClientConsistencyUsage(
 
     /**
      * Returns the Paxos rounds that the replicas of each keyspace have counted since they started, including the
-     * keyspaces of tools.
+     * keyspaces of operational tools such as Reaper.
      */
     public Map<String, Long> preparesByKeyspace() {
         return sumPrepares(totalCounts);

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The operational tools of a cluster, as opposed to customers' applications. Tools may stay connected until the nodes
- * leave.
+ * Identifies operational tools, such as Reaper and Medusa, among a cluster's clients. Unlike applications, tools may
+ * stay connected to a datacenter until its nodes are removed.
  *
  * @param namePatterns the user names or application names of the tools; {@code *} matches any text
  * @param keyspaces the keyspaces in which the tools store their own data

@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 /**
  * The requests that one node has counted since it started. Cassandra counts by consistency level and by table, but not
  * by both. The applications' requests at a level are therefore estimated by subtracting all requests that may come from
- * Cassandra itself or from a tool.
+ * Cassandra itself or from a tool such as Reaper.
  *
  * @param counters the counts by level ({@code Read-QUORUM}, {@code Write-ALL}) and by keyspace ({@code
  *     Read/system_auth}, {@code Write/reaper_db}), the coordinated transactions ({@code CASRead}, {@code CASWrite}),
  *     the transactions prepared as a replica ({@code Prepare/shop}), {@link #ROLE_READS} and {@link #LOGINS}
- * @param countersBeforeLevels the counts by keyspace from just before the counts by level were read; {@code counters}
- *     has them from just after
+ * @param countersBeforeLevels an additional reading of the counts by keyspace. The counters cannot be read atomically,
+ *     so the counts by keyspace are read both before (this map) and after ({@code counters}) the counts by level.
  */
 public record RequestCounts(
         Map<String, Long> counters, Map<String, Long> countersBeforeLevels, AuthReadSettings authentication) {
@@ -59,8 +59,9 @@ public record RequestCounts(
     }
 
     /**
-     * Returns a lower bound for the applications' requests at this level. The tools' transactions at SERIAL are not
-     * subtracted.
+     * Returns a lower bound for the applications' requests at this consistency level: all requests at the level, minus
+     * those that may come from Cassandra itself or from tools such as Reaper. The tools' lightweight transactions at
+     * SERIAL are left for the caller to subtract.
      */
     long countAtLevel(CrossDatacenterLevel level, KnownTools tools) {
         long reads = counterValue("Read-" + level)
@@ -73,8 +74,9 @@ public record RequestCounts(
     }
 
     /**
-     * Returns the lower bound of {@link #countAtLevel} for the whole time since the node started, assuming that the
-     * role {@code cassandra} was in use.
+     * Returns a lower bound, like {@link #countAtLevel}, for the applications' requests at this consistency level since
+     * the node started. The default role {@code cassandra}, which is read at QUORUM, may have been in use at any time,
+     * so all role reads are subtracted from the QUORUM count.
      */
     long countAtLevelSinceStart(CrossDatacenterLevel level, KnownTools tools) {
         AuthReadSettings withDefaultRole =
@@ -129,15 +131,17 @@ public record RequestCounts(
 
     /** Returns the increase since an earlier reading, or the full counts if the node has restarted in between. */
     RequestCounts minus(RequestCounts earlier) {
-        // Counts by keyspace cannot indicate a restart, because they also decrease when a table is dropped.
+        // A counter that has decreased shows that the node was restarted. Counts by keyspace (names with a slash) are
+        // ignored here, because they also decrease when a table is dropped.
         if (counters.entrySet().stream()
                 .anyMatch(counter -> !counter.getKey().contains("/")
                         && counter.getValue() < earlier.counterValue(counter.getKey()))) {
             return this;
         }
         Map<String, Long> increases = new TreeMap<>();
-        // The counts by keyspace, which are subtracted later, must span a wider interval than the counts by level.
-        // Otherwise a request that arrives while a node is being read would be attributed to a client.
+        // Application requests are later estimated as the counts by consistency level minus the counts of system and
+        // tool keyspaces. The latter must span the wider interval, or an internal request that arrives between the two
+        // readings would be attributed to an application.
         counters.forEach((name, count) -> increases.put(
                 name,
                 Math.max(0, count - earlier.countersBeforeLevels.getOrDefault(name, earlier.counterValue(name)))));

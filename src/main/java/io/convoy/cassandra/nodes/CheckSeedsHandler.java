@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 /**
  * Checks the seeds and {@code auto_bootstrap} of the nodes that remain after a migration.
  *
- * <p>A node with no seed in the ring cannot start after a full cluster stop, so the step waits for the operator. Two
- * harmless cases are only listed as follow-ups in the evidence: stale seeds next to valid ones, and {@code
- * auto_bootstrap}, which matters only at a node's first start.
+ * <p>If none of a node's seeds is still in the ring, it cannot start after a full cluster stop, so the step waits for
+ * the operator. Two harmless cases are only listed as follow-up tasks in the run's report: stale seeds next to valid
+ * ones, and {@code auto_bootstrap: false}, which matters only at a node's first start.
  */
 @Singleton
 final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {

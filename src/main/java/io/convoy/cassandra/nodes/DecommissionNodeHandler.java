@@ -69,9 +69,10 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
     }
 
     /**
-     * Returns a down node of the datacenter if there is one, and otherwise the step's node. A leaving node streams its
-     * part of system_auth to its peers, which fails while one of them is down. If nothing else is replicated to the
-     * datacenter, the down peer is due to leave anyway and is removed first.
+     * Returns the address of the node to remove next: a down node of the datacenter if there is one, and otherwise the
+     * node that the step names. A decommissioning node streams its part of system_auth to its peers, which fails while
+     * one of them is down. The method is called only if no other keyspace needs the datacenter, so the down node is due
+     * to be removed anyway.
      */
     private static String selectNextToLeave(DecommissionNode step, ClusterConnections clusterConnections, Ring ring) {
         GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
@@ -84,9 +85,9 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
     }
 
     /**
-     * Returns whether Cassandra would refuse an unforced decommission because a keyspace would have more replicas than
-     * nodes in the datacenter. This affects the last node, which is not the plan's last one if that was dead. Keyspaces
-     * whose loss an operator has accepted count too.
+     * Returns whether Cassandra would refuse a decommission without {@code --force}, because a keyspace would be left
+     * with more replicas than nodes in the datacenter. This affects the last node to leave, which may differ from the
+     * plan because dead nodes are removed first. All keyspaces count, even those whose loss an operator has accepted.
      */
     private static boolean wouldBeRefused(String datacenter, Ring ring, CqlNode node) {
         return SchemaReader.readReplications(node).values().stream()

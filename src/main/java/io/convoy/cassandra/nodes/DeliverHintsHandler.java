@@ -26,9 +26,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Waits until no node of a datacenter holds hints for nodes in other datacenters, because those writes would be lost
- * with the node. A node lists neither hints that it has only just written nor hints for a node that is down. All nodes
- * must therefore be up, and no hint may appear for a quiet period.
+ * Waits until no node of a datacenter holds hints for other datacenters, because those writes would be lost when the
+ * node is removed. A node's list of pending hints omits hints that it has only just written and hints for a node that
+ * is down. All nodes must therefore be up, and the lists must stay empty for a short period.
  */
 @Singleton
 final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHintsHandler.QuietPeriod> {
@@ -39,7 +39,10 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
 
     private final CassandraConnections connections;
 
-    /** The gap between two polls after which the quiet period restarts, because a node may have been down unnoticed. */
+    /**
+     * The longest gap between two polls that still counts as continuous observation. After a longer gap, the wait for a
+     * period without pending hints starts again, because a node may have been down unnoticed.
+     */
     private static final Duration MAX_POLL_GAP = Duration.ofMinutes(1);
 
     /**
@@ -74,7 +77,8 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
                 coordinators,
                 node -> new NodeLocalTables(clusterConnections.cqlNode(node)).readHintTargetsOutside(step.datacenter()),
                 connections.executor());
-        // The counters are recorded so that the guard of the next deletion knows how long no hint has been written.
+        // The counts of written hints are stored for HintDeliveryGuard, which needs to know how long they have been
+        // unchanged before replicas are removed.
         HintCounters.trackCounters(
                 context,
                 step.datacenter(),
@@ -94,8 +98,8 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
     }
 
     /**
-     * Evaluates the hints during a rollback, ignoring nodes that are down. Such a node may be the reason for the
-     * rollback.
+     * Decides, during a rollback, whether the datacenter's hints have been delivered. Nodes that are down and hints for
+     * them are ignored, because such a node may be the reason for the rollback.
      */
     static Outcome evaluateRollback(
             NodeResponses<Set<String>> hints, List<String> downNodes, StepMemory<QuietPeriod> memory, Instant now) {

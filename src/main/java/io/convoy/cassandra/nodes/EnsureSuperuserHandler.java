@@ -23,7 +23,7 @@ final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, Ensur
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** The step memory that records when the role's password was set. */
+    /** Records, between polls, when this step set the password of Convoy's superuser role. */
     record PasswordSet(Instant at) {}
 
     private final CassandraConnections connections;
@@ -58,8 +58,8 @@ final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, Ensur
             clusterConnections.resetSessions();
             return Outcome.done("The role " + step.role() + " is a superuser and has logged in to " + node.endpoint());
         }
-        // The ALTER is not repeated at once: a role may not change its own SUPERUSER flag, and 5.0 allows only one
-        // password change every five seconds.
+        // The password was just set but the login fails. ALTER ROLE is not repeated at once, because a role may not
+        // change its own SUPERUSER flag and Cassandra 5.0 allows only one password change every five seconds.
         if (isSuperuserWithLogin && memory.get().isPresent()) {
             memory.clear();
             return Outcome.retry("The role " + step.role() + " is there, but " + node.endpoint()

@@ -7,7 +7,10 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.plan.model.CassandraStep.ExtendRoles;
 import jakarta.inject.Singleton;
 
-/** Grants the roles that are restricted to an old datacenter access to its replacement. */
+/**
+ * Grants access to the new datacenter to every Cassandra role whose {@code ACCESS TO DATACENTERS} restricts it to the
+ * old datacenter.
+ */
 @Singleton
 final class ExtendRolesHandler implements StatelessHandler<ExtendRoles> {
 

@@ -28,7 +28,10 @@ final class NewNodeSettingsCheck {
     }
 
     /**
-     * Adds a node to the check. The settings are empty if the node requires a login but has no roles to verify one yet.
+     * Compares one new node's settings with the expected ones.
+     *
+     * @param settings empty if they cannot be read yet, because the node requires a login and system_auth has not been
+     *     replicated to its datacenter
      */
     void addNode(String node, Optional<EffectiveSettings> settings) {
         settings.ifPresentOrElse(actual -> compareNode(node, actual), () -> addNodeRequiringLogin(node));
@@ -75,11 +78,12 @@ final class NewNodeSettingsCheck {
 
     private boolean isCritical(String key, EffectiveSettings actual) {
         return switch (key) {
-            // The number of tokens need not match the source's. It is critical only if the plan specifies it.
+            // New nodes may have a different num_tokens than the old datacenter. A difference stops the run only if the
+            // plan specifies the value.
             case SettingKeys.TOKENS ->
                 step.planned().containsKey(key) || step.chosen().containsKey(key);
-            // Operators sometimes disable hints temporarily on running nodes, so a new node with hints enabled is never
-            // a critical difference.
+            // Operators sometimes disable hints temporarily on the old nodes, so a new node that differs from them by
+            // having hints enabled does not stop the run.
             case "hinted_handoff_enabled" -> !actual.hasValue(key, "true");
             default -> SettingKeys.isCritical(key);
         };

@@ -28,10 +28,12 @@ import java.util.stream.Stream;
  */
 final class NodeDeparture {
 
-    // The error of a node that has not yet learned that the previous node has left. It resolves itself.
+    // Part of Cassandra's error when a node is asked to decommission before it has learned that the previously
+    // decommissioned node has left. The condition is transient.
     private static final String DATA_MOVING_ERROR = "data is currently moving";
 
-    // The error of a 4.1 node that is asked to decommission again while its decommission is running.
+    // Part of the error with which a Cassandra 4.1 node rejects a second decommission request while the first is still
+    // running.
     private static final String STILL_DECOMMISSIONING_ERROR = "still decommissioning";
 
     private final Map<String, Future<Optional<String>>> callsByAddress = new ConcurrentHashMap<>();
@@ -56,9 +58,9 @@ final class NodeDeparture {
     }
 
     /**
-     * Reads the node's state and starts its departure if none is running.
+     * Reads the node's state and starts its decommission or removal if none is running.
      *
-     * @param memory the record of the last attempt; a failed attempt is started again
+     * @param memory the last attempt, as stored between polls; if it failed, the operation is started again
      */
     DepartureState pollDeparture(
             ClusterConnections clusterConnections, String address, boolean force, StepMemory<DepartureAttempt> memory) {
@@ -69,9 +71,10 @@ final class NodeDeparture {
     }
 
     /**
-     * Polls the departure without a step memory.
+     * Checks whether the node has left the ring, and starts its decommission or removal if none is running. This
+     * overload stores nothing between polls.
      *
-     * @param retry whether a failed departure is started again
+     * @param retry whether an operation that has failed is started again
      */
     DepartureState pollDeparture(ClusterConnections clusterConnections, String address, boolean force, boolean retry) {
         CqlNode node = clusterConnections.connectToAnyNode();
@@ -129,8 +132,9 @@ final class NodeDeparture {
     }
 
     /**
-     * Handles a LEAVING node before 5.0, which stays in that mode when its decommission fails. Only a new request
-     * distinguishes a failed decommission from a running one.
+     * Handles a node in mode LEAVING on Cassandra before 5.0, where a node stays in that mode even if its decommission
+     * has failed. The decommission is requested again, because only the response distinguishes a failed one from a
+     * running one.
      */
     DepartureState resumeDecommission(
             String address, boolean retry, Supplier<Future<Optional<String>>> decommissionStarter) {
@@ -186,8 +190,9 @@ final class NodeDeparture {
     }
 
     /**
-     * Reads the status of a node removal. Cassandra throws between dropping the removed node's tokens and clearing its
-     * record of the removal, so that error is treated as progress.
+     * Reads the status of a running {@code removenode}. Cassandra throws NoSuchElementException if it is asked after
+     * dropping the removed node's tokens but before clearing its record of the removal, so that error is treated as
+     * progress.
      */
     private static String readRemovalStatus(StorageService node) {
         try {
@@ -203,7 +208,8 @@ final class NodeDeparture {
 
     private DepartureState trackOperation(String address, Future<Optional<String>> call, String description) {
         callsByAddress.put(address, call);
-        // The wait is short, because most rejections arrive immediately.
+        // Cassandra usually rejects a decommission or removenode call at once, so the call is given only 500 ms to
+        // report an error.
         return findCallError(address, 500)
                 .filter(error -> !isTransient(error))
                 .map(error -> DepartureState.failure(address + ": " + description + " and refused: " + error))

@@ -4,10 +4,10 @@ import io.convoy.execution.run.StepContext;
 import java.util.Optional;
 
 /**
- * An operator's decision to continue despite a failed check.
+ * An operator's decision, if any, to continue a run although a step's check has failed.
  *
- * @param reason the comment with which the operator answered the step; empty if the step has not been answered
- * @param command the command line that answers the step
+ * @param reason the comment with which the operator accepted the failure; empty if the operator has not done so
+ * @param command the command line with which the operator can accept it
  */
 record OperatorAcceptance(Optional<String> reason, String command) {
 

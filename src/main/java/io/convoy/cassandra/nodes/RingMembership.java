@@ -25,11 +25,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Checks that nodes have left the ring before they are deleted. It asks a remaining node and matches by address and
- * host id, because a node may be listed under another datacenter or address than planned.
+ * Checks that nodes have left the ring before their machines are deleted. It reads the ring from a node that stays, and
+ * matches by address and host id, because a node may be listed under another datacenter or address than planned.
  *
- * <p>A member is removed automatically if it is in its planned datacenter and no keyspace needs it. Otherwise the
- * operator must remove it.
+ * <p>A node that is still in the ring is removed automatically if it is in its planned datacenter and no keyspace needs
+ * that datacenter. Otherwise the operator must remove it.
  */
 @Singleton
 final class RingMembership implements NodeMembershipCheck {
@@ -92,8 +92,8 @@ final class RingMembership implements NodeMembershipCheck {
                             + ". Run 'nodetool decommission' on it. Convoy deletes it after it has left",
                     BLOCKED_POLL_INTERVAL);
         }
-        // The memory pretends that the node was asked before, so that a failed departure is reported instead of being
-        // restarted forever.
+        // pollDeparture() restarts a failed decommission unless the previous attempt is recorded as not failed. Passing
+        // such a record makes it report the failure instead of retrying forever.
         StepMemory<DepartureAttempt> memory =
                 new StepMemory<>(Optional.of(new DepartureAttempt(member.address(), false)));
         NodeDeparture.DepartureState state =

@@ -82,8 +82,9 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
     }
 
     /**
-     * Removes the datacenters without nodes from the replication, because Cassandra rejects their names. A new
-     * datacenter is kept, so that its absence causes an error.
+     * Returns the replication without the datacenters that have no nodes, because Cassandra rejects their names. A
+     * datacenter that the migration adds is kept even without nodes, so that the ALTER KEYSPACE fails instead of
+     * silently omitting it.
      */
     static Replication withoutRemovedDatacenters(Replication plannedReplication, Ring ring, Cluster cluster) {
         Map<String, Integer> factors = new TreeMap<>(plannedReplication.factors());

@@ -29,8 +29,8 @@ final class VerifySettingsHandler implements StatelessHandler<VerifySettings> {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
-     * How long unreadable nodes are tolerated before the step blocks. A node may refuse logins for some seconds after
-     * its roles have arrived.
+     * How long the step waits for nodes whose settings cannot be read before it reports itself as blocked. A new node
+     * may refuse logins for some seconds after system_auth has been replicated to it.
      */
     private static final Duration LOGIN_GRACE_PERIOD = Duration.ofMinutes(2);
 

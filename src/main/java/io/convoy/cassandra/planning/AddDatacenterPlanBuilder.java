@@ -30,23 +30,23 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Builds the plan that adds datacenters to a cluster and removes the old ones that they replace.
+ * Builds the plan that adds datacenters to a Cassandra cluster and removes the old ones that they replace.
  *
- * <p>Several new datacenters join together and are filled one after the other. Then the clients of each move, and the
- * old datacenters leave after a single point of no return.
+ * <p>If there are several new datacenters, they all join first and then receive their data one after the other. Then
+ * the clients move, and all old datacenters leave after a single point of no return.
  *
  * <p>The plan is a pure function of the cluster's target, the policy and the observed ring: the same input gives the
  * same bytes, regardless of the order in which nodes and keyspaces were read. The phases and their guarantees are:
  *
  * <ol>
- * <li>Preflight and safety: no node joins before every keyspace is replicated per datacenter.
+ * <li>Preflight and safety: no node joins before every keyspace uses NetworkTopologyStrategy.
  * <li>Provision: the new nodes are in the ring and empty.
- * <li>Replication: system_auth comes first; afterwards every write reaches both datacenters.
+ * <li>Replication: system_auth is extended first; afterwards every write reaches both datacenters.
  * <li>Freeze, rebuild and release: existing data is copied while no table can be dropped.
- * <li>Verification, cutover and point of no return: until here every write also goes to the source, so the run can be
- * rolled back.
+ * <li>Verification, cutover and point of no return: until here every write also goes to the old datacenter, so the run
+ * can be rolled back.
  * <li>Retirement: system_auth keeps one replica in the old datacenter until its last node has left.
- * <li>Aftercare.
+ * <li>Aftercare: the rebuild history is cleared, Reaper's repairs are resumed and the seeds are checked.
  * </ol>
  */
 public final class AddDatacenterPlanBuilder {
@@ -58,7 +58,8 @@ public final class AddDatacenterPlanBuilder {
     }
 
     /**
-     * Builds the plan for nodes that the provisioner manages. Without an observed ring, the result is a blocked draft.
+     * Builds the plan for nodes that an operator or a provisioning tool creates and deletes on Convoy's request. If the
+     * cluster could not be observed, the result is a draft from the inventory alone, which cannot be approved.
      */
     public ChangePlan buildPlan(String fleet, Cluster cluster, Optional<Topology> observedTopology) {
         return buildPlan(fleet, CassandraClusterMigration.of(cluster, observedTopology));
@@ -152,9 +153,9 @@ public final class AddDatacenterPlanBuilder {
     }
 
     /**
-     * Creates the steps from the cutover to the retirement of the old datacenters.
+     * Creates the steps from the move of the clients to the removal of the old datacenters.
      *
-     * @param fullTopology the expected ring after all new datacenters have been filled
+     * @param fullTopology the expected ring after all new datacenters have received their data
      */
     private List<StepDraft> createDepartureSteps(
             List<DatacenterMigration> migrations, Optional<Topology> fullTopology, NodeLifecycleSteps nodeSteps) {

@@ -16,9 +16,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Creates the steps that move clients from one datacenter to another: one by one, or all at once if they use
- * lightweight transactions. Each datacenter decides transactions on its own, so no such client may start in the new
- * datacenter while another remains in the old one.
+ * Creates the steps that move clients from the old datacenter to the new one: one by one, or all at once if they use
+ * lightweight transactions. At LOCAL_SERIAL each datacenter runs Paxos on its own, so conflicting transactions could
+ * succeed in both. No client that uses transactions may therefore start in the new datacenter while another remains in
+ * the old one.
  */
 final class ClientCutoverSteps {
 
@@ -39,7 +40,8 @@ final class ClientCutoverSteps {
         if (!migration.hasTransactions()) {
             return List.of(draftClientMove(), proof);
         }
-        // The undo steps are paired so that a rollback runs the same sequence with source and target swapped.
+        // Each step's undo is the counterpart of the step at the opposite end of the list. A rollback therefore runs
+        // the same stop, compare and start sequence, from the new datacenter back to the old one.
         return List.of(
                 draftComparisonBeforeStop(),
                 draftClientStop(),

@@ -18,8 +18,9 @@ final class ClientSteps {
     private ClientSteps() {}
 
     /**
-     * Returns the check that no client uses the new datacenter yet. It runs once the new nodes accept logins, before
-     * the batch's first user keyspace is replicated. Returns empty if the batch has no such keyspace.
+     * Returns the step that checks that no client uses the new datacenter yet. Keyspaces can be migrated in batches;
+     * the step runs before the first user keyspace of a batch is replicated there, once the new nodes accept logins.
+     * Returns empty if the batch has no user keyspace left to replicate.
      */
     static Optional<StepDraft> draftEmptyDatacenterCheck(
             DatacenterMigration migration, boolean isFirstBatch, String phase) {
@@ -50,14 +51,14 @@ final class ClientSteps {
     }
 
     /**
-     * Returns the proof that every client has stopped. The applications are down meanwhile, so the inventory's quiet
-     * period does not apply.
+     * Returns the step that checks that all clients of the old datacenter have stopped. The applications are down
+     * meanwhile, so it watches only briefly instead of for the period without requests that the inventory specifies.
      */
     static StepDraft draftClientsStoppedProof(String source, String rationale) {
         return draftProof("prove-standstill-", new ProveNoClients(source, CutoverPhase.SAMPLE_INTERVAL), rationale);
     }
 
-    /** Returns the proof that every client has left the source datacenter. */
+    /** Returns the step that checks that no client uses the old datacenter any more. */
     static StepDraft draftClientsMovedProof(DatacenterMigration migration) {
         return draftProof(
                 "prove-no-clients-",
@@ -67,8 +68,9 @@ final class ClientSteps {
     }
 
     /**
-     * Returns the step that proves that a datacenter has no clients. The inventory's quiet period applies only if the
-     * migration replaces a datacenter, because otherwise no client was moved.
+     * Returns the step that checks that a datacenter receives no client requests for a period. The period from the
+     * inventory applies only if the migration replaces a datacenter. Otherwise no client was moved, and a short period
+     * suffices.
      */
     static ProveNoClients createNoClientsProof(String datacenter, DatacenterMigration migration) {
         Duration quietPeriod = migration
@@ -78,7 +80,10 @@ final class ClientSteps {
         return new ProveNoClients(datacenter, quietPeriod, Optional.of(true));
     }
 
-    /** Extends a step's time limit so that it covers the quiet period of its undo, which has the same limit. */
+    /**
+     * Extends the time limit of a step whose undo waits for a period without client requests. A step and its undo share
+     * one limit, so four times the inventory's period is added.
+     */
     static Duration limitWithQuietTime(Duration limit, DatacenterMigration migration) {
         return limit.plus(migration
                 .clientQuietPeriod()

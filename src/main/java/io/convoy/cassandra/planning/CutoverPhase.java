@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Creates the steps of the cutover: the clients move, Convoy proves that they have, and an operator finally confirms
- * the point of no return.
+ * Creates the steps of the cutover: the clients move to the new datacenter, Convoy checks that none is left in the old
+ * one, and an operator confirms the point of no return, after which there is no rollback.
  */
 final class CutoverPhase {
 
@@ -117,7 +117,8 @@ final class CutoverPhase {
     }
 
     /**
-     * Returns the step at which an operator gives up the rollback.
+     * Returns the step at which an operator confirms that the run may continue although it can no longer be rolled back
+     * afterwards.
      *
      * @param leavingDatacenters the datacenters that will be removed; at least one
      */

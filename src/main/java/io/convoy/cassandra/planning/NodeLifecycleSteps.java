@@ -5,7 +5,10 @@ import io.convoy.plan.model.StepDraft;
 import java.util.List;
 import java.util.Optional;
 
-/** Supplies the steps of a plan that depend on what runs the nodes: a provisioner or a platform such as Kubernetes. */
+/**
+ * Supplies the steps of a plan that depend on how nodes are created and deleted: by an operator or provisioning tool on
+ * Convoy's request, or by a platform such as Kubernetes.
+ */
 interface NodeLifecycleSteps {
 
     /** Returns the steps that run after the first preflight check and before the cluster is changed. */
@@ -17,7 +20,10 @@ interface NodeLifecycleSteps {
     /** Returns the steps that run after the new datacenter has joined and before any data is copied to it. */
     List<StepDraft> beforeFillSteps(DatacenterMigration migration);
 
-    /** Returns the steps that copy the data in place of Convoy's own rebuild, or empty to use that rebuild. */
+    /**
+     * Returns the platform's own steps for copying the data to the new datacenter, or empty if Convoy's rebuild step is
+     * to be used.
+     */
     Optional<List<StepDraft>> customFillSteps(DatacenterMigration migration);
 
     /**

@@ -19,8 +19,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Collects the facts about a cluster that a plan relies on. Tables are not included, because customers' jobs create and
- * drop them constantly. Values that change in normal operation are left out or rounded.
+ * Collects the facts of a plan: the cluster properties that it relies on, such as nodes and replication. They are
+ * compared with the cluster later to detect that the plan is stale. Tables are not included, because customers' jobs
+ * create and drop them constantly. Values that change in normal operation are left out or rounded.
  */
 public final class PlanFacts {
 

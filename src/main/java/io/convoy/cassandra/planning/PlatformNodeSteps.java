@@ -40,7 +40,8 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     }
 
     /**
-     * Returns the platform's findings, and a blocker for each datacenter in the ring that the platform does not know.
+     * Returns the results of the platform's planning checks, plus a blocking one for each datacenter that is in the
+     * ring but that the K8ssandraCluster does not list.
      */
     List<Finding> collectFindings() {
         List<Finding> findings = new ArrayList<>(platform.findings());
@@ -63,7 +64,10 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
         return platform.prepareSteps();
     }
 
-    /** Returns the start steps for the first migration only, because all new datacenters start together. */
+    /**
+     * Returns the steps that start the nodes of all new datacenters. They start together, so the steps are returned for
+     * the first new datacenter only and the list is empty for any other.
+     */
     @Override
     public List<StepDraft> startSteps(DatacenterMigration migration) {
         if (!isFirst(migration)) {
@@ -96,7 +100,10 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
         return platform.detachSteps();
     }
 
-    /** Returns the retirement steps for the last migration only, because all old datacenters are deleted together. */
+    /**
+     * Returns the steps that delete the nodes of all old datacenters. They are deleted together, so the steps are
+     * returned for the last datacenter of the plan only and the list is empty for any other.
+     */
     @Override
     public List<StepDraft> retirementSteps(DatacenterMigration migration) {
         DatacenterMigration lastMigration = clusterMigration
@@ -122,8 +129,9 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     }
 
     /**
-     * Returns the first new datacenter if it can be the source for this one. It must have every keyspace, because a
-     * plain rebuild takes all keyspaces from one datacenter, including those of an earlier batch.
+     * Returns the plan's first new datacenter if a further new datacenter can be rebuilt from it. The first one must
+     * then have every keyspace of the old datacenter, because a plain {@code nodetool rebuild} streams all keyspaces
+     * from one datacenter, including those that were migrated in an earlier batch.
      */
     private Optional<String> findFilledSibling(DatacenterMigration migration) {
         String firstTarget = firstMigration.targetName();

@@ -52,8 +52,8 @@ final class PreflightHandler implements StatelessHandler<Preflight> {
         if (!blockers.isEmpty()) {
             return new Outcome.Blocked(blockers, POLL_INTERVAL);
         }
-        // The new nodes are skipped: neither clients nor Convoy can log in to them before they have a replica of
-        // system_auth.
+        // Request rates need two readings of each node's counters. The new nodes are exempt, because neither clients
+        // nor Convoy can log in to them before they have a replica of system_auth.
         boolean wereAllSampledTwice = topology.members().stream()
                 .filter(member ->
                         !clusterMigration.firstMigration().newDatacenters().contains(member.datacenter()))

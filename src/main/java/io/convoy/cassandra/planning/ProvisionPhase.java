@@ -27,9 +27,10 @@ final class ProvisionPhase {
     }
 
     /**
-     * Returns the steps of this phase.
+     * Returns the steps that start the new datacenter's nodes, wait until they have joined, and check them.
      *
-     * @param startSteps the steps with which the provisioner or platform starts the nodes
+     * @param startSteps the steps that start the nodes, which depend on whether a provisioning tool or Kubernetes runs
+     *     them
      */
     List<StepDraft> createSteps(List<StepDraft> startSteps) {
         List<StepDraft> steps = new ArrayList<>(startSteps);

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Supplies the steps for nodes that the provisioner starts and deletes. */
+/**
+ * Supplies the steps that start and delete nodes through the provisioner, which is the operator or tool that creates
+ * and deletes machines on Convoy's request.
+ */
 final class ProvisionerNodeSteps implements NodeLifecycleSteps {
 
     private static final String SOFTWARE = "cassandra";

@@ -17,11 +17,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates the steps that fill the new datacenter under a schema freeze and then compare it with the old one. */
+/**
+ * Creates the steps that copy the existing data to the new datacenter while DROP and TRUNCATE are blocked, and then
+ * compare its rows with those of the old datacenter.
+ */
 final class RebuildPhase {
 
     private static final Duration EXPECTED_FREEZE_TIME = Duration.ofMinutes(1);
-    /** The time limit of the freeze step, which waits for open permits. These may last for hours. */
+    /**
+     * The time limit of the step that blocks DROP and TRUNCATE. The step first waits for client jobs to return their
+     * permits to change the schema, which may take hours.
+     */
     private static final Duration FREEZE_TIME_LIMIT = Duration.ofHours(6);
 
     private final DatacenterMigration migration;

@@ -29,8 +29,9 @@ final class ReplicationPhase {
     }
 
     /**
-     * Returns the steps for one batch of keyspaces. The first batch also checks the settings of the new datacenter,
-     * which has no user keyspaces yet.
+     * Returns the steps that extend the replication of one batch of keyspaces (the keyspaces that are migrated
+     * together) to the new datacenter. The first batch also checks the new nodes' settings before they get any user
+     * keyspace.
      */
     List<StepDraft> createSteps(boolean isFirstBatch) {
         List<KeyspaceMigration> pendingKeyspaces = migration.keyspaces().stream()

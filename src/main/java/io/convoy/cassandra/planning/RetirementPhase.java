@@ -13,7 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates the steps that remove the old datacenter, in the only order that Cassandra's rules for system_auth allow. */
+/**
+ * Creates the steps that remove the old datacenter. Cassandra refuses to remove a datacenter with active nodes from
+ * system_auth, which dictates the order: system_auth is reduced to one replica there, all other keyspaces lose their
+ * replicas, the nodes are decommissioned, and only then is the datacenter removed from system_auth.
+ */
 final class RetirementPhase {
 
     static final String PHASE = "retirement";
@@ -28,9 +32,10 @@ final class RetirementPhase {
     }
 
     /**
-     * Returns the steps of this phase.
+     * Returns the steps that remove the old datacenter from all keyspaces and from the ring.
      *
-     * @param retirementSteps the steps with which the provisioner or platform deletes the nodes
+     * @param retirementSteps the final steps that delete the nodes, which depend on whether a provisioning tool or
+     *     Kubernetes runs them
      */
     List<StepDraft> createSteps(List<StepDraft> retirementSteps) {
         Optional<KeyspaceMigration> systemAuth = migration.keyspaces().stream()

@@ -20,8 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Drafts the steps that prepare a Cassandra cluster before the first new node starts: pausing Reaper, the preflight
- * check, Convoy's superuser, the SSTable check and per-datacenter replication.
+ * Creates the steps that prepare a Cassandra cluster before the first new node starts. They pause Reaper, repeat the
+ * preflight checks, create a superuser role for Convoy, verify the SSTables' checksums, and convert keyspaces to
+ * NetworkTopologyStrategy.
  */
 final class SafetyPhase {
 
@@ -39,9 +40,10 @@ final class SafetyPhase {
     }
 
     /**
-     * Returns the steps of this phase in execution order.
+     * Returns the steps that prepare the cluster for new nodes, in execution order.
      *
-     * @param preparationSteps the steps of the platform that runs the nodes; they follow the preflight check
+     * @param preparationSteps additional steps that the nodes' platform, such as Kubernetes, needs; they follow the
+     *     preflight check
      */
     List<StepDraft> draftSteps(List<StepDraft> preparationSteps) {
         List<StepDraft> steps = new ArrayList<>();

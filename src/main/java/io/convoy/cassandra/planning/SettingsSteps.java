@@ -9,8 +9,8 @@ import io.convoy.plan.model.StepDraft;
 import java.util.List;
 
 /**
- * Drafts the steps that verify the actual configuration of the new nodes, because a provisioner may not have applied
- * the ordered settings.
+ * Creates the steps that verify the actual configuration of the new nodes, because the operator or tool that created
+ * them may not have applied the settings that Convoy requested.
  */
 final class SettingsSteps {
 

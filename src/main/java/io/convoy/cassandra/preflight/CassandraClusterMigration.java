@@ -24,9 +24,9 @@ public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigr
     }
 
     /**
-     * Derives the migrations from the cluster's target in the inventory.
+     * Creates one migration for each new datacenter in the cluster's target in the inventory.
      *
-     * @throws Refusal if this strategy cannot reach the target
+     * @throws Refusal if the target cannot be reached by adding datacenters, for example because it names none
      */
     public static CassandraClusterMigration of(Cluster cluster, Optional<Topology> observedTopology) {
         return of(cluster, observedTopology, Optional.empty());
@@ -74,7 +74,10 @@ public record CassandraClusterMigration(List<DatacenterMigration> datacenterMigr
                 List.of(Problem.at(pointer, reason)));
     }
 
-    /** Returns the first migration. Callers use it for what all migrations share: the cluster and the current ring. */
+    /**
+     * Returns the migration to the first new datacenter. Callers use it to read what the migrations to all new
+     * datacenters share: the cluster and the current ring.
+     */
     public DatacenterMigration firstMigration() {
         return datacenterMigrations.get(0);
     }

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /**
  * Checks whether clients use consistency levels or transactions that a second datacenter would break.
  *
- * <p>Request rates appear only in blockers, so that a plan that can be approved does not change while the clients keep
- * working.
+ * <p>Request rates appear only in results that block the plan. A plan is approved by the digest of its content, so an
+ * approvable plan must not contain values that change with the clients' traffic.
  */
 public final class ClientChecks {
 
@@ -69,8 +69,9 @@ public final class ClientChecks {
     }
 
     /**
-     * Warns of blocking levels that were used since a node started but appear in no recent sample. Two samples can miss
-     * a periodic job. The cumulative counters catch it, but they also include clients that have since been corrected.
+     * Warns of consistency levels that are unsafe with a second datacenter (QUORUM, SERIAL, ALL) and that were used
+     * since a node started, but not between the last two readings of its counters. The client may be a periodic job.
+     * This is only a warning, because the cumulative counters also include clients that have since been corrected.
      */
     private static Stream<Finding> checkLevelsUsedEarlier(DatacenterMigration migration, Topology topology) {
         ClientConsistencyUsage clientUsage = topology.clientUsage();

@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The input for planning one new Cassandra datacenter. The datacenter is added next to {@code source}; if it replaces
- * the source, the source is removed afterwards.
+ * The input for planning one new Cassandra datacenter. It is added to the cluster and gets its data from the existing
+ * datacenter {@code source}. If it replaces the source, the source is removed afterwards.
  *
  * <p>All results, including the observed ring, are sorted, so they do not depend on which node answered first.
  *
@@ -115,8 +115,9 @@ public record DatacenterMigration(
     }
 
     /**
-     * Returns whether clients use lightweight transactions that the inventory does not waive. Each datacenter decides
-     * such transactions independently, so all clients must then switch at once.
+     * Returns whether clients use lightweight transactions in a keyspace that the inventory does not exempt from this
+     * check. At LOCAL_SERIAL each datacenter runs Paxos on its own, so all clients must then switch to the new
+     * datacenter at once.
      */
     public boolean hasTransactions() {
         return observedTopology.stream()
@@ -124,7 +125,10 @@ public record DatacenterMigration(
                 .anyMatch(keyspace -> !isWaived("transactions:" + keyspace));
     }
 
-    /** Returns whether the inventory has a waiver with this name, for example {@code transactions:locks}. */
+    /**
+     * Returns whether the inventory exempts the cluster from the check with this name. For example, {@code
+     * transactions:locks} ignores lightweight transactions in the keyspace {@code locks}.
+     */
     boolean isWaived(String name) {
         return cluster.target()
                 .filter(target -> target.waivers().containsKey(name))
@@ -164,7 +168,10 @@ public record DatacenterMigration(
         return observedTopology.stream().flatMap(topology -> topology.members().stream());
     }
 
-    /** Returns all datacenter migrations of the plan, including this one, based on the same ring as this one. */
+    /**
+     * Returns one migration for each new datacenter in the cluster's target, including this one. All share this
+     * migration's view of the ring.
+     */
     public List<DatacenterMigration> allMigrationsOfPlan() {
         return cluster.target().stream()
                 .flatMap(target -> target.datacenters().stream())

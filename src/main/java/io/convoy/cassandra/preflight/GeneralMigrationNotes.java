@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Produces the informational findings that accompany a datacenter migration even if nothing is wrong: inherited
- * settings, seeds, the remaining superuser and the client quiet period.
+ * Produces the informational notes that a plan for a new datacenter has even if nothing is wrong. They cover the
+ * settings that new nodes inherit, the seeds, the superuser role that Convoy leaves behind, and how long Convoy watches
+ * for clients before it removes the old datacenter.
  */
 final class GeneralMigrationNotes {
 

@@ -68,8 +68,8 @@ public record KeyspaceMigration(
     }
 
     /**
-     * Returns the replication factor for the new datacenter. An existing factor there is kept, because the source
-     * datacenter may already have been removed.
+     * Returns the keyspace's replication factor for the new datacenter. If the keyspace already has replicas there,
+     * that factor is kept rather than derived from the old datacenter, which may already have been removed.
      */
     private static int computeTargetReplicas(
             String name, Replication preparedReplication, DatacenterMigration migration) {
@@ -82,7 +82,8 @@ public record KeyspaceMigration(
     }
 
     /**
-     * Returns the replication factor that the inventory requests for the new datacenter, or else the source's factor.
+     * Returns the replication factor that the inventory requests for the new datacenter, or else the factor in the
+     * datacenter that the data is copied from.
      */
     private static int desiredReplicas(String name, Replication preparedReplication, DatacenterMigration migration) {
         return preparedReplication.replicasIn(migration.source()) == 0
@@ -111,7 +112,8 @@ public record KeyspaceMigration(
     }
 
     /**
-     * Returns whether an earlier migration of the same plan has already replicated the keyspace to the new datacenter.
+     * Returns whether the keyspace's replication already includes the new datacenter. This happens in a plan with
+     * several new datacenters, because some keyspaces, such as system_auth, are extended to all of them at once.
      */
     public boolean isAlreadyExpanded() {
         return currentReplication.equals(expandedReplication);

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Checks that Convoy can log in throughout the migration and that a schema freeze applies to every client. */
+/**
+ * Checks that Convoy can log in throughout the migration, and that no client is a superuser. Superusers bypass the
+ * guardrails with which Convoy blocks DROP and TRUNCATE while data is copied.
+ */
 final class LoginChecks {
 
     private static final String DEFAULT_SUPERUSER = "cassandra";

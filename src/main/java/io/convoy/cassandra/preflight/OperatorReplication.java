@@ -25,8 +25,9 @@ public final class OperatorReplication {
     }
 
     /**
-     * Returns the replication that k8ssandra-operator enforces for the existing datacenters, before its own is added.
-     * The result is empty if it does not manage the keyspace.
+     * Returns the replication that k8ssandra-operator will enforce for this keyspace in the existing datacenters: three
+     * replicas in each. The new datacenter that the operator runs is not included. The result is empty if the operator
+     * does not manage the keyspace.
      */
     static Optional<Replication> findInitialReplication(String keyspace, DatacenterMigration migration) {
         if (!isManagedByOperator(keyspace, migration)) {

@@ -26,14 +26,17 @@ public record PlanningPolicy(
         comparedPercentByEnvironment = Map.copyOf(comparedPercentByEnvironment);
     }
 
-    /** Creates a policy that compares all data in every environment. */
+    /**
+     * Creates a policy under which a migration verifies all rows against the old datacenter, rather than a sample, in
+     * every environment.
+     */
     public PlanningPolicy(String superuser, SecretReference password, WorkRates rates) {
         this(superuser, password, rates, Map.of());
     }
 
     /**
-     * Returns the percentage to compare for each keyspace that is only sampled. The result is empty if all keyspaces
-     * are compared in full.
+     * Returns, for each keyspace that is verified against the old datacenter only by sample, the percentage of its data
+     * to compare. The result is empty if all keyspaces are compared in full.
      */
     public Optional<Map<String, Integer>> findSamplePercentages(DatacenterMigration migration) {
         Map<String, Integer> percentByKeyspace = new TreeMap<>();

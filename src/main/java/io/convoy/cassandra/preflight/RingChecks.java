@@ -168,8 +168,9 @@ public final class RingChecks {
     }
 
     /**
-     * Returns whether the activity is a repair and the cluster has a Reaper. The step that pauses Reaper waits until no
-     * node is repairing, regardless of what started the repair.
+     * Returns whether a node's activity is a repair and the inventory names a Reaper for the cluster. Such a repair
+     * need not block the plan, because the step that pauses Reaper waits until no node is repairing, regardless of what
+     * started the repair.
      */
     private static boolean canPauseThroughReaper(DatacenterMigration migration, String activity) {
         return activity.startsWith("repair")

@@ -56,7 +56,8 @@ final class SourceSettingsChecks {
         if (deviations.isEmpty()) {
             return Optional.empty();
         }
-        // The majority value is not safe enough for settings that control access or the placement of nodes.
+        // If the old nodes disagree on a setting, the new nodes normally get the majority's value. That is too risky
+        // for authentication, authorization and the snitch, so these block the plan.
         boolean isBlocker =
                 key.endsWith("authenticator") || key.endsWith("authorizer") || key.equals(SettingKeys.SNITCH);
         return Optional.of(new Finding(

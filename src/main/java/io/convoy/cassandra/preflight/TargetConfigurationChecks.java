@@ -86,8 +86,8 @@ final class TargetConfigurationChecks {
     }
 
     /**
-     * Warns of new nodes that do not run the ordered version. A version that is neither the source's nor the ordered
-     * one is reported as a blocker by {@link SoftwareChecks}.
+     * Warns of new nodes that do not run the Cassandra version that the inventory requests for them. A version that is
+     * neither the requested one nor that of the old nodes blocks the plan, which {@link SoftwareChecks} reports.
      */
     private static Stream<Finding> checkRunningVersions(DatacenterMigration migration) {
         return Provisioning.of(migration.cluster()).version().stream()
@@ -248,8 +248,9 @@ final class TargetConfigurationChecks {
     }
 
     /**
-     * Warns of each critical setting that the inventory deliberately changes. Choosing a value disables the check that
-     * would otherwise stop the run, so the reviewer must see it.
+     * Warns of each critical setting (one that affects access, requests or data placement) that {@code target.settings}
+     * makes differ from the old nodes. The run would normally stop on such a difference but accepts one from the
+     * inventory, so the plan's reviewer must see it.
      */
     private static Stream<Finding> warnOfCriticalOverrides(DatacenterMigration migration) {
         EffectiveSettings source = migration.sourceSettings();

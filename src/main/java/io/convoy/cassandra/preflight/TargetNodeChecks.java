@@ -107,8 +107,9 @@ final class TargetNodeChecks {
     }
 
     /**
-     * Blocks new nodes that list ranges as already streamed. Keyspaces that k8ssandra-operator has rebuilt itself are
-     * exempt, because the plan clears their history.
+     * Blocks the plan if a new node lists ranges in {@code system.available_ranges_v2}, because a rebuild would skip
+     * them or fail. Keyspaces that k8ssandra-operator has rebuilt itself are exempt, because a step of the plan deletes
+     * their entries.
      */
     private static Stream<Finding> checkRebuildHistoryEmpty(DatacenterMigration migration, Topology topology) {
         return migration.membersIn(migration.targetName()).stream()

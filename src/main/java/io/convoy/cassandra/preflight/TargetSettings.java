@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Computes the settings with which the new nodes are ordered. The source's settings are overridden first by what the
- * migration requires and then by the inventory's {@code target.settings}.
+ * Computes the {@code cassandra.yaml} settings that Convoy requests for the new nodes. It starts from the old
+ * datacenter's settings, and overrides them first with what the migration requires and then with the inventory's {@code
+ * target.settings}.
  */
 public final class TargetSettings {
 
@@ -79,8 +80,9 @@ public final class TargetSettings {
     }
 
     /**
-     * Returns the settings that the plan sets itself, regardless of the source's values. The map is empty if
-     * k8ssandra-operator manages the nodes.
+     * Returns the settings that Convoy always specifies for the new nodes instead of letting them be inherited: the
+     * snitch and {@code num_tokens}. The map is empty if k8ssandra-operator manages the nodes or the ring was not
+     * observed.
      */
     public Map<String, String> plannedSettings() {
         if (migration.isOperatorManaged()) {
@@ -207,8 +209,9 @@ public final class TargetSettings {
         if (chooseSeedsAmong(migration.targetNodes()).isEmpty()) {
             return Optional.of("The inventory names no address in " + migration.targetName());
         }
-        // Cassandra writes the default role with timestamp 0. A recreated role therefore loses against an altered one,
-        // but not against one that was dropped long ago.
+        // A new seed that cannot reach the old nodes starts alone and recreates the role "cassandra" with the default
+        // password, at timestamp 0. That write loses against an existing role, but revives one that was dropped long
+        // ago.
         return migration
                 .observedTopology()
                 .filter(topology -> sourceSettings.requiresLogin()

@@ -11,8 +11,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Predicts the topology that one datacenter migration leaves for the next one in the same plan. The results are empty
- * if the current topology could not be read.
+ * Predicts the cluster's topology after one datacenter has been added or removed, so that a plan with several
+ * datacenters can base its later steps on it. The results are empty if the current topology could not be read.
  */
 public final class TopologyProjection {
 

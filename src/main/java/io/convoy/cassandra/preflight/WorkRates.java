@@ -10,9 +10,9 @@ import java.time.Duration;
  *
  * @param streamingRate the bytes per second that one node sends to rebuilding nodes, used if the cluster reports no
  *     limit
- * @param validationRate the bytes per second from which one node builds Merkle trees for a repair or a verification
+ * @param validationRate the bytes per second that one node reads to build Merkle trees for a repair or a verification
  * @param schemaChange the time until all nodes agree on one schema change
- * @param nodeStart the time from ordering a node until its process runs
+ * @param nodeStart the time from requesting a new node until its process runs
  * @param nodeJoin the time that one node takes to join the ring
  * @param nodeLeave the time that one node takes to leave the ring once it holds no replicas
  */
@@ -107,8 +107,9 @@ public record WorkRates(
     }
 
     /**
-     * Estimates the comparison that precedes the removal of the source datacenter. It covers only what the first
-     * comparison left open, which is usually very little.
+     * Estimates the duration of the second comparison of the datacenters' rows, which precedes the removal of the old
+     * datacenter. It covers only data for which a write may have been missed since the first comparison, which is
+     * usually very little.
      */
     public Duration estimateSecondComparison(DatacenterMigration migration) {
         return roundLongDuration(
@@ -143,8 +144,9 @@ public record WorkRates(
     }
 
     /**
-     * Estimates the time from the first replication change until the new datacenter is verified. A replica may miss a
-     * deletion for this long.
+     * Estimates the time from the first replication change until the new datacenter's data has been verified. A
+     * deletion that a new replica misses can stay unrepaired for this long, so callers compare the result with {@code
+     * gc_grace_seconds}.
      */
     Duration estimateCatchUp(DatacenterMigration migration) {
         return schemaChange

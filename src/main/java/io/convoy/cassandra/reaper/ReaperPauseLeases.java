@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Pauses and resumes Reaper's schedules and repair runs. Each job is recorded as a lease before it is paused, and the
- * lease is kept until the job has been resumed. The jobs stay paused while the run is idle, because repairs would
- * disturb a half-finished migration.
+ * Pauses and resumes Reaper's schedules and repair runs. Each job is recorded in the database (as a lease) before it is
+ * paused, and the record is kept until the job has been resumed, so that a crash cannot leave it paused. The jobs stay
+ * paused even while the migration itself is paused, because repairs would disturb a half-finished migration.
  */
 @Singleton
 class ReaperPauseLeases extends LeaseRestorer {
@@ -37,8 +37,9 @@ class ReaperPauseLeases extends LeaseRestorer {
     }
 
     /**
-     * Connects to the Reaper that serves the cluster after the migration. This is the target's Reaper if the inventory
-     * names one, which finds the existing schedules in the migrated cluster. Otherwise it is the current Reaper.
+     * Connects to the Reaper that serves the cluster after the migration. If the inventory's target names a new Reaper,
+     * that one is used; it finds the existing schedules because Reaper stores them in the migrated cluster. Otherwise
+     * the current Reaper is used.
      */
     Optional<ReaperClient> connectToReaperAfterMigration(Cluster cluster) {
         return connectToTargetReaper(cluster).or(() -> connectToSourceReaper(cluster));
@@ -92,8 +93,9 @@ class ReaperPauseLeases extends LeaseRestorer {
     }
 
     /**
-     * Resumes the paused jobs. If the run ends after the old Reaper was removed, the target's Reaper has the schedules
-     * and is used instead.
+     * Resumes the Reaper schedules and repairs that Convoy paused. If the old Reaper is unreachable, for example
+     * because the migration has removed it, the new Reaper in the inventory's target is used, which has the same
+     * schedules.
      */
     @Override
     public void restoreSettings(Cluster cluster, List<Lease> heldLeases) {

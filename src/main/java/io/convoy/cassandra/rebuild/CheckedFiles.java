@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Map;
 
 /**
- * The step memory of a datacenter's SSTable check.
+ * The progress of verifying the SSTable checksums of a datacenter, stored between polls.
  *
  * @param lastCheckedByHostId for each node, the last keyspace in name order whose files were found intact
  */

@@ -13,8 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.management.ObjectName;
 
 /**
- * Delays rebuild calls to new nodes that cannot keep up. A node that drops client writes or has many pending
- * compactions starts its next call when it has caught up, or after ten minutes at the latest.
+ * Slows a rebuild down for new nodes that cannot keep up. A node is rebuilt by a series of JMX {@code rebuild} calls,
+ * each for some ranges of one keyspace. A node that drops client writes or has many pending compactions gets its next
+ * call when it has caught up, or after ten minutes at the latest.
  *
  * <p>After such a wait, the node is not delayed again for the rest of the hour. Otherwise each of hundreds of small
  * keyspaces could wait ten minutes.
@@ -47,7 +48,14 @@ final class NodeBacklogMonitor {
         }
     }
 
-    /** A node's last dropped-write count, the start of its backlog, and whether its next call is being delayed. */
+    /**
+     * What is remembered about one rebuilding node between polls.
+     *
+     * @param droppedWrites the node's count of dropped mutations at the last check
+     * @param backloggedSince since when the node has been dropping writes or had too many pending compactions; empty if
+     *     it keeps up
+     * @param waiting whether its next rebuild call is being delayed
+     */
     private record BacklogState(long droppedWrites, Optional<Instant> backloggedSince, boolean waiting) {}
 
     /**
@@ -79,7 +87,10 @@ final class NodeBacklogMonitor {
         return !waiting;
     }
 
-    /** Returns those of the given nodes whose next call is being delayed. */
+    /**
+     * Returns those of the given nodes whose next rebuild call is being delayed, because they drop writes or have too
+     * many pending compactions.
+     */
     Set<String> findBackloggedNodes(Set<String> nodes) {
         Set<String> backloggedNodes = new TreeSet<>(nodes);
         backloggedNodes.removeIf(node -> Optional.ofNullable(stateByNode.get(node))

@@ -54,7 +54,12 @@ final class NodeFileCheck {
      */
     record CheckFailure(String message, boolean permanent) {}
 
-    /** Continues the check until the deadline. It starts on another keyspace only if {@code canStartNext} is true. */
+    /**
+     * Verifies the node's SSTables keyspace by keyspace, in name order, until the deadline, and returns the progress.
+     *
+     * @param startAfter the last keyspace that was already found intact
+     * @param canStartNext whether another keyspace may be started; if false, only a running verification is awaited
+     */
     synchronized CheckStatus advance(
             String startAfter, NavigableSet<String> keyspaces, boolean canStartNext, long deadlineNanos) {
         String lastChecked = startAfter;

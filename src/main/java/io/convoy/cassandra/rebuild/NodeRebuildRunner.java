@@ -17,10 +17,11 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Runs the rebuild calls of one new node in sequence, because a node can run only one rebuild at a time.
+ * Runs the JMX {@code rebuild} calls of one new node, each of which streams some ranges of one keyspace. The calls run
+ * in sequence, because a node can run only one rebuild at a time.
  *
- * <p>Before each call it clears the node's rebuild history for the keyspace. If that history is not empty, Cassandra
- * 5.0 aborts the rebuild and 4.1 skips the ranges.
+ * <p>Before each call, the keyspace's entry in the node's {@code system.available_ranges_v2} (its rebuild history) is
+ * deleted. If that entry is not empty, Cassandra 5.0 aborts the rebuild and 4.1 skips the ranges.
  */
 final class NodeRebuildRunner {
 
@@ -35,7 +36,7 @@ final class NodeRebuildRunner {
     private Optional<OpenRebuildCall> currentCall = Optional.empty();
 
     /**
-     * The state of the node's rebuild after one poll.
+     * The state of one node's rebuild after a poll. A call is one JMX {@code rebuild} invocation for some token ranges.
      *
      * @param openCall the call that is in progress
      * @param completedCalls the calls that succeeded during this poll
@@ -57,8 +58,9 @@ final class NodeRebuildRunner {
     }
 
     /**
-     * Checks the open call and starts further calls for as long as they finish within the budget. If the node becomes
-     * unreachable midway, the progress so far is still reported, because unrecorded ranges would be streamed again.
+     * Checks the node's running JMX {@code rebuild} call, and starts further calls for as long as they finish within
+     * the time budget. If the node becomes unreachable midway, the progress so far is still reported, because
+     * unrecorded ranges would be streamed again.
      *
      * @param openCall the call that was in progress at the end of the previous poll
      * @param nextCall supplies the node's next call each time it is invoked
@@ -84,8 +86,8 @@ final class NodeRebuildRunner {
     private NodeRebuildReport runCalls(Supplier<Optional<RebuildCall>> nextCall, Instant now, long deadline) {
         boolean failureRechecked = false;
         while (true) {
-            // This is checked before the node's tables are read, so that a call that has been answered must appear in
-            // them.
+            // Whether the JMX rebuild call has returned is checked before the node's streams are read. If it has, the
+            // streams read next must already include its result.
             boolean unanswered = currentCall.map(callTracker::isUnanswered).orElse(false);
             List<StreamPlan> rebuildStreams =
                     views.readStreams().stream().filter(StreamPlan::isRebuild).toList();
@@ -112,14 +114,15 @@ final class NodeRebuildRunner {
                     failureRechecked = false;
                     currentCall = Optional.empty();
                     if (Duration.between(activeCall.historyClearedAt(), now).compareTo(LONG_CALL_THRESHOLD) > 0) {
-                        // Return now, so that a long call is stored before the next call deletes the node's own record
-                        // of it.
+                        // Return now, so that the completion of this long rebuild call is persisted. Starting the next
+                        // call would delete the node's own record of the streamed ranges.
                         return new NodeRebuildReport(currentCall, completedCalls, runningStreams, Optional.empty());
                     }
                 }
                 case FAILED -> {
                     if (!failureRechecked && !callTracker.isUntracked(activeCall)) {
-                        // The node's tables may briefly lag behind its response, so read them once more.
+                        // The rebuild call seems to have failed, but the node's system tables may briefly lag behind
+                        // its JMX response. They are read once more.
                         failureRechecked = true;
                         continue;
                     }

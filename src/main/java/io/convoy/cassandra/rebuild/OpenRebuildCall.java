@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.function.BooleanSupplier;
 
 /**
- * A rebuild call that has been started, or is about to be, and has not ended.
+ * A JMX {@code rebuild} call for some token ranges that has been started, or is about to be, and has not ended.
  *
- * @param historyClearedAt the time, by the node's clock, at which its rebuild history was confirmed empty before this
- *     call
+ * @param historyClearedAt the time, by the node's clock, at which the keyspace's entry in {@code
+ *     system.available_ranges_v2} was confirmed empty before this call
  * @param receivedBytes the bytes received as of the last poll
  * @param lastProgressAt the time, by Convoy's clock, at which the call last made progress
  */

@@ -11,12 +11,13 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The status of one rebuild call, derived from the node's streams and recorded ranges without any I/O.
+ * The status of one JMX {@code rebuild} call, derived without any I/O from the node's streams and the ranges that it
+ * has recorded in {@code system.available_ranges_v2}.
  *
  * <p>Neither an error-free response nor recorded ranges alone prove completion: Cassandra answers "OK" even if it
- * streamed nothing, and it keeps ranges from older rebuilds and other sources. A call is done only if exactly one
- * stream began after the rebuild history was cleared, that stream succeeded with exactly the call's sources, and all of
- * the call's ranges are recorded.
+ * streamed nothing, and it keeps ranges from older rebuilds and other sources. Convoy therefore clears the recorded
+ * ranges before each call. A call is done only if exactly one stream began since then, that stream succeeded with
+ * exactly the call's source nodes, and all of the call's ranges are recorded.
  *
  * @param failureCause the reason why the call failed
  * @param completedPart the part of a failed call whose stream sessions succeeded
@@ -28,7 +29,10 @@ record RebuildCallStatus(State state, Optional<String> failureCause, Optional<Re
         RUNNING,
         DONE,
         FAILED,
-        /** The node has no record of the call: it never arrived, or the node restarted. Repeating it is safe. */
+        /**
+         * The node has no record of the rebuild call: the call never arrived, or the node restarted. Repeating the call
+         * is safe.
+         */
         LOST
     }
 
@@ -83,8 +87,8 @@ record RebuildCallStatus(State state, Optional<String> failureCause, Optional<Re
     }
 
     /**
-     * Returns whether the stream is the call's failed stream. Its peers may be a subset of the call's sources, because
-     * unreachable sources are not listed as peers.
+     * Returns whether the stream has failed and belongs to this rebuild call. Its peers may be only a subset of the
+     * call's source nodes, because Cassandra does not list unreachable sources as peers.
      */
     private static boolean hasFailed(StreamPlan stream, RebuildCall call) {
         return stream.status() == StreamPlan.Status.FAILURE && call.sources().containsAll(stream.peers());

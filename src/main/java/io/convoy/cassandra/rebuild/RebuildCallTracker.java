@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Tracks the rebuild calls that this process has started and the nodes' responses. It is empty after Convoy restarts;
- * the status of a call then comes only from the node's system tables.
+ * Tracks the asynchronous JMX {@code rebuild} calls that this Convoy process has started, and the nodes' responses. It
+ * is empty after Convoy restarts; the status of a call then comes only from the node's system tables.
  */
 final class RebuildCallTracker {
 
@@ -35,14 +35,17 @@ final class RebuildCallTracker {
                 .orElse(false);
     }
 
-    /** Returns whether the call is unknown here, which means that another process started it. */
+    /**
+     * Returns whether this Convoy process has no record of the rebuild call, which means that it was started before a
+     * restart or by another instance.
+     */
     boolean isUntracked(OpenRebuildCall openCall) {
         return findTrackedCall(openCall).isEmpty();
     }
 
     /**
-     * Returns the reason why the node did not complete a call that it has responded to. The result is empty if there is
-     * no response.
+     * Returns the failure message for a rebuild call that has returned without streaming all its ranges. The result is
+     * empty if this process has received no response to the call.
      */
     Optional<String> findFailureReason(OpenRebuildCall openCall) {
         return findTrackedCall(openCall)
@@ -51,8 +54,8 @@ final class RebuildCallTracker {
     }
 
     /**
-     * Waits for the node's response until the deadline. Returns false if none arrives in time or if no response is
-     * pending.
+     * Waits until the deadline for the JMX rebuild call to return, and returns true if it does. Returns false at once
+     * if the call had already returned or was not started by this process.
      */
     boolean awaitAnswer(OpenRebuildCall openCall, long deadlineNanos) {
         Optional<TrackedCall> tracked = findTrackedCall(openCall);

@@ -21,11 +21,12 @@ import java.util.stream.Collectors;
 import javax.management.ObjectName;
 
 /**
- * Caches what the polls of one cluster's rebuild would otherwise read each time: the ring members for a few seconds,
- * the keyspace sizes, and the source assignments for as long as the ring is unchanged.
+ * Caches what every poll of one cluster's rebuild would otherwise read or compute again: the ring members (for a few
+ * seconds), the keyspace sizes, and the choice of which old node streams each range to each new node (until the ring
+ * changes).
  *
- * <p>It also holds the calls and backlogs of the cluster's nodes. These are kept per cluster, because nodes of
- * different clusters may have the same addresses.
+ * <p>It also holds the trackers of the nodes' running rebuild calls and of their overload. These are kept per cluster,
+ * because nodes of different clusters may have the same addresses.
  */
 final class RebuildClusterCache {
 
@@ -67,8 +68,8 @@ final class RebuildClusterCache {
     }
 
     /**
-     * Returns the size of a keyspace on a node, as read by the first call. The sizes only serve to weigh keyspaces
-     * against each other.
+     * Returns the size of a keyspace on a node. The value is read once and then cached, which is accurate enough
+     * because the sizes only serve to weigh keyspaces against each other.
      */
     synchronized long getKeyspaceBytes(String keyspace, ClusterConnections clusterConnections, String node) {
         return keyspaceSizes.computeIfAbsent(keyspace, ignored -> {
@@ -80,14 +81,15 @@ final class RebuildClusterCache {
     }
 
     /**
-     * Returns the default source assignment that all keyspaces with this replication share.
+     * Returns the default choice of which old node streams each token range to each new node. The result is cached and
+     * shared by all keyspaces with this replication.
      *
      * @param ranges the token ranges and their replicas, as a node lists them
      */
     synchronized DefaultSourceAssignment getDefaultAssignment(
             RebuildDatacenter step, Replication replication, List<OwnedRange> ranges, RebuildNodes nodes) {
         CachedAssignment cached = assignmentsByReplication.get(replication);
-        // The comparison is usually cheap, because both lists are the same instance.
+        // Comparing the cached range list with the current one is usually cheap, because both are the same instance.
         if (cached != null
                 && cached.ownedRanges().equals(ranges)
                 && cached.assignment().matchesNodes(nodes)) {

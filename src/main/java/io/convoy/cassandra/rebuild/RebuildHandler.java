@@ -26,20 +26,22 @@ import java.util.WeakHashMap;
 import java.util.function.Function;
 
 /**
- * Rebuilds a new datacenter from a source datacenter, so that no write that had reached a quorum is lost.
+ * Rebuilds a new datacenter from a source datacenter, so that no write that had reached a quorum is lost. A plain
+ * {@code nodetool rebuild} streams each range from a single replica, which may lack such a write. This handler instead
+ * makes a series of JMX {@code rebuild} calls, each naming its ranges and source nodes.
  *
  * <ol>
  * <li>The ring determines which ranges each new node owns. {@link RebuildPlan} chooses the source nodes for each range.
- * <li>{@link NodeRebuildRunner} runs each node's rebuild calls in sequence; one call streams from several sources in
- * parallel. {@link CallSchedule} chooses the calls so that no source is idle. The step's concurrency and the clients'
- * latency limit how many nodes rebuild at once.
+ * <li>{@link NodeRebuildRunner} runs each node's calls in sequence; one call streams from several sources in parallel.
+ * {@link CallSchedule} chooses the calls so that no source is idle. The step's concurrency and the clients' latency
+ * limit how many nodes rebuild at once.
  * <li>A call counts as done only when the node itself has recorded its ranges; see {@link RebuildCallStatus}.
  * <li>A source that goes down is excluded from the remaining work, provided that the other sources suffice. If a new
  * node goes down, the step waits for it and repeats its unfinished call.
  * </ol>
  *
- * <p>Every call is safe to repeat, so Convoy may crash at any time and resume from its step memory. The calls run on
- * the nodes and are not affected by such a crash.
+ * <p>Every call is safe to repeat, so Convoy may crash at any time and resume from the progress stored between polls.
+ * The calls run on the nodes and are not affected by such a crash.
  */
 @Singleton
 public final class RebuildHandler implements StepHandler<RebuildDatacenter, RebuildMemory> {

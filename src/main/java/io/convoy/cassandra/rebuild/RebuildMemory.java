@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The step memory of a datacenter rebuild. It is written at every poll, so it is compact: tens of KiB for the largest
- * clusters.
+ * The progress of a datacenter rebuild, stored between polls. It is written at every poll, so it is compact: tens of
+ * KiB for the largest clusters.
  *
- * @param streamed the streamed ranges in the format of older Convoy versions; only read
- * @param backoffByNode the recent call failures of each new node, by address
+ * @param streamed the streamed ranges in the format of older Convoy versions; read but no longer written
+ * @param backoffByNode the recent failures of each new node's rebuild calls, by address
  * @param ranges the ranges that the new nodes have streamed
- * @param calls the calls that have started and not yet ended
+ * @param calls the JMX {@code rebuild} calls that have started and not yet ended
  */
 record RebuildMemory(
         List<LegacyStreamedRanges> streamed,
@@ -42,10 +42,13 @@ record RebuildMemory(
     }
 
     /**
-     * The stored form of an {@link OpenRebuildCall}.
+     * The stored form of an {@link OpenRebuildCall}, a JMX {@code rebuild} call that has not ended.
      *
-     * @param reads the ranges that the call streams, encoded as numbers that the memory's {@code ranges} resolves
-     * @param historyClearedAt the time, by the node's clock, at which its rebuild history was confirmed empty
+     * @param target the address of the new node
+     * @param reads the token ranges that the call streams, encoded as numbers that are resolved through the enclosing
+     *     record's {@code ranges}
+     * @param historyClearedAt the time, by the node's clock, at which the keyspace's entry in {@code
+     *     system.available_ranges_v2} was confirmed empty
      * @param received the bytes received as of the last poll
      * @param lastProgressAt the time, by Convoy's clock, at which the call last made progress
      */
@@ -63,7 +66,10 @@ record RebuildMemory(
         calls = calls.map(List::copyOf);
     }
 
-    /** Returns this memory without the recorded failures, so that a retry of the step tries every node again. */
+    /**
+     * Returns a copy of the stored progress without the nodes' failure counts and backoffs, so that a retry of the step
+     * tries every node again.
+     */
     RebuildMemory withoutFailures() {
         return new RebuildMemory(streamed, Map.of(), ranges, calls);
     }

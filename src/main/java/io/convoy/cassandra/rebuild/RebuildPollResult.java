@@ -18,7 +18,8 @@ import java.util.Set;
  *
  * @param remainingPlan the ranges that are still to be streamed
  * @param reports the reports of the nodes that were polled
- * @param backloggedNodes the nodes that must catch up before their next call
+ * @param backloggedNodes the new nodes that get no further ranges for now, because they drop writes or have too many
+ *     pending compactions
  */
 record RebuildPollResult(
         RebuildSnapshot snapshot,
@@ -30,7 +31,8 @@ record RebuildPollResult(
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(3);
     /**
-     * The extra delay for each rebuilding node. Large clusters are polled less often, because their calls take hours.
+     * The time added to the poll interval for each node that is rebuilding. Large clusters can be polled less often,
+     * because each of their rebuild calls takes hours.
      */
     private static final Duration POLL_DELAY_PER_NODE = Duration.ofMillis(50);
 

@@ -49,7 +49,8 @@ record RebuildSnapshot(
                 addressesIn(ring, step.source()), addressesIn(ring, step.datacenter()), racksByAddress(ring));
         StorageService jmx = connectToAnyNode(clusterConnections, nodes);
         Map<String, Replication> replications = SchemaReader.readAllReplications(clusterConnections.connectToAnyNode());
-        // A keyspace that was dropped before the schema freeze has nothing to rebuild.
+        // A keyspace in the plan may have been dropped before Convoy blocked schema changes. It has nothing to rebuild
+        // and is skipped.
         List<String> keyspaceNames =
                 step.keyspaces().stream().filter(replications::containsKey).toList();
         Map<Replication, List<OwnedRange>> rangesByReplication = new HashMap<>();

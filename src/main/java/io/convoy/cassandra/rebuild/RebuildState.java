@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The mutable state of a datacenter rebuild during one poll. It combines the step memory of the current nodes with
- * their latest reports.
+ * The mutable state of a datacenter rebuild during one poll. It starts from the progress that the previous poll stored,
+ * and is updated with what each new node reports in this poll.
  */
 final class RebuildState {
 
@@ -26,7 +26,7 @@ final class RebuildState {
     private final Map<String, NodeBackoff> failuresByNode;
 
     /**
-     * Restores the state from the step memory.
+     * Restores the state from the progress that the previous poll stored.
      *
      * @param hostIds the host ids of the new nodes, by address; stored state of any other node is discarded
      */
@@ -72,8 +72,8 @@ final class RebuildState {
     }
 
     /**
-     * Selects the nodes to poll: all nodes with an open call, plus further incomplete nodes until {@code
-     * maxActiveNodes} live nodes are working.
+     * Selects the new nodes to work on in this poll. These are all nodes with a running rebuild call, plus further
+     * nodes that still lack ranges until {@code maxActiveNodes} live nodes are selected.
      */
     Set<String> selectActiveNodes(RebuildPlan plan, Set<String> liveNodes, int maxActiveNodes, Instant now) {
         Set<String> activeNodes = new TreeSet<>(openCallsByNode.keySet());
@@ -87,7 +87,9 @@ final class RebuildState {
         return activeNodes;
     }
 
-    /** Returns whether the node may start another call. It may not during the backoff after a failed call. */
+    /**
+     * Returns whether the new node may start another rebuild call. It may not during the backoff after a failed one.
+     */
     boolean canStartCall(String target, Instant now) {
         return !failuresOf(target).retryAt().isAfter(now);
     }

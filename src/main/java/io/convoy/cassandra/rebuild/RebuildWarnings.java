@@ -19,7 +19,10 @@ final class RebuildWarnings {
 
     private RebuildWarnings() {}
 
-    /** Returns a message if one node's calls have failed too many times in a row. */
+    /**
+     * Returns an error message if the rebuild calls of one new node have failed too many times in a row, and otherwise
+     * empty.
+     */
     static Optional<String> repeatedFailureMessage(
             RebuildSnapshot snapshot, RebuildState state, RebuildSettings settings) {
         return snapshot.hostIds().keySet().stream()

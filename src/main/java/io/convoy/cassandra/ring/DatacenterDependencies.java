@@ -20,7 +20,11 @@ public final class DatacenterDependencies {
 
     private DatacenterDependencies() {}
 
-    /** Describes the keyspaces that need the datacenter and whose loss no operator has accepted; empty if there is none. */
+    /**
+     * Returns a comma-separated list of the keyspaces that prevent the datacenter's removal because they have replicas
+     * there, each with its replication. Keyspaces whose loss an operator has accepted are left out. The string is empty
+     * if none remains.
+     */
     public static String describeDependentKeyspaces(Cluster cluster, RunNotes notes, String datacenter, CqlNode node) {
         Map<String, Replication> keyspaces = SchemaReader.readReplications(node);
         return listDependentKeyspaces(keyspaces, datacenter, cluster.movesToKubernetes()).stream()
@@ -29,7 +33,10 @@ public final class DatacenterDependencies {
                 .collect(Collectors.joining(", "));
     }
 
-    /** Lists the keyspaces that have replicas in the datacenter, except those that cannot leave it before its nodes do. */
+    /**
+     * Lists the keyspaces that have replicas in the datacenter. It leaves out those from which the datacenter can be
+     * removed only after its nodes have left: system_auth and, with k8ssandra-operator, the keyspaces that it manages.
+     */
     public static List<String> listDependentKeyspaces(
             Map<String, Replication> keyspaces, String datacenter, boolean isOperatorManaged) {
         return keyspaces.entrySet().stream()
@@ -40,12 +47,18 @@ public final class DatacenterDependencies {
                 .toList();
     }
 
-    /** Returns an objection that describes the loss of one keyspace's rows that only this datacenter holds. */
+    /**
+     * Returns the objection with which a step reports a possible data loss that an operator must accept: the rows of
+     * one keyspace that only this datacenter holds.
+     */
     public static StepObjection keyspaceLoss(String keyspace, String datacenter, String detail) {
         return StepObjection.loss("keyspace", keyspace + "@" + datacenter, detail);
     }
 
-    /** Returns an objection that describes the loss of all rows that only this datacenter holds. */
+    /**
+     * Returns the objection with which a step reports a possible data loss that an operator must accept: all rows that
+     * only this datacenter holds.
+     */
     public static StepObjection datacenterLoss(String datacenter) {
         return StepObjection.loss(
                 "datacenter",
@@ -60,8 +73,9 @@ public final class DatacenterDependencies {
     }
 
     /**
-     * Returns whether the keyspace must keep its replicas in a datacenter until the nodes have left, while another
-     * datacenter has copies. Cassandra enforces this for system_auth, and k8ssandra-operator for some more keyspaces.
+     * Returns whether a datacenter can be removed from the keyspace's replication only after its nodes have left.
+     * Cassandra enforces this for system_auth, and k8ssandra-operator for the keyspaces that it manages. Returns false
+     * if only one datacenter has replicas, because its removal would then lose the data.
      */
     private static boolean isRemovedAfterNodes(String keyspace, Replication replication, boolean isOperatorManaged) {
         boolean isRetained =

@@ -14,8 +14,8 @@ import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 
 /**
- * Reads and sets, over JMX, the guardrails that prevent dropping, truncating or altering tables on one node. Cassandra
- * 4.1 supports only the first of the three; 5.0 supports all.
+ * Reads and sets, over JMX, three guardrails of one node: against dropping or truncating tables, against dropping
+ * keyspaces, and against altering tables. Cassandra 4.1 supports only the first; 5.0 supports all three.
  *
  * <p>Guardrails do not apply to superusers or to requests that other nodes coordinate, and they are reset when the node
  * restarts.
@@ -36,7 +36,10 @@ public final class Guardrails {
         return node.call(this::readState);
     }
 
-    /** Disables every supported schema operation on the node and returns the resulting state. */
+    /**
+     * Makes the node refuse DROP, TRUNCATE and ALTER TABLE, as far as its Cassandra version has guardrails for them,
+     * and returns the resulting guardrail values.
+     */
     public NodeGuardrails enforce() {
         return node.call(beans -> {
             for (String name : listSupportedGuardrails(beans)) {

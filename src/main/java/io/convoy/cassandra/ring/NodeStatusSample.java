@@ -49,7 +49,8 @@ public record NodeStatusSample(
             streams = new NodeLocalTables(clusterConnections.cqlNode(address))
                     .readStreams().stream().filter(StreamPlan::isRunning).toList();
         } catch (UnreachableException e) {
-            // This includes a new node that refuses logins because its datacenter has no replica of system_auth yet.
+            // The node's streams cannot be read over CQL. This also happens on a new node, which refuses logins until
+            // its datacenter has a replica of system_auth.
             failure = Optional.of(String.valueOf(e.getMessage()));
         } catch (NodeRefusedException e) {
             // Cassandra versions before 4.1 do not have the streaming view.

@@ -142,8 +142,9 @@ public final class SchemaReader {
     }
 
     /**
-     * Returns whether this is one of Cassandra's own LocalStrategy keyspaces. Those of add-ons do not count, because
-     * the operator must be warned that they are not copied.
+     * Returns whether this is one of Cassandra's own LocalStrategy keyspaces, which are ignored. LocalStrategy
+     * keyspaces created by add-ons return false, because the operator must be warned that a migration does not copy
+     * them.
      */
     static boolean isLocalSystemKeyspace(String keyspace, Replication replication) {
         return replication.strategy().equals(Replication.LOCAL) && LOCAL_SYSTEM_KEYSPACES.contains(keyspace);

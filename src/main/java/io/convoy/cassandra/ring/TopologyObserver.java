@@ -106,7 +106,8 @@ public final class TopologyObserver implements TopologySource {
         try {
             return Roles.readDatacenterLimits(node);
         } catch (NodeRefusedException e) {
-            // The step that extends these roles reads them again as Convoy's own superuser.
+            // The current login may not be allowed to read the roles' datacenter restrictions. That is harmless here:
+            // the step that grants roles access to the new datacenter reads them again as a superuser.
             return Map.of();
         }
     }

@@ -14,8 +14,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A topology source that reports each node's original guardrails instead of those that a schema freeze has set. A plan
- * made during a freeze would otherwise order new nodes that permanently refuse to drop tables.
+ * A topology source that reports each node's original guardrails while Convoy has temporarily set them to block DROP
+ * and TRUNCATE (a schema freeze). New nodes inherit the reported settings, so a plan made during a freeze would
+ * otherwise create nodes that permanently refuse to drop tables.
  */
 @Singleton
 @Alternative
@@ -32,7 +33,8 @@ final class UnfrozenTopologySource implements TopologySource {
 
     @Override
     public Topology observe(Cluster cluster) {
-        // A freeze may begin or end while the nodes are read, so the originals are read before and after.
+        // Convoy may begin or end its temporary change of the guardrails while the nodes are read, so their stored
+        // original values are fetched both before and after.
         List<NodeGuardrails.GuardrailSetting> originals = new ArrayList<>(freezes.listOriginals(cluster.name()));
         Topology topology = observer.observe(cluster);
         originals.addAll(freezes.listOriginals(cluster.name()));

@@ -32,8 +32,9 @@ public final class RowComparison {
     }
 
     /**
-     * Rechecks the suspect rows, then continues the comparison until the end of the subrange or the deadline. A failed
-     * read loses at most one page of progress.
+     * Reads again the rows that differed earlier, because the difference may have been a write in flight. Then
+     * continues the comparison until the end of the token subrange or the deadline. A failed read loses at most one
+     * page of progress.
      */
     public SubrangeProgress advance(
             SubrangeProgress previous,
@@ -64,8 +65,9 @@ public final class RowComparison {
     }
 
     /**
-     * Rechecks the suspect rows several times in a row. A row that is written hundreds of times per second is only
-     * occasionally equal in both datacenters.
+     * Reads the rows that differed earlier several times in succession, and returns those that still differ. One read
+     * is not enough, because a row that is written hundreds of times per second is only occasionally equal in both
+     * datacenters.
      */
     private Map<RowKey, SuspectRow> recheckSuspects(Map<RowKey, SuspectRow> suspects, RowSources sources, Instant now) {
         Map<RowKey, SuspectRow> remaining = suspects;
@@ -168,8 +170,8 @@ public final class RowComparison {
         }
 
         /**
-         * Returns whether the scan has passed at least one resume point. The deadline applies only after that, so every
-         * poll makes progress even if a page is slow.
+         * Returns whether the scan has passed at least one row after which the next poll can resume. The poll's
+         * deadline applies only from then on, so every poll makes progress even if a page is slow.
          */
         boolean hasAdvanced() {
             return resumePoint != null;

@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 record RowDifference(List<ColumnMismatch> mismatches) {
 
     /**
-     * A column, or the existence of the row itself, in which the two sides differ.
+     * A column, or the existence of the row itself, in which the two datacenters differ.
      *
      * @param signature the column name, a colon, and a text that stays the same for as long as the mismatch does
      * @param newerWriteTime the write time of the newer version
-     * @param olderWriteTime the write time of the older version; {@link DataColumn#NEVER_WRITTEN} if only equality can
-     *     resolve the mismatch
+     * @param olderWriteTime the write time of the older version; {@link DataColumn#NEVER_WRITTEN} if write times cannot
+     *     show that the lagging datacenter has caught up, so that only equal values resolve the mismatch
      */
     record ColumnMismatch(String signature, long newerWriteTime, long olderWriteTime) {}
 
@@ -59,8 +59,9 @@ record RowDifference(List<ColumnMismatch> mismatches) {
                     column.name() + ":" + Digest.of(versions).brief(), newerWriteTime, DataColumn.NEVER_WRITTEN);
         }
         String side = leftWriteTime < rightWriteTime ? "left" : "right";
-        // If the lagging side has no value, it may have received a deletion. The signature then depends on the other
-        // side's write time.
+        // The signature lets a later read recognise the same mismatch, and normally contains the older write time. A
+        // datacenter without a value has no write time, and may have received a deletion, so the other datacenter's
+        // write time is used.
         return new ColumnMismatch(
                 column.name() + ":" + side
                         + (olderWriteTime == DataColumn.NEVER_WRITTEN
@@ -88,7 +89,10 @@ record RowDifference(List<ColumnMismatch> mismatches) {
         return mismatches.get(0);
     }
 
-    /** Returns the write time up to which all writes have reached both sides. */
+    /**
+     * Returns the write time up to which this row's writes have reached both datacenters: the oldest write time among
+     * the outdated values.
+     */
     long replicatedUpTo() {
         return mismatches.stream()
                 .mapToLong(ColumnMismatch::olderWriteTime)

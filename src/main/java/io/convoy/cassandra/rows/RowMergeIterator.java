@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 final class RowMergeIterator implements Iterator<RowPair> {
 
     /**
-     * The maximum number of rows that wait for a counterpart. Older rows are emitted as unmatched, and the later
-     * recheck corrects any false alarm.
+     * The maximum number of one datacenter's rows that are buffered until a row with the same key arrives from the
+     * other. Beyond that, the oldest is reported as missing there. A false report is harmless, because every differing
+     * row is read again.
      */
     private static final int MAX_UNMATCHED_ROWS = 200;
 
@@ -31,7 +32,10 @@ final class RowMergeIterator implements Iterator<RowPair> {
     private Optional<PartitionKey> resumedPartition;
     private @Nullable RowValues currentPartition;
 
-    /** The remaining rows of one datacenter, and the rows already taken that have no counterpart yet. */
+    /**
+     * The unread rows of one datacenter, and the rows already read for which the other datacenter has not yet returned
+     * a row with the same key.
+     */
     private final class RowCursor {
 
         private final Iterator<RowValues> rows;
@@ -67,10 +71,10 @@ final class RowMergeIterator implements Iterator<RowPair> {
     }
 
     /**
-     * Creates the merge.
+     * Creates an iterator over the rows of two datacenters.
      *
-     * @param resumedPartition the partition in the middle of which the rows start; its static columns have already been
-     *     emitted
+     * @param resumedPartition the partition in whose middle an earlier scan stopped and these rows start; its static
+     *     columns have already been compared
      */
     RowMergeIterator(
             TableRowLayout layout,
@@ -173,8 +177,8 @@ final class RowMergeIterator implements Iterator<RowPair> {
             readyPairs.add(side == left ? matchedPair(row, counterpart) : matchedPair(counterpart, row));
             rowsUpToMatch.clear();
         } else if (otherSide.unmatchedRows.isEmpty() && !otherSide.isInPartition(partitionRow)) {
-            // Unmatched rows precede this one and must be emitted first, because a resumed scan would not return to
-            // them.
+            // The other datacenter has no more rows in this partition. Buffered rows without a counterpart are emitted
+            // first, because a scan that resumes after this row would not return to them.
             side.unmatchedRows.forEach(unmatched -> emitUnmatched(side, unmatched, false));
             side.unmatchedRows.clear();
             emitUnmatched(side, row, true);

@@ -32,8 +32,8 @@ final class RowReader implements RowSource {
     }
 
     /**
-     * Returns the remaining rows of the subrange. The page size is halved for each previous failure, because each page
-     * is subject to a timeout and a tombstone limit.
+     * Returns the rows of the token subrange that have not been compared yet. The page size is halved for each
+     * consecutive failed read, because a smaller page is less likely to exceed Cassandra's timeout or tombstone limit.
      */
     @Override
     public Iterator<RowValues> readRows(TokenSubrange subrange, SubrangeProgress progress) {

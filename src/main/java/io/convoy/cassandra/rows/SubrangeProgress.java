@@ -28,12 +28,15 @@ public record SubrangeProgress(
         @JsonProperty("trouble") String lastFailure,
         Map<RowKey, SuspectRow> suspects) {
 
-    /** The number of suspect rows at which the scan pauses until they are resolved. */
+    /**
+     * The number of suspect rows (rows that differed between the datacenters when last read) at which the scan pauses
+     * until later reads clear some of them.
+     */
     static final int MAX_SUSPECTS = 50;
 
     /**
-     * The limit on all suspect rows. Constantly changing rows do not count towards {@link #MAX_SUSPECTS}, but every
-     * poll must read them again.
+     * The limit on all rows that are tracked because they differed when last read. It exceeds {@link #MAX_SUSPECTS},
+     * which does not count rows that change constantly. Those need a limit too, because every poll reads them again.
      */
     static final int MAX_CHANGING_ROWS = 500;
 
@@ -65,7 +68,7 @@ public record SubrangeProgress(
         return remainingSuspectCapacity() <= 0;
     }
 
-    /** Returns how many more suspect rows the scan may add. */
+    /** Returns how many more differing rows the scan may collect for rechecking before it has to pause. */
     int remainingSuspectCapacity() {
         int changingRows = (int) suspects.values().stream()
                 .filter(SuspectRow::isConstantlyChanging)
@@ -82,8 +85,9 @@ public record SubrangeProgress(
     }
 
     /**
-     * Returns whether further polls can learn nothing new, unless an operator repairs the rows or the clients stop
-     * writing to them.
+     * Returns whether the comparison of this subrange has come to a stop: the subrange is unreadable, or the scan
+     * cannot continue and every mismatching row is either confirmed as different or changes constantly. Further polls
+     * learn nothing new unless an operator repairs the rows or the clients stop writing to them.
      */
     public boolean isAtRest() {
         boolean allSuspectsClassified =
@@ -104,7 +108,10 @@ public record SubrangeProgress(
                 .distinct();
     }
 
-    /** Returns the keys of the rows that are confirmed to differ, independently of ongoing writes. */
+    /**
+     * Returns the keys of the rows whose mismatch between the datacenters has lasted too long to be explained by a
+     * write in flight.
+     */
     public List<String> differingKeys() {
         return describeKeys(true);
     }

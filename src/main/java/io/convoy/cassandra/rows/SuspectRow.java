@@ -6,22 +6,22 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A row that differed between the two datacenters when it was last read. Writes reach the datacenters at different
- * times, so the row is rechecked.
+ * A row that differed between the two datacenters when it was last read. The cause may be a write that had reached only
+ * one of them, so the row is read again until one of two rules decides:
  *
  * <ol>
- * <li>The row is cleared as soon as both sides are equal, or both have data newer than what one of them lacked at
- * first. A row that is written constantly can therefore still be compared.
+ * <li>The row is cleared as soon as both datacenters are equal, or the lagging one has caught up with the newest write
+ * that it lacked at the first read. A row that is written constantly can therefore still be compared.
  * <li>The row counts as different only if the same mismatch is seen three times, {@link #CONFIRMATION_INTERVAL} apart.
- * A write seen in the first read would have reached the other side by the second unless it was deleted, and such a
- * deletion would have reached the first side by the third.
+ * Two reads are not enough: a write in flight can explain the first, and a deletion of that value in flight can explain
+ * the second. By the third read, both have arrived.
  * </ol>
  *
  * <p>Only Convoy's own clock is used for these intervals, because clients may write with arbitrary timestamps.
  *
  * @param token the token of the row's partition
- * @param mismatch the signature of the mismatch that is being tracked
- * @param newest the write time of the newest value that one side lacked at first
+ * @param mismatch a text that identifies the tracked mismatch and starts with the column name
+ * @param newest the write time of the newest value that one datacenter lacked at the first read
  * @param since the time of the first read
  * @param lastConfirmedAt the time at which the mismatch was last counted
  * @param confirmations the number of counted reads that showed the same mismatch
@@ -35,7 +35,8 @@ record SuspectRow(
         @JsonProperty("looks") int confirmations) {
 
     /**
-     * The time within which a write reaches every live replica. Cassandra itself times a write out after two seconds.
+     * The time within which a write is assumed to reach every live replica, and thus the minimum interval between two
+     * reads that confirm a mismatch. By default, Cassandra times a write out after two seconds.
      */
     static final Duration CONFIRMATION_INTERVAL = Duration.ofSeconds(10);
 
@@ -47,7 +48,10 @@ record SuspectRow(
                 token, difference.oldestMismatch().signature(), difference.newestWriteTime(), now, now, 1);
     }
 
-    /** Applies the result of a recheck. The result is empty if the row is no longer suspect. */
+    /**
+     * Returns this row's state after it has been read again in both datacenters. The result is empty if the row is now
+     * equal, or the lagging datacenter has caught up with the writes that it lacked at first.
+     */
     Optional<SuspectRow> afterRecheck(Optional<RowDifference> currentDifference, Instant now) {
         return currentDifference
                 .filter(difference ->
@@ -74,8 +78,9 @@ record SuspectRow(
     }
 
     /**
-     * Returns whether the mismatch has kept changing for so long that no conclusion is possible. A mismatch that was
-     * seen twice does not count, because the third read decides it.
+     * Returns whether the row has shown ever new mismatches for at least a minute, so that a real difference cannot be
+     * told from writes in flight. The result is false while the same mismatch has been seen twice, because a third read
+     * may confirm it as real.
      */
     boolean isConstantlyChanging() {
         return confirmations == 1 && Duration.between(since, lastConfirmedAt).compareTo(CONSTANT_CHANGE_THRESHOLD) >= 0;

@@ -74,8 +74,8 @@ record TableRowLayout(
     }
 
     /**
-     * Returns the columns of a static compact table as they were declared. The schema lists them as static, along with
-     * a clustering column and a value column that CQL hides.
+     * Returns the columns of a COMPACT STORAGE table without clustering columns as they were declared. The schema lists
+     * its regular columns as static, and adds a clustering column and a value column that CQL hides.
      */
     private static List<SchemaColumn> listDeclaredColumns(List<SchemaColumn> columns) {
         return columns.stream()

@@ -7,8 +7,8 @@ import java.util.Objects;
 import java.util.Properties;
 
 /**
- * Decides which of the source nodes' settings are copied into the order for new nodes, based on {@code
- * copied-settings.properties}.
+ * Decides which {@code cassandra.yaml} settings of the existing nodes are copied into the request to provision new
+ * nodes. {@code copied-settings.properties} lists the candidates with their defaults.
  */
 final class CopiedSettings {
 
@@ -25,7 +25,7 @@ final class CopiedSettings {
         if (defaultValue != null) {
             return !SettingValues.areEquivalent(key, defaultValue, value);
         }
-        // An entry of a map is copied if the map is listed.
+        // A nested key such as a.b is copied if the properties file lists its parent map as a.*.
         for (int dot = key.indexOf('.'); dot >= 0; dot = key.indexOf('.', dot + 1)) {
             if (DEFAULTS.containsKey(key.substring(0, dot) + ".*")) {
                 return true;

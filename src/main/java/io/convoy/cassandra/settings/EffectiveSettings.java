@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The settings with which a node runs, under their current names in {@code cassandra.yaml}. Secrets are replaced by
- * references.
+ * The settings with which a node runs, under their current (not deprecated) names in {@code cassandra.yaml}. Passwords
+ * and other secrets are replaced by placeholders.
  *
  * @param values the keys that are set; nested keys are joined by dots, and lists are JSON
  * @param unsetKeys the keys that the node knows but that have no value
@@ -44,8 +44,8 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
         Map<String, String> values = new TreeMap<>();
         Set<String> keys = new HashSet<>();
         rows.forEach((name, printedValue) -> {
-            // The node derives server_encryption_options.enabled from internode_encryption, and warns if a file sets
-            // it.
+            // Deprecated aliases are skipped, and so is server_encryption_options.enabled: Cassandra derives it from
+            // internode_encryption, and warns if cassandra.yaml sets it.
             if (!SettingKeys.isFormerName(name) && !name.equals(SERVER_TLS + "enabled")) {
                 keys.add(SettingKeys.canonicalName(name));
                 printedValue.ifPresent(
@@ -148,7 +148,10 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
         return !hasValue(SettingKeys.AUTHENTICATOR, "AllowAllAuthenticator");
     }
 
-    /** Returns whether this version of Cassandra accepts the key with a single value or a list. */
+    /**
+     * Returns whether the node's version of Cassandra knows the key and accepts a single value or a list for it. The
+     * result is false for a key whose value is a map, because maps are set entry by entry with dotted keys.
+     */
     public boolean acceptsKey(String key) {
         if (MAP_VALUED_KEY.matcher(key).matches()) {
             return false;

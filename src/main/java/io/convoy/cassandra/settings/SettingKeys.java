@@ -31,8 +31,8 @@ public final class SettingKeys {
             "AllowAllInternodeAuthenticator");
 
     /**
-     * Matches the former names under which {@code system_views.settings} also lists each setting. Cassandra does not
-     * start if its file has both the former and the current name.
+     * Matches the deprecated names, such as those ending in {@code _in_ms}, that {@code system_views.settings} lists
+     * next to the current ones. Cassandra does not start if {@code cassandra.yaml} has a setting under both names.
      */
     private static final Pattern FORMER_NAME = anyOf(
             "(?!block_for_peers_|commitlog_sync_batch_).*_in_(ms|secs?|minutes|bytes|kb|mb)(_per_ip)?",
@@ -48,45 +48,46 @@ public final class SettingKeys {
             "prepared_statements_cache_size_mb");
 
     /**
-     * Matches the settings that depend on the host. The view shows the values that the node computed at startup, so a
-     * default cannot be distinguished from an explicit value.
+     * Matches the settings that depend on the host. {@code system_views.settings} shows the values that the node
+     * computed at startup, so a default cannot be distinguished from an explicit value.
      */
     private static final Pattern HOST_SPECIFIC = anyOf(
-            // Identity and network.
+            // These settings hold the node's identity and network addresses.
             "(listen|rpc|broadcast|broadcast_rpc)_(address|interface|interface_prefer_ipv6)",
             "listen_on_broadcast_address",
             "seeds|seed_provider\\..*|initial_token|auto_bootstrap",
-            // Paths.
+            // These settings hold paths on the host.
             ".*_(directory|directories|dir)|heap_dump_path|.*\\.archive_command",
             ".*\\.(keystore|truststore|outbound_keystore)",
-            // Derived from the heap.
+            // Cassandra derives the defaults of these settings from the heap size.
             "(file|networking|key|counter|paxos|prepared_statements)_cache_size",
             "memtable_(heap|offheap)_space|index_summary_capacity|repair_session_space",
             "native_transport_max_(message_size|request_data_in_flight.*)",
-            // Derived from the cores and the disks.
+            // Cassandra derives the defaults of these settings from the host's cores and disks.
             "available_processors|concurrent_(compactors|validations)|repair_command_pool_size|paxos_repair_parallelism",
             "memtable_(flush_writers|cleanup_threshold)|(commitlog|cdc)_total_space|data_disk_usage_max_disk_size",
             "(commitlog_)?disk_access_mode|disk_optimization_strategy|file_cache_round_up");
 
     private static final Pattern CRITICAL = anyOf(
-            // A difference opens access or locks clients out.
+            // If new nodes differ from the old ones in these settings, they may grant unintended access or lock clients
+            // out.
             "(" + String.join("|", AUTH_CLASSES.keySet()) + ")(\\..*)?",
             "(client|server)_encryption_options\\.(enabled|internode_encryption|optional|require_.*)",
             "(transparent_data_encryption|audit_logging)_options\\.enabled",
             "traverse_auth_from_root|dynamic_data_masking_enabled|partition_denylist_enabled",
             "allow_(extra_)?insecure_udfs",
-            // A difference makes requests fail that succeed today.
+            // If new nodes differ from the old ones in these settings, requests that succeed today may fail.
             "(scripted_)?user_defined_functions(_threads)?_enabled",
             "(materialized_views|sasi_indexes|transient_replication)_enabled",
             "max_(mutation|value)_size|batch_size_fail_threshold|tombstone_failure_threshold",
             "native_transport_(port|port_ssl|max_frame_size|allow_older_protocols)",
-            // A difference loses or misplaces data.
+            // If new nodes differ from the old ones in these settings, data may be lost or placed on the wrong nodes.
             "cdc_enabled|hinted_handoff_enabled|paxos_(variant|state_purging)|storage_compatibility_mode",
             "cluster_name|partitioner|endpoint_snitch|num_tokens|storage_port");
 
     /**
-     * Matches plug-in parameters that look like secrets. Such parameters have no fixed names, and Cassandra 4.1 redacts
-     * nothing.
+     * Matches the keys of plug-in parameters whose names suggest a secret. A heuristic is needed because such
+     * parameters have no fixed names, and Cassandra 4.1 redacts nothing in {@code system_views.settings}.
      */
     private static final Pattern SECRET_PARAMETER =
             Pattern.compile("(?i).*\\.parameters\\..*(pass|secret|token|credential|key$|_keys$).*");
@@ -98,8 +99,8 @@ public final class SettingKeys {
     }
 
     /**
-     * Returns whether the setting depends on the host. Such a setting is neither copied nor compared, unless the
-     * operator sets it in the inventory.
+     * Returns whether the setting depends on the host. Such a setting is neither copied to new nodes nor compared
+     * between old and new nodes, unless the operator sets it in the inventory.
      */
     public static boolean isHostSpecific(String key) {
         return HOST_SPECIFIC.matcher(key).matches();

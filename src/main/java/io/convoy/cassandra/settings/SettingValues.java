@@ -94,7 +94,7 @@ public final class SettingValues {
         if (isEnclosed(value, '[', ']')) {
             return new TreeSet<>(parseList(value)).toString();
         }
-        // Cassandra prints these periods as seconds without a unit.
+        // Cassandra prints the *_save_period settings as seconds without a unit, so the unit is appended.
         Matcher quantity =
                 QUANTITY.matcher(key.endsWith("_save_period") && value.matches("\\d+") ? value + "s" : value);
         if (!quantity.matches()) {
@@ -116,15 +116,15 @@ public final class SettingValues {
     }
 
     /**
-     * Adds a printed value to {@code settings} in the format of an order: a map becomes one dotted key for each entry,
-     * and a list becomes JSON.
+     * Adds a value, as {@code system_views.settings} prints it, to {@code settings} in the flat format of a
+     * provisioning request: a map becomes one dotted key for each entry, and a list becomes JSON.
      */
     static void addFlattened(String key, String printed, Map<String, String> settings) {
         if (key.equals("cluster_name") || key.contains(".parameters.") || SettingKeys.isSecret(key)) {
             settings.put(key, printed);
         } else if (isEnclosed(printed, '{', '}')) {
-            // Parameters are plain strings. A stray bracket in one must not make the next, perhaps a password, part of
-            // its value.
+            // Plug-in parameters are plain strings, so brackets in them are not parsed as nesting. Otherwise a stray
+            // bracket would make the next parameter, perhaps a password, part of the value.
             parseMap(printed, !key.endsWith(".parameters"))
                     .forEach((name, value) -> addFlattened(key + "." + name, value, settings));
         } else if (key.matches("memtable\\.configurations\\.[^.]+")) {

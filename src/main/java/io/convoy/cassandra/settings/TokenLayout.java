@@ -62,8 +62,9 @@ public final class TokenLayout {
                 .reduce(BigInteger.ONE, (a, b) -> a.multiply(b).divide(a.gcd(b)));
         BigInteger slotsPerSegment = slotsPerRack.multiply(BigInteger.valueOf(nodesByRack.size()));
 
-        // Spacing the nodes evenly within each rack is best if every rack holds a full copy. Otherwise spacing all
-        // nodes evenly is often better, so both are tried.
+        // Two layouts are computed, and the one whose fullest node stores less is used. Spacing each rack's nodes
+        // evenly around the ring is best if every rack holds a full copy of the data. Otherwise spacing all nodes
+        // evenly is often better.
         Map<String, BigInteger> slotsEvenPerRack = new TreeMap<>();
         BigInteger rackOffset = BigInteger.ZERO;
         for (List<String> nodes : nodesByRack.values()) {
@@ -92,8 +93,8 @@ public final class TokenLayout {
     /**
      * Returns the tokens of each node in ascending order.
      *
-     * @param rotationSeed determines the rotation of the whole layout, so that datacenters of the same shape get
-     *     different tokens
+     * @param rotationSeed a text whose hash is added to every token, so that datacenters with the same racks and node
+     *     counts get different tokens
      * @param usedTokens the tokens that the ring already has, none of which is assigned
      */
     public Map<String, List<Long>> assignTokens(int tokensPerNode, String rotationSeed, Set<Long> usedTokens) {

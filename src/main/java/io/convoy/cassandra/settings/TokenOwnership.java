@@ -30,7 +30,8 @@ public final class TokenOwnership {
         int rackCount =
                 (int) shares.keySet().stream().map(racks::get).distinct().count();
         for (int i = 0; i < tokens.size(); i++) {
-            // The difference overflows into the unsigned width; a single token owns the whole ring.
+            // The distance from the previous token is an unsigned 64-bit number, so a negative value means at least
+            // half of the ring. It is 0 only if there is a single token, which owns the whole ring.
             long width = tokens.get(i) - tokens.get(Math.floorMod(i - 1, tokens.size()));
             double share = width > 0 ? width / RING_SIZE : 1 + width / RING_SIZE;
             Set<String> replicaNodes = new HashSet<>();

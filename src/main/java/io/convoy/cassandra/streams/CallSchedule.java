@@ -13,16 +13,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Chooses each new node's next rebuild call so that no source with much data left is idle. A source sends at its
- * throughput limit regardless of how many nodes read from it, so the source that finishes last determines the duration
- * of the rebuild.
+ * Chooses the next JMX {@code rebuild} call of each new node. In one call, a node streams some token ranges of one
+ * keyspace from several sources (nodes of the old datacenter).
+ *
+ * <p>A source sends at its throughput limit regardless of how many nodes read from it, so the source that finishes last
+ * determines the duration of the rebuild. These rules keep sources with much data left from being idle:
  *
  * <ol>
  * <li>A node continues with a keyspace that it has started. Otherwise it takes the largest, because small keyspaces
  * fill the gaps at the end.
- * <li>Sources are ranked by the bytes that they still have to send to all nodes, divided by their current readers.
- * <li>Cassandra streams each range from any of the call's sources that holds it. A source is therefore added only with
- * ranges that no other source of the call holds, and only if it holds none of their ranges.
+ * <li>Sources are ranked by the bytes that they still have to send to all nodes, divided by the number of nodes that
+ * read from them.
+ * <li>Cassandra streams each range from any of the call's sources that holds it. To control the choice, each range of a
+ * call must be held by exactly one of its sources.
  * <li>A call is limited in bytes, because all of it is streamed again if it fails. Each source sends the same fraction
  * of its remaining data, so that none has to wait for the next call.
  * </ol>
@@ -36,8 +39,8 @@ public final class CallSchedule {
     private static final double ROUNDING_MARGIN = 1.000001;
 
     /**
-     * The number of sources that a call uses, if available, even if that exceeds its byte limit. With one source per
-     * call, some sources would be idle.
+     * The number of source nodes that one rebuild call streams from, if that many are available, even if the call then
+     * exceeds its byte limit. With one source per call, some sources would be idle.
      */
     private static final int MIN_SOURCES_PER_CALL = 4;
 
@@ -72,8 +75,8 @@ public final class CallSchedule {
     }
 
     /**
-     * Returns the node's next call, or empty if it has none left. The call is recorded as started, so the caller must
-     * make it. This method is thread-safe.
+     * Returns the next JMX {@code rebuild} call for a new node, or empty if it has nothing left to stream. The call is
+     * recorded as started, so the caller must make it. This method is thread-safe.
      */
     public synchronized Optional<RebuildCall> nextCall(String target) {
         return plan.keyspaces().stream()
@@ -143,7 +146,7 @@ public final class CallSchedule {
         }
     }
 
-    /** Collects the sources and ranges of one call. */
+    /** Collects the source nodes and token ranges of one JMX {@code rebuild} call. */
     private final class CallBuilder {
 
         private final KeyspaceToRebuild keyspace;

@@ -21,8 +21,9 @@ final class DefaultNodeReads {
     private final Map<String, Double> sharesBySource = new HashMap<>();
 
     /**
-     * Appends a read. Ranges must be added in ascending order.
+     * Records that the new node streams a token range from a source node. Ranges must be added in ascending order.
      *
+     * @param range the index of the range in the ring
      * @param share the fraction of the keyspace's rows that lies in the range
      */
     void addRead(int range, String source, double share) {
@@ -49,14 +50,16 @@ final class DefaultNodeReads {
         return sharesBySource;
     }
 
-    /** Returns the indexes of all reads from this source. */
+    /**
+     * Returns the indexes of all reads from this source node, where a read is one token range streamed from one source.
+     */
     BitSet readsFrom(String source) {
         return readsBySource.getOrDefault(source, new BitSet());
     }
 
     /**
-     * Returns the index of the first read of this range, or a negative number if there is none. Further reads of the
-     * range follow it directly.
+     * Returns the first position of this token range in {@code ranges}, or a negative number if it is absent. A range
+     * that is streamed from several sources occupies consecutive positions.
      */
     private int firstReadOf(int range) {
         int index = Collections.binarySearch(ranges, range);
@@ -66,7 +69,10 @@ final class DefaultNodeReads {
         return index;
     }
 
-    /** Returns the index of this read, or -1 if it is not one of the default reads. */
+    /**
+     * Returns the index of the read that streams this token range from this source, or -1 if the node makes no such
+     * read while every source is up.
+     */
     int findRead(int range, String source) {
         for (int readIndex = Math.max(0, firstReadOf(range));
                 readIndex < ranges.size() && ranges.get(readIndex) == range;
@@ -78,7 +84,11 @@ final class DefaultNodeReads {
         return -1;
     }
 
-    /** Removes all reads of this range from the given set. */
+    /**
+     * Clears the bits of all reads that stream this token range, whatever their source.
+     *
+     * @param reads a set of indexes into this object's list of (range, source) pairs
+     */
     void clearRange(int range, BitSet reads) {
         for (int readIndex = Math.max(0, firstReadOf(range));
                 readIndex < ranges.size() && ranges.get(readIndex) == range;

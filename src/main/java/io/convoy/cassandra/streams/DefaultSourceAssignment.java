@@ -12,11 +12,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The source from which each new node reads each range while every source is up. All keyspaces with the same
- * replication share one assignment.
+ * Assigns the source nodes from which each new node streams each token range while every source is up. All keyspaces
+ * with the same replication share one assignment.
  *
- * <p>Computing it takes time proportional to the size of the ring, so it is done once for each ring. The stored
- * progress of a rebuild refers to these reads by index.
+ * <p>Computing it takes time proportional to the size of the ring, so it is done once for each ring. Each new node's
+ * (range, source) pairs, called its default reads, are numbered, and the stored progress of a rebuild refers to them by
+ * index.
  */
 public final class DefaultSourceAssignment {
 
@@ -75,7 +76,10 @@ public final class DefaultSourceAssignment {
         return rebuildNodes.equals(currentNodes);
     }
 
-    /** Returns a digest of the assignment. It changes whenever any index would refer to a different read. */
+    /**
+     * Returns a digest of the assignment. Stored progress refers to (range, source) pairs by index, and the digest
+     * changes whenever an index would refer to a different pair.
+     */
     String fingerprint() {
         return fingerprint;
     }
@@ -96,12 +100,18 @@ public final class DefaultSourceAssignment {
         return readsByTarget.getOrDefault(target, DefaultNodeReads.NONE);
     }
 
-    /** Returns the set of all default reads of this node. The caller must not modify it. */
+    /**
+     * Returns all (range, source) pairs that this new node streams while every source is up. The caller must not modify
+     * the result.
+     */
     RangeReadSet fullReadSetOf(String target) {
         return fullReadSets.computeIfAbsent(target, ignored -> RangeReadSet.ofAllDefaults(readsOf(target)));
     }
 
-    /** Returns the ranges that have too few source replicas even when all sources are up. */
+    /**
+     * Returns the indexes of the token ranges that cannot be streamed safely even when all sources are up, because they
+     * have too few replicas in the source datacenter.
+     */
     BitSet unreadableRanges() {
         return unreadableRanges;
     }

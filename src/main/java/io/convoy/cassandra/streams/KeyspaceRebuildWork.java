@@ -11,11 +11,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The remaining work for one keyspace: the default reads that have not been completed. A read is one range streamed
- * from one source.
+ * Computes what each new node still has to stream of one keyspace. The unit is a read: one token range streamed from
+ * one source node.
  *
- * <p>A range's sources are chosen again only if one of its default sources is down, or if a substitute source was used
- * for it earlier.
+ * <p>The remaining work is normally the default reads (those planned for the case that all sources are up) minus the
+ * completed ones. A range's sources are chosen again only if one of its default sources is down, or if it was earlier
+ * streamed from another source instead.
  */
 final class KeyspaceRebuildWork {
 
@@ -95,7 +96,10 @@ final class KeyspaceRebuildWork {
         return keyspaceToRebuild;
     }
 
-    /** Returns the reads that a new node still has to make. The caller must not modify the result. */
+    /**
+     * Returns the (token range, source node) pairs that a new node still has to stream. The caller must not modify the
+     * result.
+     */
     RangeReadSet remainingReads(String target) {
         return remainingByTarget.computeIfAbsent(target, keyspaceToRebuild.defaultAssignment()::fullReadSetOf);
     }
@@ -111,7 +115,7 @@ final class KeyspaceRebuildWork {
         return Optional.ofNullable(completedByTarget.get(target));
     }
 
-    /** Returns how many reads a new node has completed. */
+    /** Returns how many (token range, source node) pairs a new node has finished streaming. */
     int countCompletedReads(String target) {
         return completedReads(target).map(RangeReadSet::count).orElse(0);
     }

@@ -6,7 +6,8 @@ import io.convoy.cassandra.model.TokenRange;
 /**
  * A keyspace that is to be streamed to the new datacenter.
  *
- * @param defaultAssignment the source assignment that all keyspaces with the same replication share
+ * @param defaultAssignment the source nodes from which each new node streams each range while all sources are up;
+ *     shared by all keyspaces with the same replication
  * @param bytesPerNode the keyspace's size on one source node
  */
 public record KeyspaceToRebuild(String keyspace, DefaultSourceAssignment defaultAssignment, long bytesPerNode) {

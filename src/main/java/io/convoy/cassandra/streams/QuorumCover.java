@@ -11,23 +11,26 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Decides whether the target replicas of one range read from enough source replicas to keep every write that reached a
- * quorum.
+ * Decides whether the replicas of one token range in the new datacenter (targets) stream from enough replicas in the
+ * old one (sources) to keep every write that reached a quorum.
  *
- * <p>A write that was acknowledged at quorum is on some quorum-sized set of source replicas. It is safe if so many
- * targets read from that set that every target quorum includes one of them. The cover is satisfied if this is true for
- * <em>each</em> such set. With equal replication factors, any perfect matching suffices. If there are fewer targets
- * than sources, some targets must read the range from several sources.
+ * <p>Such a write may be on only a quorum of the sources. It is safe if so many targets stream from those sources that
+ * every quorum of targets includes one that has the write. The cover is <em>satisfied</em> if this holds for every
+ * possible quorum of sources. With equal replication factors, it suffices that each target streams from a different
+ * source. With fewer targets than sources, some targets must stream the range from several sources.
  */
 final class QuorumCover {
 
     /**
-     * The largest number of sources whose quorums are enumerated. system_auth may have a replica on every node, which
-     * gives too many sets.
+     * The largest number of source replicas for which every possible quorum is checked individually. With more, as when
+     * system_auth has a replica on every node, there are too many combinations and an estimate is used.
      */
     private static final int MAX_ENUMERATED_SOURCES = 9;
 
-    /** Compensates for floating-point error in sums of fractions. */
+    /**
+     * The tolerance that is added to a sum of fractions before it is rounded down, to compensate for floating-point
+     * error.
+     */
     private static final double ROUNDING_MARGIN = 1e-6;
 
     private final List<String> sources;
@@ -37,7 +40,7 @@ final class QuorumCover {
     private final int[] writeQuorums;
 
     /**
-     * Creates the cover of one range.
+     * Creates the check for one token range.
      *
      * @param sources the range's replicas in the source datacenter, in ring order, whether they are up or not
      * @param targets its replicas in the target datacenter, in ring order
@@ -69,15 +72,21 @@ final class QuorumCover {
     }
 
     /**
-     * Returns whether these reads, given as the sources of each target, preserve every write that a source quorum has.
+     * Returns whether, after streaming, every quorum of the new replicas would see every write that a quorum of the
+     * source replicas has.
+     *
+     * @param reads the source replicas from which each new replica streams
      */
     boolean isSatisfiedBy(Map<String, ? extends Collection<String>> reads) {
         return targets.stream().noneMatch(target -> sourcesOf(reads, target).isEmpty()) && computeDeficit(reads) == 0;
     }
 
     /**
-     * Returns the number of missing target replicas, summed over all source quorums that may have acknowledged a write.
-     * It is 0 if the cover is satisfied.
+     * Returns how far the planned streams are from preserving every quorum write; 0 means that they preserve all. For
+     * each quorum of source replicas, it counts how many more new replicas would have to stream from that quorum, and
+     * it adds up the counts.
+     *
+     * @param reads the source replicas from which each new replica streams
      */
     int computeDeficit(Map<String, ? extends Collection<String>> reads) {
         if (isEstimated()) {
@@ -110,17 +119,22 @@ final class QuorumCover {
         return Math.max(1, targets.size() - quorumSize(targetFactor) + 1);
     }
 
-    /** Returns whether there are too many source quorums to enumerate. The deficit is then estimated conservatively. */
+    /**
+     * Returns whether there are too many source replicas to check each possible quorum of them. {@code computeDeficit}
+     * then returns a conservative estimate.
+     */
     boolean isEstimated() {
         return sources.size() > MAX_ENUMERATED_SOURCES;
     }
 
     /**
-     * Returns an upper bound on the missing target replicas.
+     * Returns an upper bound on how many more new replicas (targets) must receive a quorum write so that every quorum
+     * of targets sees it.
      *
-     * <p>A quorum write can miss at most the sources outside a quorum, so a target that reads from more sources than
-     * that has the write. For every other target, each of its sources is weighted with an equal fraction. The worst
-     * case is that the write missed the sources with the highest total weight.
+     * <p>A quorum write can miss only a minority of the source replicas, so a target that streams from more sources
+     * than that has the write. Every other target spreads a weight of 1 evenly over its sources. In the worst case the
+     * write missed the minority with the highest total weight, and that weight bounds the number of these targets that
+     * lack the write.
      */
     int estimateMaxDeficit(Map<String, ? extends Collection<String>> reads) {
         int maxSourcesWithoutWrite = Math.max(0, sources.size() - quorumSize(sourceFactor));

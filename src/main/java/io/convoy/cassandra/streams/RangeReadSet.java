@@ -7,8 +7,10 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /**
- * A set of reads of one new node in one keyspace, where a read is one range streamed from one source. Default reads are
- * stored by their index in {@link DefaultNodeReads}; reads from substitute sources are stored as ranges by source.
+ * A set of reads of one new node in one keyspace, where a read is one token range streamed from one source node.
+ *
+ * <p>Default reads, which are planned for the case that all sources are up, are stored by their index in {@link
+ * DefaultNodeReads}. Reads from a substitute, which replaces a source that is down, are stored as ranges by source.
  */
 final class RangeReadSet {
 
@@ -22,7 +24,7 @@ final class RangeReadSet {
         this.defaults = defaults;
     }
 
-    /** Returns the set of all reads that the node makes while every source is up. */
+    /** Returns all (token range, source node) pairs that the new node streams while every source is up. */
     static RangeReadSet ofAllDefaults(DefaultNodeReads defaults) {
         RangeReadSet reads = new RangeReadSet(defaults);
         reads.defaultReadBits.set(0, defaults.count());
@@ -58,7 +60,7 @@ final class RangeReadSet {
         return result;
     }
 
-    /** Removes all reads of this range. */
+    /** Removes the token range with this index from the set, whichever source nodes it is streamed from. */
     void clearRange(int range) {
         defaults.clearRange(range, defaultReadBits);
         substituteRangesBySource.values().forEach(ranges -> ranges.clear(range));
@@ -72,7 +74,10 @@ final class RangeReadSet {
                 : substituteRangesBySource.getOrDefault(source, new BitSet()).get(range);
     }
 
-    /** Returns the ranges that the default reads in this set take from any of these sources. */
+    /**
+     * Returns the indexes of the token ranges in this set that are streamed from any of these nodes as originally
+     * planned. Ranges for which a node only substitutes for another source are not included.
+     */
     BitSet defaultRangesFrom(Set<String> sources) {
         BitSet ranges = new BitSet();
         for (String source : sources) {
@@ -83,7 +88,10 @@ final class RangeReadSet {
         return ranges;
     }
 
-    /** Returns the ranges that this set reads from a substitute source. */
+    /**
+     * Returns the indexes of the token ranges in this set that are streamed from a node other than the originally
+     * planned source.
+     */
     BitSet substituteRanges() {
         BitSet ranges = new BitSet();
         substituteRangesBySource.values().forEach(ranges::or);
@@ -114,8 +122,9 @@ final class RangeReadSet {
     }
 
     /**
-     * Encodes the set as text: the default reads under the empty key, and the substitute reads under their source's
-     * address.
+     * Encodes the set for storage. The empty key holds the indexes of the originally planned (range, source) pairs.
+     * Every other key is the address of a node that substitutes for a planned source, and holds the ranges streamed
+     * from it.
      */
     Map<String, String> encode() {
         Map<String, String> encoded = new TreeMap<>();

@@ -7,18 +7,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The ranges that are still to be streamed into a new datacenter. The plan is deterministic: the same rings, live
- * sources and ledger give the same plan.
+ * The token ranges that are still to be streamed into a new datacenter. The plan is deterministic: the same rings, live
+ * source nodes and already streamed ranges give the same plan.
  */
 public final class RebuildPlan {
 
-    // Even an empty keyspace takes time to stream.
+    // The size that is added to the estimate for each streamed range, because even an empty range takes time to stream.
     private static final double OVERHEAD_BYTES_PER_READ = 64.0 * 1024;
 
     private final List<KeyspaceRebuildWork> keyspaces;
     private final Set<String> incompleteTargets = new TreeSet<>();
 
-    /** A range of a keyspace that cannot be read safely from the sources that are up. */
+    /**
+     * A range of a keyspace that cannot be streamed now, because the source replicas that are up might lack a write
+     * that reached a quorum.
+     */
     public record UncoveredRange(String keyspace, TokenRange range, List<String> downSources) {}
 
     /**
@@ -35,8 +38,9 @@ public final class RebuildPlan {
     }
 
     /**
-     * Plans the reads that the ledger does not list as completed.
+     * Plans the streaming that is still to be done.
      *
+     * @param ledger the ranges that each new node has already streamed
      * @param liveSources the source nodes that are up
      */
     public static RebuildPlan of(
@@ -55,7 +59,7 @@ public final class RebuildPlan {
         return incompleteTargets.isEmpty() && uncoveredRanges().isEmpty();
     }
 
-    /** Returns the new nodes that have remaining reads from live sources. */
+    /** Returns the new nodes that still have ranges to stream from source nodes that are up. */
     public Set<String> incompleteTargets() {
         return Collections.unmodifiableSet(incompleteTargets);
     }
@@ -76,7 +80,7 @@ public final class RebuildPlan {
         return sumVolume(target, false);
     }
 
-    /** Returns the number of keyspaces for which a new node has any completed or remaining reads. */
+    /** Returns the number of keyspaces of which a new node has streamed, or still has to stream, at least one range. */
     public long countKeyspaces(String target) {
         return keyspaces.stream()
                 .filter(keyspace -> keyspace.remainingReads(target).count() + keyspace.countCompletedReads(target) > 0)

@@ -10,8 +10,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Caches the results of {@link SourceSelector} for the ranges of one ring. A result depends only on how a range's
- * replicas relate to each other, not on their identity, so the thousands of ranges of a large ring share few patterns.
+ * Caches the results of {@link SourceSelector}, which chooses the source replicas from which each new replica (target)
+ * streams a token range. A result depends only on which replicas share a rack, are up or have already been streamed
+ * from, not on their addresses. The thousands of ranges of a large ring therefore share a few entries.
  *
  * <p>A set of (target, source) pairs is encoded as bits, at index {@code target * sourceCount + source}.
  */
@@ -23,8 +24,8 @@ final class SourceSelectionCache {
             int sourceCount, int targetCount, BitSet sameRackPairs, BitSet liveSources, BitSet completedReads) {}
 
     /**
-     * Returns the reads to make for a range, including {@code completedReads}. The result is empty if too many sources
-     * are down.
+     * Returns the (new replica, source replica) pairs that stream a token range, as bits, including the already
+     * streamed {@code completedReads}. The result is empty if too many sources are down.
      */
     Optional<BitSet> selectReads(
             QuorumCover cover, Map<String, String> racks, Set<String> liveSources, BitSet completedReads) {

@@ -11,15 +11,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Selects the source replicas from which each target replica reads one range. The selection is deterministic and uses
- * few streams.
+ * Selects the replicas in the old datacenter (sources) from which each replica in the new one (target) streams one
+ * token range, so that no write that reached a quorum is lost. The selection is deterministic and uses few reads, where
+ * a read is one target streaming from one source.
  *
  * <ol>
  * <li>Completed reads are kept and are not repeated.
  * <li>Each target gets a default source that depends only on the ring: one in its own rack if possible, otherwise the
- * least used one. If that source is down, the target reads from a substitute.
- * <li>While the {@link QuorumCover} is not satisfied, the read that reduces its deficit most is added, preferably
- * within a rack.
+ * least used one. If that source is down, the target reads from another.
+ * <li>While {@link QuorumCover} finds that a quorum write could be lost, the read that closes most of the gap is added,
+ * preferably within a rack.
  * <li>Added reads that turn out to be redundant are removed.
  * </ol>
  *
@@ -44,8 +45,8 @@ final class SourceSelector {
     }
 
     /**
-     * Returns the sources of each target, including {@code completedReads}. The result is empty if too many sources are
-     * down.
+     * Returns the source replicas from which each new replica streams the range, including those in {@code
+     * completedReads}, from which it has already streamed. The result is empty if too many sources are down.
      */
     Optional<Map<String, Set<String>>> selectSources(Map<String, Set<String>> completedReads) {
         Map<String, Set<String>> reads = cover.emptyReads();
@@ -113,8 +114,9 @@ final class SourceSelector {
     }
 
     /**
-     * Returns an additional read for the target that has the fewest sources. This is used when the deficit is only
-     * estimated, because no single read may then reduce it.
+     * Picks one more live source replica for the new replica that streams from the fewest. This is used when there are
+     * so many sources that the risk of losing a quorum write is only estimated: one more stream may leave the estimate
+     * unchanged, so it cannot rank the candidates.
      */
     private Optional<RangeRead> findAdditionalRead(Map<String, Set<String>> reads) {
         return cover.targets().stream()

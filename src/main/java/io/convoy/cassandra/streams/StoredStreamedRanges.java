@@ -3,19 +3,21 @@ package io.convoy.cassandra.streams;
 import java.util.Map;
 
 /**
- * The stored form of {@link StreamedRanges}, which is compact enough to be written at every poll.
+ * The stored form of {@link StreamedRanges}, which is compact enough to be written at every poll because it refers to
+ * ranges by index.
  *
- * @param keyspaces for each keyspace, the fingerprint of the source assignment to which the stored indexes refer
- * @param nodes the ranges of each new node, by address
+ * @param keyspaces for each keyspace, a digest of the assignment of ranges to source nodes; the indexes are valid only
+ *     while it is unchanged
+ * @param nodes the ranges that each new node has streamed, by address
  */
 public record StoredStreamedRanges(Map<String, String> keyspaces, Map<String, StoredNodeRanges> nodes) {
 
     /**
      * The ranges that one new node has streamed.
      *
-     * @param complete the encoded indexes, in name order, of the keyspaces for which the node has made exactly its
-     *     default reads
-     * @param reads the reads of the other keyspaces, by keyspace, as {@link RangeReadSet} encodes them
+     * @param complete the keyspaces that the node has streamed completely and only from the originally planned sources,
+     *     as encoded indexes into the sorted keyspace names
+     * @param reads what the node has streamed of each other keyspace, as {@link RangeReadSet} encodes it
      */
     public record StoredNodeRanges(String hostId, String complete, Map<String, Map<String, String>> reads) {}
 }

@@ -11,16 +11,19 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The ledger of the ranges that each new node has streamed from each source, as observed by Convoy. Stored entries are
- * discarded if the ring has changed or the node has been replaced.
+ * Records the token ranges that each new node has streamed from each source node, as observed by Convoy. Stored entries
+ * are discarded if the ring has changed or the new node has been replaced.
  */
 public final class StreamedRanges {
 
     private final Map<String, DefaultSourceAssignment> assignmentByKeyspace = new TreeMap<>();
-    /** The completed reads, by keyspace and then by new node. */
+    /** The (token range, source node) pairs that have been streamed, by keyspace and then by new node. */
     private final Map<String, Map<String, RangeReadSet>> streamedReads = new HashMap<>();
 
-    /** Caches each call's reads, because looking up the indexes of thousands of ranges is slow. */
+    /**
+     * Caches the (token range, source node) pairs of each rebuild call, because looking up the indexes of thousands of
+     * ranges is slow.
+     */
     private final IdentityHashMap<RebuildCall, RangeReadSet> readsByCall = new IdentityHashMap<>();
 
     public StreamedRanges(List<KeyspaceToRebuild> keyspacesToRebuild) {
@@ -29,7 +32,8 @@ public final class StreamedRanges {
     }
 
     /**
-     * Restores a ledger from the result of {@link #toStored}.
+     * Restores the streamed ranges from the result of {@link #toStored}. The entries of a node whose host id has
+     * changed are dropped.
      *
      * @param hostIds the host ids of the current new nodes, by address
      */
@@ -57,8 +61,8 @@ public final class StreamedRanges {
     }
 
     /**
-     * Returns the keyspace's default assignment if it still matches the stored fingerprint, so that the stored indexes
-     * are valid.
+     * Returns the keyspace's current assignment of ranges to source nodes, or empty if it has changed since the
+     * progress was stored. The stored progress consists of indexes into the assignment, so a change invalidates it.
      */
     private Optional<DefaultSourceAssignment> findMatchingAssignment(String keyspace, StoredStreamedRanges stored) {
         return Optional.ofNullable(assignmentByKeyspace.get(keyspace))
@@ -90,7 +94,7 @@ public final class StreamedRanges {
         return new StoredStreamedRanges.StoredNodeRanges(hostId, RangeSetCodec.encode(completeKeyspaces), reads);
     }
 
-    /** Records a call that has succeeded. */
+    /** Records the ranges of a successful JMX {@code rebuild} call as streamed. */
     public void recordCompleted(RebuildCall call) {
         addCallReads(call, readsOfTarget(call.target(), call.keyspace()));
     }
@@ -119,7 +123,10 @@ public final class StreamedRanges {
         }
     }
 
-    /** Returns the completed reads of a keyspace by new node. A node without any may be absent. */
+    /**
+     * Returns the (token range, source node) pairs of a keyspace that each new node has streamed. A node that has
+     * streamed nothing may be absent.
+     */
     Map<String, RangeReadSet> readsByTarget(String keyspace) {
         return streamedReads.computeIfAbsent(keyspace, ignored -> new HashMap<>());
     }

@@ -1,7 +1,7 @@
 /**
- * Decides which ranges each new node streams from which source nodes, and in which calls, so that no write that reached
- * a quorum is lost. The entry points are {@link io.convoy.cassandra.streams.RebuildPlan} and {@link
- * io.convoy.cassandra.streams.CallSchedule}.
+ * Decides which token ranges each new node streams from which source nodes, so that no write that reached a quorum is
+ * lost, and groups them into JMX {@code rebuild} calls. The entry points are {@link
+ * io.convoy.cassandra.streams.RebuildPlan} and {@link io.convoy.cassandra.streams.CallSchedule}.
  */
 @NullMarked
 package io.convoy.cassandra.streams;

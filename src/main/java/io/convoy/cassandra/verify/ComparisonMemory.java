@@ -13,15 +13,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The step memory of the comparison of two datacenters. It stays small, because equal data is only counted and details
- * are kept only for parts that are in progress or differ.
+ * The state that the comparison of two datacenters stores between polls. The comparison first checks Merkle trees, then
+ * reads the rows of each part (a token subrange of one table) whose trees differ. The state stays small, because equal
+ * data is only counted.
  *
- * @param trees the Merkle tree comparisons, by keyspace
- * @param openParts the parts whose trees differed and that are being compared row by row
+ * @param trees the progress of the Merkle tree comparisons, by keyspace
+ * @param openParts the parts that are being compared row by row, or that differ
  * @param equalRows the rows that proved equal in such parts, by keyspace
  * @param downSince the time since which each down node has been down
  * @param lastPolledAt the time of the last poll
- * @param scope the scope of the comparison; empty before the first poll
+ * @param scope whether all data is compared or only what may have diverged since an earlier comparison; empty before
+ *     the first poll
  */
 record ComparisonMemory(
         Map<String, KeyspaceRepairProgress> trees,
@@ -31,7 +33,10 @@ record ComparisonMemory(
         @JsonProperty("seen") Instant lastPolledAt,
         Optional<ComparisonScope> scope) {
 
-    /** Cassandra's default hint window. Writes that a node misses during a longer outage are never delivered to it. */
+    /**
+     * Cassandra's default hint window. No hints are stored for a node that has been down for longer, so it misses
+     * writes until it is repaired.
+     */
     private static final Duration HINT_WINDOW = Duration.ofHours(3);
 
     private static final int MAX_DIFFERING_ROWS = 200;
@@ -57,8 +62,8 @@ record ComparisonMemory(
     }
 
     /**
-     * Loads the stored memory. It starts afresh if the last poll is older than the hint window, because nodes may have
-     * missed writes unobserved.
+     * Loads the stored progress of the comparison. The progress is discarded if the last poll is older than Cassandra's
+     * hint window, because a node may meanwhile have been down long enough to miss writes for good.
      */
     static ComparisonMemory loadUnlessStale(StepMemory<ComparisonMemory> memory, Instant now) {
         return memory.get()
@@ -95,14 +100,17 @@ record ComparisonMemory(
                 >= MAX_DIFFERING_ROWS;
     }
 
-    /** Returns how many parts still have rows to read or to recheck. */
+    /** Returns how many parts (token subranges of one table) still have rows to read or to recheck. */
     long countUnfinishedParts() {
         return openParts.values().stream()
                 .filter(progress -> !progress.isAtRest())
                 .count();
     }
 
-    /** Resets the read failures, so that a retry of the step reads the unreadable parts again. */
+    /**
+     * Resets the counts of failed reads, so that a retry of the step reads again the token subranges that were given up
+     * as unreadable.
+     */
     ComparisonMemory withoutReadFailures() {
         Map<TablePart, SubrangeProgress> resetParts = new TreeMap<>(openParts);
         resetParts.replaceAll((part, progress) -> progress.withoutFailures());

@@ -32,7 +32,7 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
     private static final Duration SLOW_POLL_INTERVAL = Duration.ofSeconds(5);
 
     /**
-     * Decides the outcome of the poll.
+     * Decides whether the comparison step waits, is blocked, must be retried or is done.
      *
      * @param treesComplete whether all Merkle trees have been compared
      * @param busy whether the poll ended with work left that can continue at once
@@ -75,8 +75,9 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
     }
 
     /**
-     * Lists the tables that an operator may waive. The list is empty while rows are known to differ or tree comparisons
-     * have failed.
+     * Lists the tables that cannot be read or whose rows change too often to be compared, so that an operator can
+     * choose to skip them. The list is empty while rows are known to differ or a Merkle tree comparison has failed,
+     * because skipping tables would not let the step pass.
      */
     List<StepObjection> listUncomparableTables() {
         if (!failures.isEmpty()
@@ -96,7 +97,10 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                 .toList();
     }
 
-    /** Returns whether parts are unreadable while nodes are down. Such parts are read again when the nodes are back. */
+    /**
+     * Returns whether some token subranges could not be read and nodes are down. The step then waits instead of
+     * failing, and reads the subranges again when the nodes are back.
+     */
     private boolean isWaitingForDownNodes() {
         return !memory.downSince().isEmpty()
                 && memory.openParts().values().stream().anyMatch(SubrangeProgress::isUnreadable);

@@ -7,13 +7,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Defines whether a comparison covers all data, or only what may have diverged since an earlier comparison.
+ * Defines whether a comparison of two datacenters covers all data, or only what may have diverged since an earlier
+ * comparison. Replicas that were equal are assumed to stay equal unless a hint was lost.
  *
- * @param startSnapshot the hint-loss counters of all nodes when this comparison started
+ * @param startSnapshot each node's counters of lost hints when this comparison started
  * @param previousStartedAt the start of the earlier comparison; empty if all data is compared
  * @param nodesWithPossibleLoss the nodes that may have missed a write since then
  * @param fullyComparedKeyspaces the keyspaces that are compared in full in any case, because their hints may have been
- *     dropped unnoticed
+ *     dropped without being counted
  */
 record ComparisonScope(
         @JsonProperty("begun") HintLossSnapshot startSnapshot,
@@ -42,8 +43,8 @@ record ComparisonScope(
     }
 
     /**
-     * Returns the nodes whose ranges of a keyspace must be compared. The result is empty if the whole keyspace must be
-     * compared.
+     * Returns the nodes that may have missed a write since the earlier comparison; only their ranges of the keyspace
+     * are compared again. An empty {@code Optional} means that the whole keyspace must be compared.
      */
     Optional<Set<String>> findNodesToCompare(String keyspace) {
         return previousStartedAt

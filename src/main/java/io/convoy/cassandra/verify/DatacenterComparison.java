@@ -28,18 +28,29 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Performs one poll of the comparison of two datacenters, continuing from the step memory. */
+/**
+ * Performs one poll of the comparison of two datacenters' data, continuing from the state that the previous poll
+ * stored.
+ *
+ * <p>Preview repairs first compare the replicas' Merkle trees. Trees also differ while writes are in flight, so each
+ * part (a token subrange of one table) whose trees differ is then compared row by row. Such a part is called open until
+ * its rows prove equal.
+ */
 final class DatacenterComparison {
 
     /** The number of keyspaces whose Merkle trees are compared at the same time. */
     private static final int MAX_CONCURRENT_KEYSPACES = 4;
 
     /**
-     * The number of cluster nodes for each concurrent preview command. About six nodes read their data for one command.
+     * The number of cluster nodes per concurrent preview repair, so that larger clusters run more previews at once. One
+     * preview makes about six nodes read their data.
      */
     private static final int NODES_PER_COMMAND = 16;
 
-    /** No further trees are compared while this many parts are waiting for their row comparison. */
+    /**
+     * The backlog of token subranges awaiting their row-by-row comparison at which no further Merkle tree comparisons
+     * are started.
+     */
     private static final int MAX_UNFINISHED_PARTS = 200;
 
     private final VerifyDatacenter step;
@@ -83,8 +94,8 @@ final class DatacenterComparison {
     }
 
     /**
-     * Returns the reasons why trees could not be compared. A failed command is listed only when no other command of its
-     * keyspace can make progress.
+     * Returns the reasons why Merkle trees could not be compared. A failed preview repair is listed only when no other
+     * preview repair of its keyspace can make progress.
      */
     List<String> failures() {
         return failures;
@@ -96,7 +107,10 @@ final class DatacenterComparison {
                 .toList();
     }
 
-    /** Returns whether the trees of every keyspace that has not been dropped have been compared. */
+    /**
+     * Returns whether the Merkle trees of every keyspace have been compared. A keyspace that no longer exists counts as
+     * dropped, and is skipped, only if the nodes agree on the schema.
+     */
     boolean isComplete() {
         List<Keyspace> existing = existingKeyspaces();
         return (existing.size() == step.keyspaces().size() || snapshot.hasSchemaAgreement())
@@ -147,8 +161,9 @@ final class DatacenterComparison {
     }
 
     /**
-     * Schedules counter tables for row comparison in keyspaces whose tree comparison is partly skipped. Cassandra
-     * neither hints nor counts a missed counter update, so the hint-loss counters say nothing about them.
+     * Schedules counter tables for a full row-by-row comparison in each keyspace that is compared only where hints were
+     * lost since an earlier comparison. That shortcut is unsafe for counter tables, because Cassandra neither stores a
+     * hint for a missed counter update nor reports it as lost.
      */
     void openCounterTableParts() {
         List<TokenSubrange> wholeRing = TokenSubrange.of(
@@ -203,7 +218,10 @@ final class DatacenterComparison {
         });
     }
 
-    /** Schedules a row comparison wherever a completed preview found differing trees or gave no result. */
+    /**
+     * Schedules a row-by-row comparison of the tables and ranges in which a completed preview repair found differing
+     * Merkle trees, or for which it gave no result.
+     */
     private void openDifferingParts(RepairCommandRunner.CompletedCommand completed) {
         Keyspace keyspace =
                 snapshot.findKeyspace(completed.command().keyspace()).orElseThrow();
@@ -218,10 +236,14 @@ final class DatacenterComparison {
                         openParts.put(new TablePart(keyspace.name(), table, subrange), SubrangeProgress.notStarted())));
     }
 
-    /** Compares the rows of the open parts until the deadline. Several workers each take one part at a time. */
+    /**
+     * Compares, row by row and until the deadline, the token subranges that Merkle trees could not prove equal. Several
+     * workers each take one subrange of one table at a time.
+     */
     void compareRows(AdaptiveConcurrencyLimit concurrencyLimit, long deadlineNanos) {
         differenceLimitReached = toMemory().hasReachedDifferenceLimit();
-        // Parts that failed before come last, because their timeouts would leave no time for the others.
+        // Token subranges whose reads failed before come last, because their timeouts could use up the poll before
+        // healthy subranges are read.
         Queue<TablePart> parts = openParts.entrySet().stream()
                 .sorted(Comparator.comparingInt(part -> part.getValue().failures()))
                 .map(Map.Entry::getKey)

@@ -40,9 +40,10 @@ public final class FinishTransactionsHandler
     private final RepairCommandCache commandCache = new RepairCommandCache();
 
     /**
-     * The step memory of the Paxos repairs.
+     * The state of the Paxos repairs that the step stores between polls.
      *
-     * @param keyspacesWithTransactions the keyspaces that need a repair
+     * @param keyspacesWithTransactions the keyspaces in which lightweight transactions ran, and which therefore need a
+     *     repair
      * @param byKeyspace the progress of each keyspace's repair
      */
     record PaxosRepairMemory(

@@ -32,8 +32,8 @@ record PartSelection(Optional<Integer> percent, Optional<Set<String>> nodes) {
     }
 
     /**
-     * Combines a keyspace's placement fingerprint with this selection, so that the result changes whenever other parts
-     * are selected.
+     * Combines the digest of a keyspace's replica placement with this selection's sample size and nodes. Progress is
+     * stored with the result, so it is discarded when either the ring or the selection changes.
      */
     String qualifyFingerprint(String fingerprint) {
         return equals(ALL)
@@ -41,7 +41,11 @@ record PartSelection(Optional<Integer> percent, Optional<Set<String>> nodes) {
                 : Digest.of(fingerprint + percent + nodes.map(TreeSet::new)).brief();
     }
 
-    /** Returns the selected commands in their original order. The same fingerprint always gives the same selection. */
+    /**
+     * Returns the repair commands that involve the selected nodes, or a random sample of them, in their original order.
+     *
+     * @param fingerprint the seed of the sample; the same value always gives the same selection
+     */
     List<RepairCommand> selectCommands(List<RepairCommand> allCommands, String fingerprint) {
         List<RepairCommand> parts = allCommands.stream()
                 .filter(part -> nodes.isEmpty() || !Collections.disjoint(part.nodes(), nodes.get()))
@@ -63,8 +67,10 @@ record PartSelection(Optional<Integer> percent, Optional<Set<String>> nodes) {
     }
 
     /**
-     * Returns a sentence that states what this many equal parts prove about the rest. The result is empty if no sample
-     * was compared.
+     * Returns a sentence that states, with 95 % confidence, how much of the keyspace may still differ although a random
+     * sample was equal. The result is empty if no sample was compared.
+     *
+     * @param comparedParts the size of the sample, in repair commands
      */
     Optional<String> describeCertainty(int comparedParts) {
         return percent.filter(samplePercent -> comparedParts > 0)

@@ -12,8 +12,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Selects the node through which a table part is read. It prefers a replica of the part, so that the reads are spread
- * over the datacenter like the data.
+ * Selects the coordinator node for reading one token subrange of a table. It prefers a replica of the subrange, so that
+ * the reads are spread over the datacenter like the data.
  */
 final class ReadCoordinatorSelector {
 
@@ -25,7 +25,7 @@ final class ReadCoordinatorSelector {
     }
 
     /**
-     * Returns the coordinator for reading the part in one datacenter.
+     * Returns the coordinator for reading a table's token subrange in one datacenter.
      *
      * @param failures the number of consecutive failed reads; each failure selects another node
      */

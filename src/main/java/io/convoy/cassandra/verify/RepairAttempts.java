@@ -6,13 +6,15 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The failed attempts of one repair command, and the states of its keyspace's tables during them.
+ * The failed attempts of one repair command, and which tables its keyspace had during them. Creating or dropping a
+ * table can make a repair fail.
  *
- * <p>The states are collected over all attempts, because a table that is created and dropped between two polls leaves
- * the state unchanged.
+ * <p>The sets of tables are collected over all attempts, because a single attempt can miss the change: a table that is
+ * created and dropped between two polls is never seen.
  *
  * @param failures the number of failed attempts
- * @param tableFingerprints the distinct digests of the tables' names and ids
+ * @param tableFingerprints the distinct digests of the tables' names and ids; more than one means that the tables
+ *     changed
  * @param lastFailure the reason for the latest failure
  */
 record RepairAttempts(

@@ -85,8 +85,8 @@ record RepairClusterSnapshot(
     }
 
     /**
-     * Describes the ring including node addresses. Repair commands refer to addresses, and a node may restart with a
-     * different one.
+     * Returns a text that changes whenever the ring or any node's address changes, for use in digests and cache keys.
+     * Addresses are included because repair commands refer to them, and a node may restart with a different one.
      */
     private static String describeRingWithAddresses(Ring ring) {
         return ring.fingerprint()
@@ -96,9 +96,11 @@ record RepairClusterSnapshot(
     }
 
     /**
-     * Creates the ledger of the commands that repair or compare a keyspace between these datacenters.
+     * Splits the repair or comparison of a keyspace between these datacenters into repair commands, and returns an
+     * object that tracks their progress.
      *
      * @param coordinators the nodes that may coordinate the commands, from one or all of the datacenters
+     * @param previousRepair the progress that the previous poll stored
      */
     RepairLedger createLedger(
             Keyspace keyspace,
@@ -108,7 +110,10 @@ record RepairClusterSnapshot(
         return createLedger(keyspace, datacenters, coordinators, previousRepair, PartSelection.ALL);
     }
 
-    /** Creates the ledger of the commands that repair or compare the selected parts of a keyspace. */
+    /**
+     * Splits the repair or comparison of a keyspace into repair commands, keeps those that {@code partSelection}
+     * selects, and returns an object that tracks their progress.
+     */
     RepairLedger createLedger(
             Keyspace keyspace,
             List<String> datacenters,
@@ -153,8 +158,8 @@ record RepairClusterSnapshot(
     }
 
     /**
-     * Returns the replicas that the ring does not list. If they were ignored, a comparison would omit the nodes that
-     * have replaced them.
+     * Returns the replicas that one node reports for the ranges but that are not ring members, which shows that the
+     * node's view is outdated. If they were ignored, a comparison would omit the nodes that have replaced them.
      */
     static Set<String> findUnknownReplicas(List<OwnedRange> ranges, Collection<String> ringAddresses) {
         Set<String> unknownReplicas = ranges.stream()

@@ -16,7 +16,11 @@ final class RepairCommandCache {
 
     private final Map<Key, List<RepairCommand>> commandsByKey = new LinkedHashMap<>(MAX_ENTRIES, 0.75f, true);
 
-    /** The inputs that determine a keyspace's commands. */
+    /**
+     * The inputs that determine a keyspace's repair commands.
+     *
+     * @param placementFingerprint a digest of the ring and the keyspace's replication
+     */
     record Key(String keyspace, String placementFingerprint, Set<String> coordinators, RepairSize size) {}
 
     synchronized List<RepairCommand> getOrCreate(Key key, Supplier<List<RepairCommand>> factory) {

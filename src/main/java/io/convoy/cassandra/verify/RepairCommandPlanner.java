@@ -13,9 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Splits the repair or comparison of a keyspace into commands, using few coordinators. Each command stays within the
- * limits of {@link RepairSize} on bytes and trees, unless it has only a single range. The same ring always gives the
- * same commands in the same order.
+ * Splits the repair or comparison of a keyspace into repair commands, using few coordinators. Each command stays within
+ * the limits of {@link RepairSize} on bytes and Merkle trees, unless it has only a single range. The same ring always
+ * gives the same commands in the same order.
  */
 final class RepairCommandPlanner {
 
@@ -32,9 +32,9 @@ final class RepairCommandPlanner {
     }
 
     /**
-     * Returns the commands that cover every range with a replica among the coordinators.
+     * Returns repair commands that together cover every range of which at least one of the coordinators is a replica.
      *
-     * @param ownedRanges the ranges, each with only the replicas that take part
+     * @param ownedRanges the ranges, each with only the replicas that take part in the repair
      */
     static List<RepairCommand> planCommands(
             String keyspace, List<OwnedRange> ownedRanges, Set<String> coordinators, RepairSize size) {
@@ -58,7 +58,10 @@ final class RepairCommandPlanner {
         return interleave(commandsByCoordinator);
     }
 
-    /** Adjusts the number of unassigned ranges of each coordinator that is a replica of this range. */
+    /**
+     * Adds {@code delta} to the count of each coordinator that is a replica of this range. The counts say how many of
+     * the ranges that have no repair command yet each node could coordinate.
+     */
     private static void adjustRangeCounts(
             OwnedRange range, Set<String> coordinators, Map<String, Integer> rangeCounts, int delta) {
         range.replicas().stream()

@@ -35,15 +35,20 @@ final class RepairCommandRunner {
     private final Map<String, String> tablesFingerprints = new HashMap<>();
 
     /**
-     * The commands that failed in this poll. They are retried only in the next one, when short-lived tables have had
-     * time to change.
+     * The repair commands that failed in this poll. They are not retried before the next poll, because the cause is
+     * often a table that an application is just creating or dropping.
      */
     private final Set<LedgerCommand> failedInThisPoll = new HashSet<>();
 
     /** A completed command and the status text that its coordinator reported. */
     record CompletedCommand(RepairCommand command, String statusText) {}
 
-    /** Identifies a command by its ledger and its index. */
+    /**
+     * Identifies a repair command.
+     *
+     * @param ledger the object that tracks the repair commands of its keyspace
+     * @param index the command's position among them
+     */
     private record LedgerCommand(RepairLedger ledger, int index) {
 
         RepairCommand command() {
@@ -91,11 +96,12 @@ final class RepairCommandRunner {
     }
 
     /**
-     * Polls the running commands, starts further ones within the limits, and returns those that have completed.
+     * Polls the running repair commands, starts further ones within the limits, and returns those that have completed.
      *
-     * @param liveNodes the nodes that are up; a command starts only if all of its nodes are
-     * @param maxRunning the maximum number of running commands; a limit of one leaves the cluster to its clients
-     *     between commands
+     * @param ledgers the repair commands of each keyspace, with their progress
+     * @param liveNodes the nodes that are up; a command starts only if all of its nodes are up
+     * @param maxRunning the maximum number of commands that run at once; callers pass 1 to keep the load on the cluster
+     *     low
      */
     List<CompletedCommand> advance(List<RepairLedger> ledgers, Set<String> liveNodes, int maxRunning) {
         List<CompletedCommand> completed = new ArrayList<>();
@@ -217,7 +223,8 @@ final class RepairCommandRunner {
     }
 
     /**
-     * Returns a digest of the keyspace's current tables. It is read at most once while polling commands and once while
+     * Returns a digest of the keyspace's current tables, which shows whether a table was created or dropped while a
+     * repair failed. The digest is cached, so each poll reads it at most twice: when checking running repairs and when
      * starting new ones.
      */
     private String readTablesFingerprint(LedgerCommand entry) {

@@ -23,9 +23,9 @@ final class RepairLedger {
     private final Map<Integer, RepairAttempts> attemptsByCommand;
 
     /**
-     * Creates the ledger for a keyspace's commands.
+     * Creates the tracker for a keyspace's repair commands.
      *
-     * @param placementFingerprint identifies the ring and the keyspace's replica placement
+     * @param placementFingerprint a digest of the ring and the keyspace's replica placement
      * @param size the size estimate with which the commands were created
      * @param previousProgress the stored progress; it is ignored if its fingerprint differs
      */
@@ -121,8 +121,8 @@ final class RepairLedger {
     }
 
     /**
-     * Marks every completed command that involved this node as pending, because the node has missed writes for which no
-     * hints are kept.
+     * Marks every completed repair command that involved this node as pending again. It is called when the node has
+     * been down for longer than the hint window, so it has missed writes and the earlier results no longer hold.
      */
     void reopenCommandsOf(String node) {
         completed.stream()

@@ -13,17 +13,17 @@ import java.util.List;
 record RepairSize(long bytes, int tables) {
 
     /**
-     * The maximum size of one command, about what a node reads in two minutes. A lost command costs no more than that,
-     * and its trees fit into any coordinator's memory.
+     * The maximum amount of data in one repair command, about what a node reads in two minutes. A command that must be
+     * repeated costs no more than that, and its Merkle trees fit into any coordinator's memory.
      */
     static final long MAX_BYTES_PER_COMMAND = 4L << 30;
 
-    /** Limits the trees of one command, because Cassandra builds them all at once. */
+    /** The maximum number of Merkle trees in one repair command, because Cassandra builds them all at once. */
     static final int MAX_TREES_PER_COMMAND = 256;
 
     /**
-     * The size below which all of a keyspace's trees count as one. They are small, because a tree has no more leaves
-     * than there are partitions.
+     * The size below which a keyspace counts as a single table towards the limit on Merkle trees per repair command.
+     * Its trees need little memory, because a tree has no more leaves than there are partitions.
      */
     private static final long SMALL_KEYSPACE_BYTES = 64L << 20;
 

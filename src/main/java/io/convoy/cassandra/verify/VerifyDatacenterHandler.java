@@ -123,9 +123,11 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
     }
 
     /**
-     * Saves the hint-loss counters, so that a later comparison can skip what cannot have diverged. If a first
-     * comparison skipped constantly changing rows, nothing is saved and the second checks them again. A repeated
-     * comparison always saves.
+     * Saves each node's counters of lost hints as they were when this successful comparison started. A later comparison
+     * then checks only the ranges of nodes that may have missed a write since.
+     *
+     * <p>A first comparison saves nothing if it left constantly changing rows undecided, so that the second covers all
+     * data again. A repeated comparison always saves.
      */
     private void saveBaseline(
             VerifyDatacenter step,
@@ -153,8 +155,9 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
     }
 
     /**
-     * Determines what must be compared. Data that was equal earlier is still equal if hints were kept for every write
-     * that a node missed since.
+     * Determines whether all data must be compared, or only the ranges of nodes that may have missed a write since an
+     * earlier comparison. Data that was equal then is still equal if a hint was kept for every write that a node
+     * missed.
      */
     private ComparisonScope determineScope(VerifyDatacenter step, StepContext context, RepairClusterSnapshot snapshot) {
         HintLossSnapshot hintLossSnapshot = NodeHintCounts.takeSnapshot(

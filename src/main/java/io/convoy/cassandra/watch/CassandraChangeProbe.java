@@ -26,8 +26,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Detects drift by comparing a cluster's ring and keyspaces, read from one node, with what its plan expects. During a
- * rebuild it also asks every node for running repairs, because Convoy starts none at that time.
+ * Detects drift (changes that the plan did not make) by comparing a cluster's ring and keyspaces, read from one node,
+ * with what the plan expects. During a rebuild it also asks every node for running repairs. Convoy starts none at that
+ * time, so any repair found is drift.
  */
 @Singleton
 final class CassandraChangeProbe implements DriftProbe {

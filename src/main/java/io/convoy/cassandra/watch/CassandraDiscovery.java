@@ -49,7 +49,8 @@ final class CassandraDiscovery implements ClusterDiscovery {
             Ring ring = Ring.of(clusterConnections, node);
             return RingToInventoryMapper.toCluster(ring, readDataSize(clusterConnections, ring), access);
         } catch (CredentialResolver.UnreadableSecretException e) {
-            // The caller may be probing for secrets, so the message reveals neither the name nor its content.
+            // An API client could use error messages to find out which secrets the server has, so this one reveals
+            // neither the secret's name nor its content.
             throw Refusal.invalidAt(
                     "/credentials",
                     "The server finds no usable user:password there: check convoy.secrets in its configuration");
@@ -62,8 +63,8 @@ final class CassandraDiscovery implements ClusterDiscovery {
     }
 
     /**
-     * Warns if JMX is unreachable. A known data size shows that a node answered; otherwise one node is contacted again
-     * to find the layer that fails.
+     * Returns a warning if the cluster cannot be reached over JMX. Discovery reads the data size over JMX, so a known
+     * size proves that JMX works. Otherwise one node is contacted again to obtain the error message.
      */
     @Override
     public List<String> findWarnings(Cluster discovered) {

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Enforces a schema freeze by setting the guardrails on every node, because each coordinator applies only its own. */
+/**
+ * Blocks schema changes during a migration by setting Cassandra's guardrails over JMX. They are set on every node,
+ * because a node checks a statement only against its own guardrails.
+ */
 @Singleton
 public final class CassandraSchemaGuard implements SchemaGuard {
 

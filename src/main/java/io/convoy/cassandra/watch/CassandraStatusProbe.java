@@ -50,7 +50,8 @@ public final class CassandraStatusProbe implements StatusProbe {
                 addresses, address -> NodeStatusSample.read(address, clusterConnections), connections.executor());
         GossipView gossip = GossipView.readFromFirstReachable(listNormalNodes(samples), clusterConnections);
         String schemaVersion = findMostCommonSchemaVersion(samples);
-        // A refused JMX connection may also mean that JMX listens on the node's loopback only.
+        // Nodes whose JMX fails are checked over CQL before they are reported as stopped, because a running node also
+        // refuses the connection if its JMX listens only on loopback.
         List<String> addressesToCheckByCql = ring.addresses().stream()
                 .filter(address -> sampleOf(address, samples).isConnectionRefused()
                         || (sampleOf(address, samples).isUnreachable() && !gossip.isKnown()))

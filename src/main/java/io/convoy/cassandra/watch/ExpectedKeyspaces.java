@@ -20,11 +20,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The replication settings that each keyspace may have at one position in a plan.
+ * Computes the replication settings that each keyspace may have after the steps that a run has executed so far, and
+ * reports deviations.
  *
- * <p>A keyspace may have the replication that the plan found, as changed by the completed steps. The result of the step
- * in progress is also allowed, and during a rollback so is the result of the last undo step. New system keyspaces are
- * allowed, because some Cassandra versions add them.
+ * <p>A keyspace may have the replication that it had at planning time, as changed by the completed steps. The result of
+ * the step in progress is also allowed, and during a rollback so is the result of the last undo step. New system
+ * keyspaces are allowed, because some Cassandra versions add them.
  */
 final class ExpectedKeyspaces {
 
@@ -68,8 +69,9 @@ final class ExpectedKeyspaces {
     }
 
     /**
-     * Returns the replication with any subset of the new datacenters missing, because k8ssandra-operator chooses their
-     * order.
+     * Returns the replication settings that a keyspace may pass through while k8ssandra-operator adds the new
+     * datacenters one at a time. The operator chooses the order, so any subset of the new datacenters may still be
+     * missing.
      */
     private static Set<Replication> listIntermediateReplications(
             Replication finalReplication, List<String> newDatacenters) {

@@ -20,11 +20,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The nodes that a cluster's ring may contain at one position in a plan.
+ * Computes the nodes that a cluster's ring may contain after the steps that a run has executed so far, and reports
+ * deviations.
  *
  * <ol>
- * <li>The nodes that the plan found must stay in their racks until their datacenter starts to leave. Decommissioned
- * nodes must not return.
+ * <li>The nodes that existed at planning time must stay in their racks until their datacenter starts to leave.
+ * Decommissioned nodes must not return.
  * <li>A datacenter that is currently joining or leaving may contain any nodes. The step in progress reports problems
  * there.
  * <li>A datacenter that has joined must have the planned number of nodes in each rack, at any addresses.
@@ -59,10 +60,12 @@ final class ExpectedRing {
         changingDatacenters = Stream.of(
                         position.startedSteps(ProvisionNodes.class).map(ProvisionNodes::datacenter),
                         position.startedSteps(JoinDatacenter.class).map(JoinDatacenter::datacenter),
-                        // If a Kubernetes operator starts the nodes, an earlier step of the plan ensures that the
-                        // datacenter is empty.
+                        // If a Kubernetes operator starts the new nodes, the plan first runs a LeaveDatacenter step,
+                        // which going forward only checks that the new datacenter is empty. The nodes may appear at any
+                        // time after that step.
                         position.startedSteps(LeaveDatacenter.class).map(LeaveDatacenter::datacenter),
-                        // A node that was stopped before it had fully joined may stay listed for a while.
+                        // When a rollback stops new nodes that had not fully joined, the ring may still list them for a
+                        // while.
                         position.undoneSteps(RetireNodes.class).map(RetireNodes::datacenter))
                 .flatMap(datacenters -> datacenters)
                 .filter(datacenter -> !joinedRackSizes.containsKey(datacenter))
@@ -125,7 +128,7 @@ final class ExpectedRing {
         return leavingDatacenters.contains(location.split(" ", 2)[0]);
     }
 
-    // A joining node is listed before its datacenter and rack are known.
+    // Returns false for a joining node that the ring already lists although its datacenter and rack are not known yet.
     private static boolean hasKnownLocation(Peer peer) {
         return !peer.datacenter().equals("unknown") && !peer.rack().equals("unknown");
     }

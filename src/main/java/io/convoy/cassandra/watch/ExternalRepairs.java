@@ -6,14 +6,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Reports repairs that Convoy did not start and that run during a rebuild as drift. */
+/**
+ * Reports repairs that run during a rebuild although Convoy did not start them. They are reported as drift, that is, as
+ * a difference from what the plan expects.
+ */
 final class ExternalRepairs {
 
     private ExternalRepairs() {}
 
     /**
-     * Returns at most one difference for all repairs, so that an operator who has accepted it is not asked again for
-     * each further repair.
+     * Combines all running repairs into at most one reported deviation from the plan, so that an operator who has
+     * accepted it is not asked again for each further repair.
      *
      * @param keyspacesByCoordinator the keyspaces under repair, by coordinating node
      */

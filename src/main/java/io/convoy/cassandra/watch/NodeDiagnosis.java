@@ -36,8 +36,8 @@ record NodeDiagnosis(Peer peer, String name, boolean live, boolean isMoving) {
     }
 
     /**
-     * Reports a node whose JMX fails as unreachable instead of stopped. This applies if it still serves CQL, or if no
-     * peer can be asked about it.
+     * Reports a node whose JMX fails as unreachable rather than stopped. It is used when the node still serves CQL, or
+     * when no other node can be asked whether it is up.
      */
     ObservedNode diagnoseWithoutJmx(NodeStatusSample sample, boolean servesCql) {
         String reason =

@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
 /** Converts a discovered ring into a cluster entry of the inventory. */
 final class RingToInventoryMapper {
 
-    // A ring does not report its provider or region. The operator fills them in when editing the file.
+    // The placeholder for the cloud provider and region, which Cassandra does not report. The operator replaces it in
+    // the generated inventory file.
     private static final String UNKNOWN = "unknown";
     private static final int CONTACT_POINTS_PER_DATACENTER = 3;
     private static final int MAX_LABEL_LENGTH = 63;

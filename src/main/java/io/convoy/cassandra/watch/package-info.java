@@ -1,6 +1,7 @@
 /**
- * Observes Cassandra clusters: node status, client latency, drift and discovery. It also sets the guardrails of a
- * schema freeze. No other package imports this one; its beans are discovered through CDI.
+ * Observes Cassandra clusters: it reads node status and client latency, detects changes that a plan did not make, and
+ * discovers clusters for the inventory. It also sets the guardrails that block schema changes during a migration. No
+ * other package imports this one; its beans are discovered through CDI.
  */
 @NullMarked
 package io.convoy.cassandra.watch;

@@ -22,7 +22,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Writes the embedded database and the audit's files into one file. */
+/**
+ * The {@code backup} command, which writes the embedded database and the audit log's signing key and checkpoints into
+ * one file.
+ */
 @Command(
         name = "backup",
         mixinStandardHelpOptions = true,
@@ -79,7 +82,8 @@ public final class BackupCommand implements Callable<Integer> {
 
     private void backUp(ServerFiles server, PrintWriter out) throws IOException, SQLException {
         try (BackupWriter backup = new BackupWriter(file)) {
-            // The checkpoints are read before the snapshot, so that none of them is ahead of the backup's audit record.
+            // The audit log's signed checkpoints are copied before the database is dumped, so that none of them refers
+            // to an audit entry that the backup lacks.
             List<String> auditFiles = addAuditFiles(server.auditDirectory(), backup);
             BackupManifest manifest = dumpDatabase(server, backup);
             backup.finish(manifest);
@@ -102,7 +106,8 @@ public final class BackupCommand implements Callable<Integer> {
         for (String name : ServerFiles.AUDIT_FILES) {
             if (Files.exists(directory.resolve(name))) {
                 String text = Files.readString(directory.resolve(name));
-                // The server may be appending a checkpoint at this moment.
+                // The server may be appending a line to the audit checkpoint file at this moment, so an incomplete last
+                // line is dropped.
                 String complete = name.equals(ServerFiles.AUDIT_CHECKPOINTS)
                         ? text.substring(0, text.lastIndexOf('\n') + 1)
                         : text;
@@ -113,7 +118,7 @@ public final class BackupCommand implements Callable<Integer> {
         return added;
     }
 
-    @SuppressWarnings("try") // The lock is held, not used.
+    @SuppressWarnings("try") // The warning is suppressed because the lock in try-with-resources is only held, never referenced.
     private static BackupManifest dumpDatabase(ServerFiles server, BackupWriter backup)
             throws IOException, SQLException {
         ConvoyHome home = server.home();

@@ -44,7 +44,11 @@ record BackupManifest(
         afterData = List.copyOf(afterData);
     }
 
-    /** Finds a migration that only a newer release has. A class may have been renamed, so it counts only if no known migration follows. */
+    /**
+     * Finds an applied Flyway migration that this release lacks, which shows that a newer release wrote the backup. A
+     * missing Java migration may only have been renamed, so it is ignored if this release has a later migration from
+     * the list.
+     */
     Optional<Migration> findUnknownMigration() {
         for (int index = 0; index < migrations.size(); index++) {
             Migration migration = migrations.get(index);

@@ -50,7 +50,7 @@ final class BackupWriter implements AutoCloseable {
     void add(String name, Content content) throws IOException, SQLException {
         MessageDigest digest = DigestUtils.getSha256Digest();
         zip.putNextEntry(new ZipEntry(name));
-        // COPY writes row by row, which is slow without a buffer before the compressor.
+        // PostgreSQL's COPY writes row by row, which is slow without a buffer in front of the ZIP compressor.
         OutputStream out = new BufferedOutputStream(new DigestOutputStream(zip, digest));
         content.writeTo(out);
         out.flush();

@@ -23,7 +23,10 @@ final class DatabaseDump {
 
     private DatabaseDump() {}
 
-    /** Writes one snapshot of all tables. It blocks only migrations, so a server can keep working. */
+    /**
+     * Writes one consistent snapshot of all tables. Its locks block only schema migrations, so a running server can
+     * keep working.
+     */
     static BackupManifest write(Connection connection, BackupWriter backup) throws IOException, SQLException {
         SchemaReader schema = new SchemaReader(connection);
         List<String> tables = schema.listTables();
@@ -32,8 +35,8 @@ final class DatabaseDump {
                     "The database is empty, because no server has started on it: there is nothing to back up");
         }
         connection.setAutoCommit(false);
-        // The snapshot is taken by the first query. With the locks before it, no migration changes a table after the
-        // snapshot.
+        // PostgreSQL takes a repeatable-read snapshot at the first query. The tables are locked before that, so that no
+        // schema migration can change them after the snapshot.
         execute(
                 connection,
                 List.of(
@@ -58,7 +61,11 @@ final class DatabaseDump {
         return manifest;
     }
 
-    /** Loads the backup with its own schema, which the next start migrates, and marks the database as restored. */
+    /**
+     * Loads a backup into an empty database, with the schema that it was taken with; the next server start applies any
+     * newer migrations. It also marks the database as restored, so that the server does not continue outdated runs
+     * unchecked.
+     */
     static void load(BackupArchive backup, Connection connection) throws IOException, SQLException {
         BackupManifest manifest = backup.manifest();
         connection.setAutoCommit(false);

@@ -28,8 +28,9 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * Restores a backup into a home. The database is loaded in a scratch directory, and the home changes only when that has succeeded.
- * What the home held is moved aside, never deleted.
+ * The {@code restore} command, which restores a backup into the server's data directory, {@code CONVOY_HOME}. The
+ * database is loaded in a scratch directory, and {@code CONVOY_HOME} changes only when that has succeeded. Its previous
+ * database and audit files are moved aside, never deleted.
  */
 @Command(
         name = "restore",
@@ -93,7 +94,7 @@ public final class RestoreCommand implements Callable<Integer> {
         });
     }
 
-    @SuppressWarnings("try") // The lock is held, not used.
+    @SuppressWarnings("try") // The warning is suppressed because the lock in try-with-resources is only held, never referenced.
     private void restore(BackupArchive backup, ServerFiles server) throws IOException, SQLException {
         ConvoyHome home = server.home();
         try (HomeLock lock = server.lock("A server is running in " + home.directory() + ": stop it, then restore")) {
@@ -120,8 +121,8 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     /**
-     * Moves the existing database and audit files into a new directory. That directory is itself a Convoy home, on
-     * which a server can start.
+     * Moves the existing database and audit files into a new directory. A server can be started on them by setting
+     * {@code CONVOY_HOME} to that directory.
      */
     private void moveAside(List<Path> existing, ConvoyHome home) throws IOException {
         if (existing.isEmpty()) {

@@ -74,7 +74,8 @@ final class SchemaReader {
             select pg_get_triggerdef(pg_trigger.oid) from pg_trigger join pg_class on pg_class.oid = tgrelid
             where relnamespace = 'public'::regnamespace and not tgisinternal order by 1
             """;
-    // PostgreSQL names the sequence of an identity column itself, so that one is found by its column.
+    // Generates the setval statements that restore the current value of each sequence. The sequence of an identity
+    // column is looked up by its column, because PostgreSQL generates its name, which may differ after a restore.
     private static final String SEQUENCE_POSITIONS = """
             select format('select setval(%s, %s)',
                 coalesce(
@@ -110,7 +111,7 @@ final class SchemaReader {
 
     /**
      * Lists the statements to run after the rows are loaded. Foreign keys follow the keys and indexes to which they
-     * refer. Triggers are created only now, because those of the audit record would refuse the inserts.
+     * refer. Triggers are created only now, because those that protect the audit log would reject the restored rows.
      */
     List<String> listStatementsAfterData() throws SQLException {
         return query(

@@ -62,7 +62,7 @@ record ServerFiles(ConvoyHome home, Path auditDirectory) {
                 .or(() -> Optional.ofNullable(file.getProperty(name)));
     }
 
-    /** Takes the home's lock, which a server holds for as long as it runs. */
+    /** Takes the lock on the server's data directory, which a server holds for as long as it runs. */
     HomeLock lock(String messageIfHeld) {
         home.ensureExists();
         try {

@@ -116,7 +116,11 @@ public final class ConvoyClient {
         return parseJson(send(path.startsWith("/program") ? withProgramPrecondition(request) : request));
     }
 
-    /** Makes the request conditional on the program's current ETag, or on there being no program yet. */
+    /**
+     * Makes an update of the program (the fleet's migration schedule) conditional, so that it cannot overwrite a
+     * concurrent change. It sends the current ETag in {@code If-Match}, or {@code If-None-Match: *} if there is no
+     * program yet.
+     */
     private HttpRequest.Builder withProgramPrecondition(HttpRequest.Builder request) {
         return send("GET", "/program", BodyPublishers.noBody(), "application/json")
                 .headers()

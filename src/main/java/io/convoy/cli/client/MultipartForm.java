@@ -18,7 +18,11 @@ public final class MultipartForm {
 
     private MultipartForm() {}
 
-    /** Creates the form for an import from its files and an optional mapping file. */
+    /**
+     * Creates the form for an inventory import.
+     *
+     * @param mapping an optional file that says how to read the column names and values of other tools
+     */
     public static MultipartForm of(List<Path> files, Optional<Path> mapping) throws IOException {
         MultipartForm form = new MultipartForm();
         for (Path file : files) {

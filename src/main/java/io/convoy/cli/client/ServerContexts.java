@@ -138,8 +138,9 @@ public final class ServerContexts {
     }
 
     /**
-     * Returns the name of the context to use. A requested name takes precedence. Otherwise {@code CONVOY_CONTEXT} or
-     * the current context applies, unless the environment names a server directly.
+     * Returns the name of the context (a named server) to use. A requested name takes precedence. Otherwise the result
+     * is empty if {@code CONVOY_URL} or {@code CONVOY_PORT} is set, and else {@code CONVOY_CONTEXT} or the default from
+     * the contexts file.
      */
     public Optional<String> resolveContextName(Optional<String> requestedName, Map<String, String> environment) {
         if (requestedName.isPresent()

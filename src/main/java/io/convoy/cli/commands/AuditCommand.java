@@ -33,7 +33,10 @@ import picocli.CommandLine.Option;
         })
 final class AuditCommand {
 
-    /** Asks the server to verify the whole hash chain and to check the recorded history against the program's rules. */
+    /**
+     * Asks the server to verify the audit log's hash chain, and to check that the logged actions respected the
+     * configured limits, maintenance windows, holds and approvals.
+     */
     @Command(
             name = "verify",
             description = {
@@ -78,8 +81,8 @@ final class AuditCommand {
         }
 
         /**
-         * Reads the checkpoints and verifies their signatures locally, so that the user does not have to trust the
-         * server.
+         * Reads a file of audit checkpoints (signed hashes of the audit log) and verifies their signatures locally, so
+         * that the user does not have to trust the server.
          */
         private List<String> readCheckpoints(Path file) throws IOException {
             List<AuditCheckpoint> checkpoints = Files.readAllLines(file).stream()
@@ -95,7 +98,10 @@ final class AuditCommand {
         }
     }
 
-    /** Prints a signed checkpoint, which later proves that the record up to this point is unchanged. */
+    /**
+     * Prints a checkpoint: a signed hash of the audit log's current end, which later proves that the entries up to it
+     * are unchanged.
+     */
     @Command(
             name = "checkpoint",
             description = {

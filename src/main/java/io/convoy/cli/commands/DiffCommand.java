@@ -28,7 +28,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The {@code diff} command, which compares plan revisions, program versions, or a file with the server's current state.
+ * The {@code diff} command, which compares two revisions of a cluster's plan, two versions of the program (the fleet's
+ * migration schedule), or a local file with the server's current state.
  */
 @Command(
         name = "diff",

@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The {@code evidence} command, which shows the evidence of a cluster's migration or saves it as a report for customers
- * and auditors.
+ * The {@code evidence} command, which shows the approvals, checks and measurements that a cluster's migration recorded,
+ * or saves them as a report for customers and auditors.
  */
 @Command(
         name = "evidence",

@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /**
- * The {@code forecast} command, which shows when each wave and the program are likely to end, and which clusters will
- * never finish.
+ * The {@code forecast} command, which shows when each wave and the whole fleet's migration are likely to end, and which
+ * clusters cannot finish under the current conditions.
  */
 @Command(
         name = "forecast",

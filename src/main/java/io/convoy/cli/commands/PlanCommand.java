@@ -78,8 +78,8 @@ final class PlanCommand implements Callable<Integer> {
         List<String> blockers = plan.describeBlockers();
         session.printMessages(blockers);
         session.printList(revision.at("/plan/steps"), STEP_COLUMNS);
-        // The table is longer than a screen, so blockers are printed twice: scripts read the first line, and users the
-        // last ones.
+        // The problems that block the plan are printed both before and after the table of steps, which is longer than a
+        // screen: scripts read the first line, and users see the last ones.
         session.printMessages(plan.describeWarnings());
         session.printMessages(blockers);
         return blockers.isEmpty() ? 0 : EXIT_BLOCKED;

@@ -16,7 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code program} command, which shows the program or replaces it with the content of a file. */
+/**
+ * The {@code program} command, which shows the program (the waves, concurrency limits and maintenance windows of the
+ * fleet's migration) or replaces it with the content of a file.
+ */
 @Command(
         name = "program",
         description = "Show the program (limits, windows, waves), or replace it with FILE, YAML or JSON.",
@@ -57,8 +60,8 @@ final class ProgramCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the program as YAML that can be edited and uploaded again, with a comment for each selector that matches
-     * no cluster.
+     * Returns the program (the fleet's migration schedule) as YAML that can be edited and uploaded again. A comment is
+     * appended for each of its cluster selectors that matches no cluster.
      */
     private static List<String> formatProgram(ConvoyClient client) {
         List<String> lines = new ArrayList<>(

@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.stream.StreamSupport;
 
 /**
- * Adds a proposed target to every cluster of an inventory file that has none. The target replaces the cluster's first
- * datacenter with one that has the same number of racks and nodes. The operator corrects the file before importing it.
+ * Adds a proposed migration target to every cluster of an inventory file that has none. The target replaces the
+ * cluster's first datacenter with one that has the same number of racks and nodes. The operator corrects the file
+ * before importing it.
  *
- * @param provider the provider to which the clusters are migrated
- * @param strategy the migration strategy; empty for the default of the cluster's kind
+ * @param provider the cloud provider to which the clusters are migrated
+ * @param strategy the migration strategy; empty for the default for Cassandra or Kafka
  */
 record ProposedTargets(String provider, String region, String strategy) {
 

@@ -42,7 +42,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The {@code simulate} command, which runs a whole program on a virtual clock. */
+/**
+ * The {@code simulate} command, which simulates the migration of a whole fleet on a virtual clock, without contacting
+ * any cluster.
+ */
 @Command(
         name = "simulate",
         description = "Simulate a whole program: when it ends, which cluster waits for which, what each limit costs.",

@@ -14,7 +14,10 @@ public final class AuditVerificationFormatter {
         return verification.intact() && verification.history().kept();
     }
 
-    /** Describes what was checked, and each violation. */
+    /**
+     * Describes whether the audit log is intact, how many recorded actions were checked against the scheduling rules,
+     * and each violation found.
+     */
     public static List<String> formatLines(AuditVerificationBody verification) {
         List<String> lines = new ArrayList<>();
         lines.add(

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Summarises a cluster in a few lines: its owner, wave, plan, run, window and holds, and what it is waiting for. */
+/**
+ * Summarises a cluster in a few lines: its owner, wave, plan, run and maintenance window, any holds that pause it, and
+ * what it is waiting for.
+ */
 public final class ClusterOverview {
 
     private final ConvoyClient client;

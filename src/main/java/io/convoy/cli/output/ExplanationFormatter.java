@@ -4,7 +4,7 @@ import io.convoy.wave.service.Explanation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Describes why a cluster is or is not moving. */
+/** Formats the server's explanation of why a cluster's migration is or is not progressing. */
 public final class ExplanationFormatter {
 
     private ExplanationFormatter() {}

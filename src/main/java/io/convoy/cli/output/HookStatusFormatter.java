@@ -16,7 +16,10 @@ public final class HookStatusFormatter {
 
     private HookStatusFormatter() {}
 
-    /** Describes each subscriber that has not accepted an event. */
+    /**
+     * Describes each event subscriber whose current delivery has failed at least once, with its backlog and the time of
+     * the next attempt.
+     */
     public static Stream<String> describeFailingSubscribers(List<SubscriberReport> subscribers) {
         return subscribers.stream()
                 .filter(subscriber -> subscriber.attempts() > 0)
@@ -34,7 +37,10 @@ public final class HookStatusFormatter {
                 subscriber.due().map(DurationText::formatInstant).orElse(""));
     }
 
-    /** Describes the last webhook request of the cluster's latest run, unless the receiver agreed to it. */
+    /**
+     * Describes the last webhook request in which a step of the cluster's latest run asked an external system for
+     * permission to continue. The result is empty if that system agreed.
+     */
     public static Stream<String> describePendingWebhook(ConvoyClient client, String cluster) {
         return RunView.findLatest(client, cluster).stream()
                 .flatMap(run -> client.getItems("/runs/" + run.id() + "/deliveries", DeliveryBody.class).stream())

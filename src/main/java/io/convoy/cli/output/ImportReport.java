@@ -9,7 +9,10 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
 
-/** Prints what an import changed, or would change, as a diff with one line for each cluster and each changed fact. */
+/**
+ * Prints what an inventory import changed, or would change, as a diff with one line for each cluster and each changed
+ * property.
+ */
 public final class ImportReport {
 
     private static final int MAX_LISTED = 100;

@@ -32,7 +32,10 @@ public final class Narrator implements AutoCloseable {
         return thread;
     }
 
-    /** Returns the writer for callers that print directly. Their output also resets the silence timer. */
+    /**
+     * Returns the writer for callers that print directly. Output through it also postpones the status line that is
+     * printed after a few seconds without output.
+     */
     public PrintWriter out() {
         return out;
     }

@@ -19,7 +19,7 @@ public record PlanOutline(String fleet, List<Finding> findings, List<StepOutline
         return ApiResponses.read(revision.path("plan"), PlanOutline.class);
     }
 
-    /** Describes each finding that prevents the approval, with its remedy. */
+    /** Describes each problem found during planning that prevents the plan's approval, with its remedy. */
     public List<String> describeBlockers() {
         return describeFindings(Finding.Severity.BLOCKER, "BLOCKED");
     }

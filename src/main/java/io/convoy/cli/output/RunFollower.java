@@ -15,7 +15,10 @@ public final class RunFollower {
 
     private RunFollower() {}
 
-    /** Follows the run until it stops and returns its last state. Output for scripts shows only that state. */
+    /**
+     * Displays the run's progress until it ends, is paused or needs attention, and returns its last state.
+     * Machine-readable output formats show only that last state.
+     */
     public static String follow(CommandSession session, String runId) {
         ConvoyClient client = session.client();
         ProgressBoard board = new ProgressBoard(session.out());

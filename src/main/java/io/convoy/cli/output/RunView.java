@@ -68,7 +68,10 @@ public final class RunView {
         return STOPPED_STATES.contains(run.summary().state());
     }
 
-    /** Returns whether the run has succeeded or is rolled back; an abandoned run leaves work to the operator. */
+    /**
+     * Returns whether the run has succeeded or has been rolled back. An abandoned run has also ended but does not
+     * count, because it leaves work for the operator.
+     */
     public static boolean isCompleted(RunDetail run) {
         return COMPLETED_STATES.contains(run.summary().state());
     }

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The progress bar for a batch of program simulations. It is drawn only on an interactive terminal. */
+/** The progress bar for a batch of simulations of a fleet's migration. It is drawn only on an interactive terminal. */
 public final class SimulationProgress {
 
     private static final int REDRAW_COUNT = 50;

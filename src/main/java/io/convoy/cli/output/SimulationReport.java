@@ -16,7 +16,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints the results of a program simulation as tables. */
+/** Prints the results of simulating a fleet's migration as tables. */
 public final class SimulationReport {
 
     private static final DateTimeFormatter DAY_FORMAT =

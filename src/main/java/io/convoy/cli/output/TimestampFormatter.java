@@ -35,7 +35,10 @@ public final class TimestampFormatter {
         return instant.isTextual() ? formatter.apply(Instant.parse(instant.asText())) : "";
     }
 
-    /** Describes when or how a hold ends. */
+    /**
+     * Describes the end of a hold (a pause of migrations): its expiry time or, if it has none, the command that
+     * releases it.
+     */
     public static String describeEnd(HoldView hold) {
         return "until "
                 + hold.until().map(TimestampFormatter::formatToMinute).orElse("./convoy release " + hold.scope());

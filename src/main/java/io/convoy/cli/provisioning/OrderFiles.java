@@ -12,12 +12,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Writes orders into a directory, in the layout that {@code docs/provisioning.md} describes. */
+/**
+ * Writes orders into a directory, in the layout that {@code docs/provisioning.md} describes. An order specifies one
+ * node to be provisioned, including its configuration files.
+ */
 final class OrderFiles {
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
-    /** The fields that the API adds to an order. They are removed because a provisioner does not receive them. */
+    /**
+     * The fields that the API adds to an order (the specification of a node to provision). They are removed, so that
+     * {@code order.json} is exactly what a provisioning program would receive.
+     */
     private static final List<String> PLAN_FIELDS = List.of("planRevision", "blocked", "step", "action");
 
     private static final Pattern FILE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
@@ -25,7 +31,10 @@ final class OrderFiles {
 
     private OrderFiles() {}
 
-    /** Writes the files for all orders and returns their paths. Existing files with the same names are replaced. */
+    /**
+     * Writes the specification and configuration files of each node to be provisioned, and variables for Ansible and
+     * OpenTofu. Returns their paths. Existing files with the same names are replaced.
+     */
     static List<Path> write(JsonNode orders, Path directory) throws IOException {
         Map<Path, String> files = new LinkedHashMap<>();
         ObjectNode groups = JSON.objectNode();

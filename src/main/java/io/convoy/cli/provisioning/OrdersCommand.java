@@ -21,7 +21,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Lists the orders for a cluster's new nodes, or writes them as files. */
+/**
+ * The {@code orders} command, which lists the specifications (orders) from which a cluster's new nodes are provisioned,
+ * or writes them as files.
+ */
 @Command(
         name = "orders",
         description = "Show what the new nodes of a cluster need, or write their configuration files.",

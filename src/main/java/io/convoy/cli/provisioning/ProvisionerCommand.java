@@ -17,7 +17,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The {@code provisioner} command, which groups the subcommands for provisioner programs. */
+/**
+ * The {@code provisioner} command, which groups the subcommands for provisioners: external programs that Convoy calls
+ * to create and delete nodes.
+ */
 @Command(
         name = "provisioner",
         description = "Test a program that starts and deletes nodes.",
@@ -26,8 +29,8 @@ import picocli.CommandLine.Spec;
 public final class ProvisionerCommand {
 
     /**
-     * Tests a provisioner against the protocol. The test runs in this process, so it does not require a server that is
-     * configured with the provisioner.
+     * Tests whether a provisioner (an external program that creates and deletes nodes) answers Convoy's calls
+     * correctly. The test runs in this process, so it needs no server that is configured with the provisioner.
      */
     @Command(
             name = "check",

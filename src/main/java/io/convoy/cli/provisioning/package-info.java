@@ -1,4 +1,7 @@
-/** Commands that write orders as files and test provisioner programs. Start with {@code OrdersCommand}. */
+/**
+ * Commands that write the specifications of new nodes (orders) as files, and test the external programs that provision
+ * nodes from them. Start with {@code OrdersCommand}.
+ */
 @NullMarked
 package io.convoy.cli.provisioning;
 

@@ -25,8 +25,8 @@ final class ConvoyDatabaseRole {
             "alter role convoy login nosuperuser nocreatedb nocreaterole noreplication nobypassrls password '%s'";
 
     /**
-     * Transfers all objects to the role. Earlier versions connected as the superuser, which still owns the objects that
-     * they created.
+     * Makes the {@code convoy} role the owner of the database and all its objects. Earlier Convoy versions connected as
+     * the superuser, which still owns the objects that they created.
      */
     private static final String TRANSFER_OWNERSHIP_SQL = """
             do $$

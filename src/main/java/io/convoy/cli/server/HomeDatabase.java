@@ -8,7 +8,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** A connection to the embedded database of a home, for commands that do not run the server. */
+/**
+ * A connection to the embedded PostgreSQL in a server's data directory ({@code CONVOY_HOME}), for commands such as
+ * {@code backup} that do not run the server.
+ */
 public final class HomeDatabase implements AutoCloseable {
 
     private static final int PORT_LINE = 3;
@@ -25,14 +28,17 @@ public final class HomeDatabase implements AutoCloseable {
         return Files.exists(home.databaseDirectory().resolve("PG_VERSION"));
     }
 
-    /** Returns whether the home's PostgreSQL is running. It outlives a Convoy server that was killed. */
+    /**
+     * Returns whether the embedded PostgreSQL of this data directory is running. It may be running without a Convoy
+     * server, because it outlives a server that was killed.
+     */
     public static boolean isRunning(ConvoyHome home) throws IOException {
         return PostgresProcesses.findPostmaster(home.databaseDirectory()).isPresent();
     }
 
     /**
-     * Returns whether the home's database is protected by passwords. Convoy's first release had none, and cannot open
-     * its database again once {@link #start} has set them.
+     * Returns whether the embedded database is protected by passwords. Convoy's first release used none, and can no
+     * longer open a database after {@link #start} has set passwords on it.
      */
     public static boolean hasPasswords(ConvoyHome home) {
         return Files.exists(home.postgresPasswordFile());
@@ -52,8 +58,8 @@ public final class HomeDatabase implements AutoCloseable {
     }
 
     /**
-     * Starts PostgreSQL until this is closed, creating the database if there is none, and connects as Convoy's own role. The caller
-     * holds the {@link HomeLock}.
+     * Starts the embedded PostgreSQL, creating the database if there is none, and connects as Convoy's own role.
+     * Closing the result stops PostgreSQL. The caller must hold the {@link HomeLock}.
      */
     public static HomeDatabase start(ConvoyHome home) throws SQLException {
         BundledPostgres postgres = BundledPostgres.start(home);

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The host and port on which the server will listen. They are checked before startup, because Quarkus opens the port
- * last, when runs are already being polled.
+ * The host and port on which the server will listen. They are checked before startup, because Quarkus binds the port
+ * last: a server whose port is taken would otherwise begin to execute migration steps and only then fail.
  */
 public record ListeningPort(String host, int port) {
 

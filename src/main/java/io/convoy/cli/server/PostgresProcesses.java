@@ -25,7 +25,8 @@ public final class PostgresProcesses {
         if (postmaster.isEmpty()) {
             return;
         }
-        // On SIGTERM, PostgreSQL refuses new connections and waits for open ones. A killed Convoy has none left.
+        // On SIGTERM, PostgreSQL refuses new connections and exits once the open ones have closed. That is immediate
+        // here, because the Convoy process that held them was killed.
         postmaster.get().destroy();
         try {
             postmaster.get().onExit().get(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
@@ -56,7 +57,10 @@ public final class PostgresProcesses {
                 .filter(process -> process.info().command().orElse("").contains("postgres"));
     }
 
-    /** Compares the directories instead of their paths, because symbolic links can give a home several paths. */
+    /**
+     * Compares the directories themselves instead of their paths, because symbolic links can give one data directory
+     * several paths.
+     */
     private static boolean isSameDirectory(Path recorded, Path dataDirectory) throws IOException {
         return Files.exists(recorded) && Files.isSameFile(recorded, dataDirectory);
     }

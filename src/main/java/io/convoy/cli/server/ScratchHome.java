@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import org.apache.commons.io.FileUtils;
 
-/** A temporary home inside a real one. It shares the unpacked PostgreSQL programs, and its files can be renamed into the real home. */
+/**
+ * A temporary data directory inside {@code CONVOY_HOME}, in which backup and restore run a PostgreSQL without touching
+ * the real database. It shares the unpacked PostgreSQL binaries, and its files can be moved into place by a rename.
+ */
 public final class ScratchHome implements AutoCloseable {
 
     private final ConvoyHome home;
@@ -14,8 +17,8 @@ public final class ScratchHome implements AutoCloseable {
     }
 
     /**
-     * Creates an empty scratch home, after removing what an interrupted command left there. The caller holds the
-     * parent's {@link HomeLock}.
+     * Creates an empty temporary data directory inside {@code parent}, after removing any that an interrupted command
+     * left there. The caller must hold the parent's {@link HomeLock}.
      */
     public static ScratchHome create(ConvoyHome parent) throws IOException {
         ScratchHome scratch = new ScratchHome(new ConvoyHome(parent.directory().resolve("scratch")));

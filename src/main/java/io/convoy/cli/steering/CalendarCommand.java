@@ -16,7 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code calendar} command, which lists, imports and removes the program's calendars. */
+/**
+ * The {@code calendar} command, which lists, imports and removes iCalendar files whose events define when migrations
+ * may or may not proceed.
+ */
 @Command(
         name = "calendar",
         description = "List, import or remove the calendars of the program.",

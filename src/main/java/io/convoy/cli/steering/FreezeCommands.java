@@ -19,7 +19,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that set and lift an operator's schema freeze. Each method is a top-level command. */
+/**
+ * The commands with which an operator starts and ends a schema freeze, during which a Cassandra cluster refuses to drop
+ * or truncate tables. Each method is a top-level command.
+ */
 @Command(name = "freezes")
 final class FreezeCommands {
 

@@ -19,7 +19,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that put clusters on hold and release them. Each method is a top-level command. */
+/**
+ * The commands that set and release holds, which pause the migration of selected clusters at their next safe point.
+ * Each method is a top-level command.
+ */
 @Command(name = "holds")
 final class HoldCommands {
 
@@ -85,7 +88,10 @@ final class HoldCommands {
         return "/holds/" + UrlText.encode(qualifyScope(scope));
     }
 
-    /** Adds the prefix {@code cluster:} to a scope that is only a name. */
+    /**
+     * Returns the full form of a hold's scope, which says what the hold pauses: {@code program} (all clusters), {@code
+     * wave:NAME}, {@code region:NAME} or {@code cluster:NAME}. A bare name is taken as a cluster.
+     */
     private static String qualifyScope(String scope) {
         return scope.contains(":") || scope.equalsIgnoreCase("program") ? scope : "cluster:" + scope;
     }

@@ -74,7 +74,7 @@ final class OpenCommand implements Callable<Integer> {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
         } catch (IOException e) {
-            // No opener is installed. The operator can copy the printed address.
+            // The open or xdg-open program is not installed. The operator can copy the printed address.
             return;
         }
     }

@@ -15,7 +15,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that pause, resume and roll back a run, and answer its gates. Each method is a top-level command. */
+/**
+ * The commands that pause, resume and roll back a run, and confirm the steps that wait for an operator's answer. Each
+ * method is a top-level command.
+ */
 @Command(name = "run")
 final class RunControlCommands {
 
@@ -87,7 +90,10 @@ final class RunControlCommands {
         return step.id();
     }
 
-    /** Returns a message that lists the pending gates, which can be answered in advance. */
+    /**
+     * Returns a message that lists the later steps that will wait for an operator's answer. They can be answered in
+     * advance.
+     */
     private static String describeUpcomingGates(RunDetail run) {
         String steps = run.steps().stream()
                 .filter(step ->

@@ -1,6 +1,6 @@
 /**
- * The commands with which operators control migrations: waves, holds, runs, gates and calendars. Start with {@link
- * SteeringCommands}.
+ * The commands with which operators control migrations: they start and pause waves and runs, confirm or override steps,
+ * put clusters on hold and import calendars. Start with {@link SteeringCommands}.
  */
 @NullMarked
 package io.convoy.cli.steering;

@@ -9,11 +9,12 @@ import java.sql.Statement;
 import javax.sql.DataSource;
 
 /**
- * Keeps rules and the beginnings of steps from passing each other unseen: without it a step could begin in a transaction that
- * read the holds just before one more was committed.
+ * Serialises changes to the scheduling rules (holds, limits and maintenance windows) with the start of steps, using
+ * PostgreSQL advisory locks. Without them, a step could start in a transaction that read the rules just before a new
+ * hold was committed.
  *
- * <p>Whoever changes a rule comes before everybody who asks for it later. It has its place in the order of locks that
- * {@code docs/development.md} gives.
+ * <p>A transaction that changes a rule goes ahead of all readers that request the lock later. {@code
+ * docs/development.md} gives the order in which these and other locks must be taken.
  */
 @ApplicationScoped
 public class AdmissionLocks {
@@ -30,23 +31,28 @@ public class AdmissionLocks {
     }
 
     /**
-     * Waits for steps that are starting, and blocks new ones until the transaction ends. Call this before writing a
-     * hold or the program.
+     * Waits for transactions that are starting a step, and blocks new ones until this transaction ends. Call this
+     * before changing a rule that decides whether steps may start, such as a hold, a limit or a maintenance window.
      */
     @Transactional(TxType.MANDATORY)
     public void lockRulesForWrite() {
         acquireAdvisoryLock("pg_advisory_xact_lock", RULES_LOCK_KEY);
     }
 
-    /** Waits for rule changes that are being committed. Call this before reading the rules for a step or a run. */
+    /**
+     * Waits for uncommitted changes to the scheduling rules (holds, limits and maintenance windows), and blocks new
+     * changes until this transaction ends. Call this before reading the rules to decide whether a step or a run may
+     * start.
+     */
     @Transactional(TxType.MANDATORY)
     public void lockRulesForRead() {
         acquireAdvisoryLock("pg_advisory_xact_lock_shared", RULES_LOCK_KEY);
     }
 
     /**
-     * Makes runs pass their points of no return one at a time. Call this before counting the runs that have passed
-     * theirs.
+     * Lets only one transaction at a time move a run past its point of no return, after which it cannot be rolled back.
+     * Call this before counting the runs that have passed that point, so that a limit on their number cannot be
+     * exceeded.
      */
     @Transactional(TxType.MANDATORY)
     public void lockPointOfNoReturn() {

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A run's current step, and everything that may prevent it from proceeding now.
+ * The inputs for deciding, at the start of a poll, whether a run's current step may proceed.
  *
- * @param previousAttempts the attempts at the step in the current direction, oldest first
+ * @param previousAttempts the attempts at the step in the current direction (forward or rollback), oldest first
  * @param attemptedForward whether the step was started going forwards, so that there may be something to undo
  * @param unreportedDrift external changes to the cluster that the operator has not been notified of
- * @param withholdReason why the run must wait; empty if it may proceed
+ * @param withholdReason why the run must wait, such as a closed maintenance window; empty if it may proceed
  */
 record ClaimContext(
         ChangePlan plan,
@@ -30,8 +30,10 @@ record ClaimContext(
     }
 
     /**
-     * Returns the open attempt with the new epoch, or a new attempt if none is open. The handler of an open attempt
-     * reads from the cluster what it had already started.
+     * Returns the step's unfinished attempt, or starts a new attempt if there is none. Continuing is safe, because a
+     * handler reads from the cluster what it had already started.
+     *
+     * @param epoch the run's current version number, which is recorded in the attempt
      */
     Attempt currentOrNextAttempt(long epoch, Instant now) {
         return upcomingStep.begun()

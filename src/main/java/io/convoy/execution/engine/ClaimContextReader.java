@@ -14,7 +14,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the inputs of a {@link ClaimDecision} within the claim transaction. */
+/**
+ * Reads the inputs of a {@link ClaimDecision}, which decides whether a run's current step may proceed. It runs inside
+ * the transaction that starts a poll.
+ */
 final class ClaimContextReader {
 
     private final RunStore store;
@@ -28,8 +31,11 @@ final class ClaimContextReader {
     }
 
     /**
-     * Reads the context for a run, or returns empty if its plan is unreadable. A missing plan causes an exception,
-     * unless an operator has requested a pause or rollback ({@code hasRequest}).
+     * Reads the run's current step and whatever may block it, or returns empty if the stored plan cannot be parsed. A
+     * plan that does not exist causes an exception, unless {@code hasRequest} is true.
+     *
+     * @param hasRequest whether an operator has requested a pause or rollback, which must be answered even without a
+     *     plan
      */
     Optional<ClaimContext> read(Run run, boolean hasRequest, Instant now) {
         return (hasRequest ? plans.findReadablePlan(run) : findReadablePlan(run))

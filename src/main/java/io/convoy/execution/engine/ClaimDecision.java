@@ -13,13 +13,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The decision at the start of each poll of a run. {@link RunLedger} stores its effects. The first rule that applies
- * wins:
+ * The decision, at the start of each poll, of what a run does next. {@link RunLedger} stores its effects. The first
+ * rule that applies wins:
  *
  * <ol>
- * <li>An operator's request is applied, even while the run is on hold.
- * <li>Unreported drift is reported, unless an uninterruptible step is in progress.
- * <li>A hold, a window or a limit makes the run wait.
+ * <li>An operator's request to pause or roll back is applied, even while the run is on hold.
+ * <li>The run stops if its cluster has changed in a way that the plan does not explain and the operator has not been
+ * told, unless an uninterruptible step is in progress.
+ * <li>A hold, a closed maintenance window or a concurrency limit makes the run wait.
  * <li>During a rollback, a step with nothing to undo is skipped.
  * <li>The step's handler is called.
  * </ol>
@@ -38,7 +39,7 @@ sealed interface ClaimDecision {
     /** Changes the run's state without calling a handler. */
     record ChangeState(RunState nextState, Actor actor) implements ClaimDecision {}
 
-    /** Stops the run so that an operator can review the drift. */
+    /** Stops the run so that an operator can review changes to the cluster that the plan does not explain. */
     record ReportDrift(List<Difference> drift, RunState nextState) implements ClaimDecision {}
 
     /** Makes the run wait at its current step and polls it again soon. */
@@ -51,9 +52,10 @@ sealed interface ClaimDecision {
     record Suspend() implements ClaimDecision {}
 
     /**
-     * Returns the decision of the first rule that applies.
+     * Decides what the run does in this poll, by the first applicable rule in the list on {@code ClaimDecision}.
      *
-     * @param context empty if the run has ended or its plan cannot be read
+     * @param request an operator's pending request to pause or roll back
+     * @param context the current step and whatever may block it; empty if the run has ended or its plan cannot be read
      */
     static ClaimDecision decide(Run run, Optional<RunRequest> request, Optional<ClaimContext> context, Instant now) {
         if (run.state().isFinal()) {

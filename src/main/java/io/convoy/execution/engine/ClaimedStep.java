@@ -12,10 +12,12 @@ import io.convoy.plan.model.Step;
 import java.util.Optional;
 
 /**
- * A handler call that a worker has claimed. The attempt is stored, but the handler has not been called yet.
+ * Everything that a worker needs to call a step's handler once. The attempt is already stored, but the handler has not
+ * been called yet.
  *
- * @param run the run as the claim stored it; its epoch permits exactly one write, which settles the call
- * @param memory the step memory, which the handler may change and which is stored afterwards
+ * @param run the run as it was stored at the start of the poll; its epoch is an optimistic-locking version that permits
+ *     exactly one more write, which stores the call's outcome
+ * @param memory the state that the handler keeps between polls; the handler may change it, and it is stored afterwards
  */
 public record ClaimedStep(
         Run run,

@@ -34,7 +34,12 @@ final class LeftoverFinder {
 
     private LeftoverFinder() {}
 
-    /** Lists the leftovers, the most urgent first. */
+    /**
+     * Lists what the operator must handle after abandoning a run, such as provisioned nodes and steps that were not
+     * undone. The most urgent items come first.
+     *
+     * @param unprovenLosses the data that must not be deleted, because the run has not proved that it was copied
+     */
     static List<Leftover> listLeftovers(Position position, List<Attempt> attempts, List<StepObjection> unprovenLosses) {
         List<PlannedStep> steps = position.plan().steps();
         PlannedStep current = steps.get(position.step());

@@ -21,14 +21,16 @@ public class RestoredRuns {
     }
 
     /**
-     * Makes every unfinished run need attention, and returns how many there are. They are not merely paused, because resuming a wave
-     * resumes its paused runs, and each of these needs a decision of its own.
+     * Puts every unfinished run into the state {@code NEEDS_ATTENTION}, and returns how many there are. Pausing them
+     * would not be enough: resuming a wave resumes all its paused runs, whereas an operator must check each of these
+     * individually.
      */
     @Transactional(Transactional.TxType.MANDATORY)
     public int stopAll(String backupTime) {
         List<Run> runs = store.listActiveRuns();
         for (Run run : runs) {
-            // A rollback that was requested before the backup would otherwise begin without being asked for again.
+            // A pending pause or rollback request is discarded. Otherwise a rollback requested before the backup would
+            // begin on a cluster that may have changed since.
             store.takeRequest(run.id());
             commands.changeState(
                     run, ClaimDecision.activeState(run).needsAttention(describe(run, backupTime)), Actor.CONVOY);

@@ -19,8 +19,8 @@ import java.time.Clock;
 import java.util.List;
 
 /**
- * Ends a run at its current step. Nothing is deleted; the lease monitors restore the original settings once the run is
- * final.
+ * Ends a run at its current step, without a rollback and without deleting anything. Settings that the run changed
+ * temporarily, such as throttles, are restored by background jobs once the run has ended.
  */
 @ApplicationScoped
 public class RunAbandonment {

@@ -17,8 +17,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Applies operators' commands to a run. Each command updates the run, its trigger and the audit log in the caller's
- * transaction.
+ * Applies operators' commands to a run. Each command updates the run, the trigger that schedules its next poll, and the
+ * audit log in the caller's transaction.
  */
 @ApplicationScoped
 public class RunCommands {
@@ -54,7 +54,10 @@ public class RunCommands {
         return updatedRun;
     }
 
-    /** Continues a stopped run on an operator's command, which also accepts the drift reported so far. */
+    /**
+     * Continues a stopped run on an operator's command. The operator thereby accepts the unplanned changes to the
+     * cluster that were reported so far, so they do not stop the run again.
+     */
     Run continueRun(Run run, RunState nextState, String reason, Actor actor) {
         triggers.schedule(run.id(), clock.instant());
         policies.acceptReportedDrift(run, actor);
@@ -72,8 +75,8 @@ public class RunCommands {
     }
 
     /**
-     * Serialises the caller with the run's polls and with other operators, and then reads the run. The run is polled
-     * soon afterwards.
+     * Locks the run against concurrent polls and operator commands until the transaction ends, and then reads it. The
+     * lock is taken by requesting an immediate poll, so the run is polled soon afterwards.
      */
     Run lockAndRead(RunId id) {
         if (store.count("id", id.value()) == 0) {
@@ -91,7 +94,10 @@ public class RunCommands {
                 : run;
     }
 
-    /** Ends the run immediately. The outcome of a poll that is in progress is rejected because of its stale epoch. */
+    /**
+     * Ends the run immediately. A poll that is in progress cannot store its outcome, because this write increments the
+     * run's optimistic-locking version (its epoch).
+     */
     Run abandon(Run run, String reason, List<String> leftovers, Actor actor) {
         triggers.remove(run.id());
         Run abandonedRun =

@@ -24,7 +24,11 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Runs the two transactions around every handler call: the claim before it and the settlement after it. */
+/**
+ * Runs the two database transactions around every call of a step's handler. {@code claim} decides whether the run may
+ * proceed and stores the attempt before the call. {@code settle} stores the outcome after it and schedules the next
+ * poll.
+ */
 @ApplicationScoped
 public class RunLedger {
 
@@ -51,8 +55,9 @@ public class RunLedger {
     }
 
     /**
-     * Claims the run's next handler call. Returns empty if there is nothing to call now; the next poll is then already
-     * scheduled, if one is needed.
+     * Starts a poll: locks the run, decides whether its current step may proceed and, if so, stores the attempt and
+     * returns the inputs for the step's handler. Returns empty if there is nothing to call now; the next poll is then
+     * already scheduled, if one is needed.
      */
     @Transactional
     public Optional<ClaimedStep> claim(FiredTrigger trigger, Instant now) {
@@ -163,7 +168,9 @@ public class RunLedger {
                                 settlement.attempt().notes())));
     }
 
-    /** Stores the step memory if it has changed, and deletes it when the step is done. */
+    /**
+     * Stores the state that the handler keeps between polls if it has changed, and deletes it when the step is done.
+     */
     private void saveStepMemory(ClaimedStep claimedStep, Outcome outcome) {
         Optional<String> memoryJson = outcome instanceof Outcome.Done
                 ? Optional.empty()

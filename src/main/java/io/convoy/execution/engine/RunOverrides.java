@@ -35,8 +35,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Lets an operator get a run past its current step: by waiving an objection, by marking the step as done by hand, or by
- * naming the data that will be lost.
+ * Lets an operator get a stuck run past its current step, in one of three ways: by excluding a client, group or table
+ * from the step's checks (a waiver), by marking the step as done by hand, or by explicitly accepting the data loss that
+ * blocks a deletion.
  */
 @ApplicationScoped
 public class RunOverrides {
@@ -64,15 +65,17 @@ public class RunOverrides {
     }
 
     /**
-     * The losses that an override of the current step must name.
+     * The possible data losses that an operator must accept, each by name, in order to override a run's current step.
      *
-     * @param liftsGuard true if the override only accepts these losses, and Convoy then executes the step
+     * @param liftsGuard true if a safety check blocks the step: the override then only lifts that check, and Convoy
+     *     executes the step. If false, the step is marked as done by hand.
      */
     public record OverrideRequirement(List<StepObjection> losses, boolean liftsGuard) {}
 
     /**
-     * Marks the current step, or its undo, as done by hand. If a guard objects, this accepts the named losses instead.
-     * The next poll applies the override, after checking holds and guards again.
+     * Marks the current step, or its undo step, as done by hand. If a check against data loss (a guard) blocks the
+     * step, this only accepts the named losses, and Convoy then executes the step. The override takes effect in the
+     * next poll, which checks holds and guards again first.
      */
     @Transactional
     public Run overrideStep(RunId id, StepId step, Set<String> acceptedLosses, String reason, Actor actor) {
@@ -97,7 +100,10 @@ public class RunOverrides {
                 actor);
     }
 
-    /** Excludes clients, groups or tables to which the current step objects from the run's checks. */
+    /**
+     * Excludes the named clients, groups or tables from the run's checks. Each name must be one that currently blocks
+     * the run's step.
+     */
     @Transactional
     public Run waiveObjections(RunId id, Set<String> names, String reason, Actor actor) {
         Run run = lockActive(id);
@@ -124,7 +130,10 @@ public class RunOverrides {
         return commands.recordDecision(run, "step.waived", auditDetails(position, waived, reason), actor);
     }
 
-    /** Returns what an override of the run's current step must name, or empty if there is no step to override. */
+    /**
+     * Returns the possible data losses that an operator must accept in order to override the run's current step. The
+     * result is empty if there is no step that can be overridden.
+     */
     @Transactional
     public Optional<OverrideRequirement> findRequirement(Run run) {
         return plans.findReadablePlan(run)

@@ -19,8 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Bundles the collaborators that a run's state changes need: start permissions, the retry policy, drift reporting,
- * success listeners and the audit log.
+ * Bundles the collaborators that a run's state changes need: the rules on whether a step may start, the retry policy,
+ * the reporting of unplanned cluster changes, the success listeners and the audit log.
  */
 @Singleton
 public class RunPolicies {
@@ -55,8 +55,8 @@ public class RunPolicies {
     }
 
     /**
-     * Returns the duration that the start permissions assume for an uninterruptible step with the given expected
-     * duration.
+     * Returns the 90th-percentile duration of a step with the given expected duration. The scheduling rules use it to
+     * decide whether an uninterruptible step can finish before its maintenance window closes.
      */
     Duration estimateP90(Duration expected) {
         return permissions.stream()
@@ -73,14 +73,18 @@ public class RunPolicies {
         return settings.retryPolicy();
     }
 
-    /** Marks drift as reported and writes it to the audit log, so that it is reported only once. */
+    /**
+     * Writes unplanned changes to the cluster to the audit log and marks them as reported, so that each is reported
+     * only once.
+     */
     void reportDrift(Run run, List<Difference> differences) {
         driftStore.markReported(run.id(), differences);
         recordAudit(Actor.CONVOY, "cluster.changed", run, Map.of("differences", describeAll(differences)));
     }
 
     /**
-     * Accepts all drift reported so far. An operator who continues a run thereby accepts the cluster's reported state.
+     * Accepts all unplanned changes to the cluster that were reported so far, so that they do not stop the run again.
+     * It is called when an operator continues the run.
      */
     void acceptReportedDrift(Run run, Actor actor) {
         driftStore

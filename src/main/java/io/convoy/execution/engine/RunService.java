@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Starts, queries and controls runs on behalf of operators and admission. */
+/** Starts, queries and controls runs on behalf of operators and of the scheduler that starts the clusters of a wave. */
 @ApplicationScoped
 public class RunService {
 
@@ -88,13 +88,17 @@ public class RunService {
         return store.findLatestRun(cluster);
     }
 
-    /** Returns whether the run has started or completed its plan's point of no return. */
+    /**
+     * Returns whether the run has started or completed its plan's point of no return, the step after which it cannot be
+     * rolled back.
+     */
     @Transactional
     public boolean hasPassedPointOfNoReturn(Run run) {
         if (!(run.state() instanceof Active state)) {
             return false;
         }
-        // A run with an unreadable plan counts as past that point, so that a limit is never exceeded.
+        // A run with an unreadable plan counts as past its point of no return, so that the limit on the number of such
+        // runs is never exceeded.
         return plans.findReadablePlan(run)
                 .map(plan -> hasPassedPointOfNoReturn(run, plan, state))
                 .orElse(true);
@@ -238,7 +242,7 @@ public class RunService {
         return commands.continueRun(run, ((Active) run.state()).rollBack(), reason, actor);
     }
 
-    /** Answers the gate of a step or, during a rollback, of its undo step. */
+    /** Records an operator's confirmation for a step that waits for one or, during a rollback, for its undo step. */
     @Transactional
     public void confirmStep(RunId id, StepId step, String comment, Actor actor) {
         Run run = requireRun(id);
@@ -246,7 +250,8 @@ public class RunService {
         Direction direction = run.state().currentDirection();
         Optional<Step> answerableStep =
                 direction.selectStep(requireStep(run, step)).filter(Step::acceptsConfirmation);
-        // A deletion cannot be confirmed in advance, only while the step asks for it.
+        // Steps that normally need no answer, such as a deletion, can be confirmed only while they ask for it, not in
+        // advance.
         boolean awaitsConfirmation = findRequest(run, step, direction)
                 .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
                 .isPresent();

@@ -26,12 +26,15 @@ import org.jboss.logging.Logger;
  * Executes one poll of a run.
  *
  * <ol>
- * <li>Claim, in one transaction: apply a pending request or hold, find the step and store the attempt. This increments
- * the run's epoch.
- * <li>Check the deletion guards and call the handler, outside any transaction.
- * <li>Settle, in one transaction: store the outcome, the run's new state, the audit entry and the next trigger.
- * </ol> A crash between 1 and 3 leaves an open attempt. The next poll calls the handler again, which reads from the
- * cluster what had been started. If another worker has taken over meanwhile, the stale epoch makes step 3 fail.
+ * <li>One transaction applies any pending operator request or hold, finds the current step and stores the attempt. It
+ * increments the run's epoch, an optimistic-locking version.
+ * <li>Outside any transaction, the checks against data loss run and the step's handler is called.
+ * <li>A second transaction stores the outcome, the run's new state, the audit entry and the time of the next poll.
+ * </ol>
+ *
+ * <p>A crash between 1 and 3 leaves an unfinished attempt. The next poll calls the handler again, which reads from the
+ * cluster what had been started. If another worker has taken over meanwhile, the epoch has changed and the second
+ * transaction fails.
  */
 @ApplicationScoped
 public class Runner {

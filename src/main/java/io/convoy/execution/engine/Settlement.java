@@ -19,7 +19,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * The effect of a handler's outcome on the run. This record only computes it; {@link RunLedger} stores it.
+ * The run's new state and its updated attempt, as they follow from the outcome of one call of a step's handler. This
+ * record only computes them; {@link RunLedger} stores them.
  *
  * @param auditAction the action to write to the audit log; empty if the poll has nothing to record
  */
@@ -139,8 +140,9 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
     }
 
     /**
-     * Returns whether a retry is within the step's time limit. Without this limit, a step with unmeasured progress
-     * whose memory changes on every attempt would be retried forever.
+     * Returns whether a failed step may be retried as far as its time limit is concerned. The limit applies only to
+     * steps that report no measured progress. For those, any change in the handler's stored state counts as progress
+     * and resets the failure count, so they could otherwise be retried forever.
      */
     private static boolean hasTimeLeft(ClaimedStep claimedStep, FailureCounters failureCounters, Instant now) {
         Instant startedAt = failureCounters.timeLimitStart(claimedStep.attempt().startedAt());

@@ -52,7 +52,7 @@ class StepHandlerRegistry {
         return new StepHandlerRegistry(handlers);
     }
 
-    @SuppressWarnings("unchecked") // The map holds each handler under its own step type.
+    @SuppressWarnings("unchecked") // The cast is safe, because the map holds each handler under its own step type.
     Outcome advance(Step step, StepContext context, JsonStepMemory memory) {
         StepHandler<Step, Record> handler = (StepHandler<Step, Record>) handlersByStepType.get(step.getClass());
         if (handler == null) {

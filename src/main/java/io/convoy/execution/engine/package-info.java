@@ -1,6 +1,6 @@
 /**
- * Polls runs (claim, call the handler, settle) and applies operators' commands to them. Start with {@link Runner}
- * and {@link RunService}.
+ * Executes runs and applies operators' commands to them. Each poll of a run stores the attempt, calls the current
+ * step's handler, and stores the outcome. Start with {@link Runner} and {@link RunService}.
  */
 @NullMarked
 package io.convoy.execution.engine;

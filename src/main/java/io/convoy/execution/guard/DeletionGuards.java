@@ -20,8 +20,9 @@ public class DeletionGuards {
     private final List<DeletionGuard> guards;
 
     public DeletionGuards(@All List<DeletionGuard> guards) {
-        // The container's order is undefined, and an override depends on which guard objects first.
-        // Renaming a guard changes this order: hints must be delivered before replicas are compared.
+        // The guards are sorted by class name, because CDI's order is undefined and the first guard that objects
+        // determines which loss an operator must accept. Take care when renaming one: the guard that checks hint
+        // delivery must precede the one that compares replicas.
         this.guards = guards.stream()
                 .sorted(Comparator.comparing(guard -> guard.getClass().getName()))
                 .toList();
@@ -36,7 +37,8 @@ public class DeletionGuards {
             if (risk.isEmpty() || isAccepted(risk.get(), context.notes())) {
                 continue;
             }
-            // This verdict remains stored if the guard throws or only waits.
+            // The worst possible loss is stored before the check. If the check throws or is still waiting, that is the
+            // loss which an operator must accept to override the step.
             saveVerdict(position, context, List.of(risk.get()));
             Optional<Outcome> blockingOutcome = guard.check(step, position, context);
             if (blockingOutcome.isPresent()) {
@@ -56,8 +58,8 @@ public class DeletionGuards {
     }
 
     /**
-     * Lists the losses that an override of the step must name: those found in the latest poll, or every possible loss
-     * if the step has not been polled yet.
+     * Lists the possible data losses that an operator still has to accept in order to override the step: those that the
+     * guards found in the latest poll, or every possible loss if the step has not been polled yet.
      */
     public List<StepObjection> listUnacceptedLosses(Step step, Position position, RunNotes notes) {
         return notes.find(GuardVerdict.noteKey(position), GuardVerdict.class)
@@ -67,7 +69,7 @@ public class DeletionGuards {
                 .toList();
     }
 
-    /** Lists the losses to which a guard objected at the latest poll of the run's current step. */
+    /** Lists the data losses that the guards could not rule out in the latest poll of the run's current step. */
     public List<StepObjection> listUnprovenLosses(Position position, RunNotes notes) {
         return notes.find(GuardVerdict.noteKey(position), GuardVerdict.class)
                 .map(GuardVerdict::losses)

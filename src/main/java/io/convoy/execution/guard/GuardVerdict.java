@@ -5,9 +5,10 @@ import io.convoy.execution.run.Position;
 import java.util.List;
 
 /**
- * The result of the deletion guards in a step's latest poll, against which an override is validated.
+ * The stored result of the checks against data loss in a step's latest poll. An operator who overrides the step must
+ * accept exactly these losses, by name.
  *
- * @param losses the losses that an override must name; empty if all guards passed
+ * @param losses the losses that could not be ruled out; empty if all checks passed
  */
 record GuardVerdict(List<StepObjection> losses) {
 

@@ -13,9 +13,10 @@ public interface RunWatcher {
 
     /**
      * Checks the cluster after every poll, including during rollbacks. An implementation must be cheap when it does not
-     * apply, must limit how often it reads the cluster, and stores its observations in the run's notes.
+     * apply and must limit how often it reads the cluster. It keeps its observations in {@code context.notes()}, which
+     * last for the whole run.
      *
-     * @return the outcome of {@link StepObjections#raise}
+     * @return a warning for the operator, created by {@link StepObjections#raise}, or empty if there is none
      */
     Optional<Outcome> watch(Position position, StepContext context);
 }

@@ -16,14 +16,17 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Stops a step on named objections, unless an operator has overruled each of them. */
+/**
+ * Builds the outcome that stops a step because of objections. An objection is a named reason not to continue, such as a
+ * client that is still connected or a possible data loss. An operator can overrule each one by its name.
+ */
 public final class StepObjections {
 
     private StepObjections() {}
 
     /**
-     * Returns an outcome that waits on the objections that have not been overruled and lists the commands to overrule
-     * them. Returns empty if none remains.
+     * Returns an outcome that makes the step wait because of the given objections (named reasons not to continue), and
+     * that lists the commands with which an operator can overrule them. Returns empty if all are already overruled.
      *
      * @param summary what is wrong, and how to correct it without overruling anything
      */
@@ -54,12 +57,18 @@ public final class StepObjections {
                 checkAgainAfter));
     }
 
-    /** Returns whether the inventory or an operator has waived this name, for example {@code table:shop.carts}. */
+    /**
+     * Returns whether the inventory or an operator has excluded this item, for example {@code table:shop.carts}, from
+     * the run's checks.
+     */
     public static boolean isWaived(StepContext context, String name) {
         return isOverruled(context, StepObjection.Kind.WAIVABLE, name);
     }
 
-    /** Lists the objections on which an outcome waits. */
+    /**
+     * Lists the objections (named reasons not to continue) that this outcome presents to the operator. The list is
+     * empty for outcomes that have none.
+     */
     public static List<StepObjection> listIn(Outcome outcome) {
         return outcome instanceof Outcome.NeedsOperator needsOperator
                 ? needsOperator.request().objections().orElse(List.of())
@@ -81,7 +90,10 @@ public final class StepObjections {
         return Waiver.find(context.notes(), kind, name).isPresent();
     }
 
-    /** Adds an inventory waiver that a check has used to the evidence, because the inventory can change later. */
+    /**
+     * Records in the run's final report that the inventory excluded an item from a check. The reason is copied, because
+     * the inventory can change later.
+     */
     private static void recordInventoryWaiver(StepContext context, String name, String reason) {
         context.notes()
                 .putMeasurement(
@@ -96,8 +108,8 @@ public final class StepObjections {
     }
 
     /**
-     * Quotes the names for a shell. Clients choose their own names, so a name must not be interpreted when the command
-     * is pasted.
+     * Quotes the objections' names for a shell command that the operator will paste. A name can contain text that a
+     * client chose, such as a client id, which the shell must not interpret.
      */
     private static String quoteNames(Stream<StepObjection> objections, String prefix) {
         return objections

@@ -8,8 +8,9 @@ import io.convoy.plan.model.TwoClusterStep;
 import java.util.Optional;
 
 /**
- * Describes the risk of skipping a check that protects data and that no {@link DeletionGuard} repeats. An override of
- * such a step must name that risk.
+ * Describes the data loss that is possible if an operator skips a verification step whose check no {@link
+ * DeletionGuard} repeats later. The operator must explicitly accept that loss in order to mark such a step as done by
+ * hand.
  */
 public final class UnrepeatedChecks {
 

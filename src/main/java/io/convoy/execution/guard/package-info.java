@@ -1,6 +1,6 @@
 /**
- * Repeats safety proofs before data is deleted, and lets operators waive named objections. Start with {@link
- * DeletionGuard}.
+ * Verifies again, immediately before data is deleted, that nothing will be lost, and lets operators overrule individual
+ * findings. Start with {@link DeletionGuard}.
  */
 @NullMarked
 package io.convoy.execution.guard;

@@ -53,7 +53,7 @@ public class LatencyStore implements PanacheRepositoryBase<LatencyRow, LatencyRo
         return worstSamples;
     }
 
-    /** Returns the run's first sample, which serves as the baseline. */
+    /** Returns the run's first latency sample, which is the baseline for later ones. */
     @Transactional
     public Optional<LatencySample> findFirst(RunId run) {
         return find("run = ?1 order by at", run.value()).firstResultOptional().map(LatencyRow::toSample);

@@ -5,11 +5,15 @@ import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState;
 import java.util.Optional;
 
-/** Finds the runs that hold leases. */
+/** Looks up the run that holds a lease, that is, a cluster setting that the run has changed temporarily. */
 @FunctionalInterface
 public interface LeaseHolders {
 
-    /** A run's state, and its position unless the run is final or its plan cannot be read. */
+    /**
+     * The state of the run that holds a lease (a temporarily changed setting).
+     *
+     * @param position the run's current step and direction; empty if the run has ended or its plan cannot be read
+     */
     record Holder(RunState state, Optional<Position> position) {}
 
     Optional<Holder> find(RunId run);

@@ -9,14 +9,18 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * One kind of setting that Convoy changes temporarily. A kind stores the original value before it changes the setting, and deletes
- * that record only after it has restored the value. {@link LeaseReconciler} decides when; every method must be safe to repeat.
+ * One kind of lease: a cluster setting that Convoy changes temporarily, such as a throttle. An implementation stores
+ * the original value before it changes the setting, and deletes that record only after it has restored the value.
+ * {@link LeaseReconciler} decides when to restore it. Every method must be safe to repeat.
  *
  * @param <T> the stored record of one lease
  */
 public interface LeaseKind<T> {
 
-    /** The recurring job that checks a kind. Each has its own interval setting. */
+    /**
+     * The recurring jobs that re-apply or restore temporarily changed settings. Each job has its own configurable
+     * interval.
+     */
     enum Job {
         FREEZES,
         FREEZE_LEFTOVERS,
@@ -26,10 +30,11 @@ public interface LeaseKind<T> {
     }
 
     /**
-     * A stored lease.
+     * A stored lease, that is, a setting that is currently changed and must be restored later.
      *
-     * @param run the run that holds the lease; a lease without one is never abandoned, and {@link #apply} must end it
-     * @param description what is leased, for the log: {@code the schema freeze}
+     * @param run the run that holds the lease; without one, {@code restore} is never called and {@link #apply} must end
+     *     the lease itself
+     * @param description the setting, for the log, such as {@code the schema freeze}
      */
     record Held<T>(Optional<RunId> run, String description, T stored) {}
 
@@ -40,28 +45,30 @@ public interface LeaseKind<T> {
     List<Held<T>> read(ClusterName cluster);
 
     /**
-     * Returns whether a run at this position still needs the lease, because it has not passed the step that ends it.
+     * Returns whether a run at this step still needs the temporary setting, because it has not passed the step that
+     * restores it.
      */
     default boolean isNeededAt(Position position) {
         return true;
     }
 
-    /** Returns whether the lease is needed although its run is paused or needs attention. */
+    /** Returns whether the temporary setting must stay in place while its run is paused or needs attention. */
     default boolean isNeededWhileIdle(Cluster cluster) {
         return true;
     }
 
     /**
-     * Applies the leased value again where it was lost, for example on a restarted node. A kind whose step handler does
-     * that itself need not override this method.
+     * Applies the temporary value again where it was lost, for example on a restarted node. An implementation whose
+     * step handler does that itself need not override this method.
      */
     default void apply(Cluster cluster, T stored, Optional<Position> position) {}
 
     /**
-     * Restores the original value and ends the lease.
+     * Restores the setting's original value and deletes the stored record.
      *
-     * @param isStillAbandoned repeats the decision, for a kind that takes a lock first
-     * @return why the lease remains, or empty if it has ended
+     * @param isStillAbandoned checks again that no run needs the temporary value; for implementations that wait for a
+     *     lock first
+     * @return why the value could not be restored yet, or empty if it has been restored
      */
     Optional<String> restore(Cluster cluster, T stored, BooleanSupplier isStillAbandoned);
 }

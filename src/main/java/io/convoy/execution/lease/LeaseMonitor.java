@@ -17,7 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Checks all leases every few seconds. The job identities are stored in Quartz's tables and shared with older releases. */
+/**
+ * Checks every few seconds whether the settings that runs have changed temporarily (leases) must be applied again or
+ * restored. The jobs' {@code identity} values must not change, because they are stored in Quartz's tables and shared
+ * with older releases.
+ */
 @ApplicationScoped
 class LeaseMonitor {
 
@@ -73,8 +77,8 @@ class LeaseMonitor {
     }
 
     /**
-     * Starts a check of each cluster that has leases of this job's kinds. The kinds share one task per cluster, because
-     * they may need the same lock.
+     * Starts a check of each cluster that has temporarily changed settings (leases) for which this job is responsible.
+     * All of them are checked in one task per cluster, because they may need the same lock.
      */
     private void check(Job job) {
         Map<ClusterName, List<LeaseKind<?>>> kindsByCluster = new LinkedHashMap<>();

@@ -16,12 +16,14 @@ import java.util.function.Consumer;
 import org.jboss.logging.Logger;
 
 /**
- * Restores a cluster's abandoned leases and applies the others again. A lease is abandoned when its run
+ * Maintains a cluster's leases: the settings, such as throttles, that runs have changed temporarily. It applies the
+ * temporary value again while it is needed, and restores the original value once the lease is abandoned. A lease is
+ * abandoned when its run
  *
  * <ul>
- *   <li>is unknown or final, which includes an abandoned run;
- *   <li>is past the step that ends the lease (a run whose plan cannot be read never is); or
- *   <li>is idle, and the kind does not need the lease meanwhile.
+ * <li>is unknown or has ended in any way;
+ * <li>is past the step that ends the lease (this is never assumed if the run's plan cannot be read); or
+ * <li>is paused or needs attention, and this kind of lease is not needed meanwhile.
  * </ul>
  *
  * <p>A lease that cannot be restored stays stored and is retried. The reason is logged once, and again when it changes.

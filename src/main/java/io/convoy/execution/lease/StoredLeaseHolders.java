@@ -9,7 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
 
-/** Reads the holders of leases from the database. */
+/** Reads from the database the state of a run that holds a lease, that is, a temporarily changed cluster setting. */
 @ApplicationScoped
 class StoredLeaseHolders implements LeaseHolders {
 

@@ -1,4 +1,7 @@
-/** Maintains the settings that Convoy changes temporarily, and restores those that their run has abandoned. See {@link LeaseKind}. */
+/**
+ * Maintains the cluster settings that Convoy changes temporarily (leases), and restores those that their run no longer
+ * needs. See {@link LeaseKind}.
+ */
 @NullMarked
 package io.convoy.execution.lease;
 

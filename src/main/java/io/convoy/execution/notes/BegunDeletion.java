@@ -4,8 +4,8 @@ import io.convoy.base.StepId;
 import java.time.Instant;
 
 /**
- * A run note that records that a step's handler has ordered an irreversible deletion. The nodes go down afterwards,
- * which a guard must not treat as a failure.
+ * Records, for the rest of a run, that a step's handler has requested the irreversible deletion of nodes. The checks
+ * against data loss run again in every poll, and use this record to accept that those nodes are now down.
  */
 public record BegunDeletion(Instant at) {
 

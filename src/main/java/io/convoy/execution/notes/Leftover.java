@@ -13,9 +13,9 @@ public record Leftover(Kind kind, String step, String text) {
 
     /** The kind of leftover, which determines what the operator has to do. */
     public enum Kind {
-        /** Data whose second copy was not verified. It must not be deleted. */
+        /** Data for which the run has not verified that another copy exists. It must not be deleted. */
         UNPROVEN,
-        /** Nodes that the run ordered and did not delete. */
+        /** Nodes that the run had provisioned and did not delete. */
         NODES,
         /** The step that was interrupted. The cluster may still be working on it. */
         INTERRUPTED,

@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * A table of values that were read from a cluster, for the evidence.
+ * A table of values that were read from a cluster, for the run's report to auditors.
  *
  * @param method how the values were read, in one or two sentences
- * @param rows each with one cell for each column
+ * @param rows the rows, each with one cell for each column
  * @param unobserved what this method cannot see or failed to read, one sentence each
  */
 public record Measurement(

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A key-value store for records that last for a whole run, such as the end offsets that one step verifies and a later
- * step compares.
+ * A key-value store for Java records (notes) that last for a whole run, such as the end offsets that one step verifies
+ * and a later step compares.
  *
  * <p>Changes are stored together with the outcome of the current poll, whatever that outcome is. A crash during the
  * poll loses them, so a note that must exist before an action has to be written one poll earlier. A component that is
- * added to a stored record must be an {@code Optional}.
+ * added to a note's record type must be an {@code Optional}, so that notes stored earlier stay readable.
  */
 public interface RunNotes {
 
@@ -24,7 +24,9 @@ public interface RunNotes {
 
     void remove(String key);
 
-    /** Adds a measurement to the run's evidence, replacing any measurement with the same key. */
+    /**
+     * Adds a table of values read from the cluster to the run's report for auditors, replacing any with the same key.
+     */
     default void putMeasurement(String key, Measurement measurement) {
         put(Measurement.PREFIX + key, measurement);
     }

@@ -10,9 +10,15 @@ public record StepObjection(Kind kind, String name, String detail) {
 
     /** The consequence of continuing despite the objection. */
     public enum Kind {
-        /** Acknowledged data is deleted, or may be. Only an override that names it lets the step continue. */
+        /**
+         * Continuing deletes acknowledged data, or may do so. The step continues only if an operator explicitly accepts
+         * this loss with {@code convoy override --lose}.
+         */
         LOSS,
-        /** A client, group, keyspace or table is left out of a check. A waiver lets the step continue. */
+        /**
+         * Continuing leaves a client, group, keyspace or table out of a check. An operator allows that with {@code
+         * convoy waive}.
+         */
         WAIVABLE
     }
 
@@ -21,8 +27,10 @@ public record StepObjection(Kind kind, String name, String detail) {
     }
 
     /**
-     * Creates an objection that can be waived. The type is {@code client}, {@code group}, {@code table} or {@code
-     * transactions}, as in the inventory.
+     * Creates a reason to stop a step that an operator can overrule by excluding the named item from the check.
+     *
+     * @param type {@code client}, {@code group}, {@code table} or {@code transactions}, as under {@code target.waivers}
+     *     in the inventory
      */
     public static StepObjection waivable(String type, String name, String detail) {
         return new StepObjection(Kind.WAIVABLE, type + ":" + name, detail);

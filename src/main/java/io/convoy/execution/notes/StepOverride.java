@@ -6,7 +6,8 @@ import java.util.Optional;
 /**
  * An operator's statement that a step, or its undo, was done by hand.
  *
- * @param applied whether this override ended the step; a poll that was already in progress may finish the step first
+ * @param applied whether Convoy actually skipped the step because of this statement; it stays false if a poll that was
+ *     already in progress completed the step normally
  */
 public record StepOverride(String reason, String by, boolean applied) {
 

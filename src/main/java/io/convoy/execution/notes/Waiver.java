@@ -4,7 +4,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** An operator's decision to overrule one objection for the rest of a run. */
+/**
+ * An operator's decision to ignore, for the rest of a run, one named reason for stopping a step, such as a client that
+ * is still connected.
+ */
 public record Waiver(StepObjection objection, String reason, String by, Instant at) {
 
     public static void save(RunNotes notes, Waiver waiver) {

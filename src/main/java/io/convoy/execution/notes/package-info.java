@@ -1,6 +1,6 @@
 /**
- * The data that a run stores across its steps: proofs, measurements and operators' decisions. Start with {@link
- * RunNotes}.
+ * The data that a run stores across its steps: verification results, measurements and operators' decisions. Start with
+ * {@link RunNotes}.
  */
 @NullMarked
 package io.convoy.execution.notes;

@@ -8,13 +8,13 @@ import java.util.Optional;
 /**
  * One attempt at one step. It is stored before the handler acts, and updated with each outcome.
  *
- * @param number the one-based position among the attempts at this step in this direction
- * @param epoch the run's epoch when the handler was last called
+ * @param number the one-based position among the attempts at this step in this direction (forward or rollback)
+ * @param epoch the run's optimistic-locking version when the handler was last called
  * @param result empty while the attempt is in progress
  * @param movedAt when the progress last changed; initially the start time
  * @param stalled whether a stall has been reported since the progress last changed
  * @param setbacks the failures since the step last made progress, including those of earlier attempts
- * @param notes the evidence of a success, or the reason for a failure
+ * @param notes the observations that confirm a success, or the reason for a failure
  */
 public record Attempt(
         StepId step,

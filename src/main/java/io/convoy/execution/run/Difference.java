@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * One item of drift: a property of a cluster that neither the plan nor the steps so far explain.
+ * A property of a cluster whose value neither the plan nor the steps executed so far explain. Such differences are
+ * called drift.
  *
  * @param subject the object that differs, for example {@code keyspace orders}
  * @param found the actual value

@@ -3,12 +3,15 @@ package io.convoy.execution.run;
 import io.convoy.base.RunId;
 import java.util.List;
 
-/** Checks a run's cluster for drift on demand. Irreversible steps use it before they act. */
+/**
+ * Checks on demand whether a run's cluster was changed outside the run (drift). Irreversible steps use it before they
+ * act.
+ */
 public interface DriftChecker {
 
     /**
-     * Reads the cluster now and returns the drift that no operator has accepted. Throws an exception if the cluster
-     * cannot be read.
+     * Reads the cluster now and returns the changes made outside the run that no operator has accepted. Throws an
+     * exception if the cluster cannot be read.
      */
     List<Difference> findUnacceptedDrift(RunId run);
 }

@@ -5,19 +5,20 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * Counts a step's failures since it last made progress.
+ * Counts a step's failures since it last made progress. There are two kinds:
  *
  * <ol>
- * <li>A failed poll says nothing about the step, which continues on the cluster. Failed polls are counted until one
- * succeeds.
- * <li>Failed attempts are counted as long as they fail at the same point. A step has progressed if its fraction is
- * higher than at any earlier failure or, if progress is not measured, if its step memory has changed.
+ * <li>A failed poll, such as one that could not reach the cluster, says nothing about the operation, which continues
+ * there. Failed polls are counted until one succeeds.
+ * <li>A failed attempt means that the operation itself failed. The count restarts when the step has progressed: when
+ * its completed fraction is higher than at any earlier failure or, if progress is not measured, when the state that its
+ * handler stores between polls has changed.
  * </ol>
  *
  * @param looks the number of consecutive failed polls
- * @param attempts the number of consecutive attempts that failed at the same point
- * @param furthest the highest progress fraction at which an attempt has failed
- * @param memory the digest of the step memory when the last attempt failed
+ * @param attempts the number of consecutive attempts that failed without progress in between
+ * @param furthest the highest completed fraction at which an attempt has failed
+ * @param memory the digest of the handler's stored state when the last attempt failed
  * @param begun when the first failed attempt started
  */
 public record FailureCounters(

@@ -7,8 +7,8 @@ import java.util.Optional;
 /**
  * What a step needs from the operator before it can continue.
  *
- * @param instructions self-contained instructions; empty if the progress's detail is sufficient
- * @param objections the objections that the operator can overrule by name
+ * @param instructions self-contained instructions; empty if the step's progress message says enough
+ * @param objections the named reasons for stopping that the operator can overrule individually
  */
 public record OperatorRequest(Need need, List<String> instructions, Optional<List<StepObjection>> objections) {
 
@@ -18,7 +18,10 @@ public record OperatorRequest(Need need, List<String> instructions, Optional<Lis
         CORRECTION,
         /** The operator follows the instructions, and the step notices it. */
         ACTION,
-        /** The operator follows the instructions and then answers the step, because Convoy cannot observe the result. */
+        /**
+         * The operator follows the instructions and then confirms the step with {@code convoy answer}, because Convoy
+         * cannot observe the result.
+         */
         CONFIRMATION
     }
 
@@ -27,7 +30,7 @@ public record OperatorRequest(Need need, List<String> instructions, Optional<Lis
         objections = objections.map(List::copyOf);
     }
 
-    /** Creates a request without objections that could be overruled. */
+    /** Creates a request that offers the operator nothing to overrule. */
     public OperatorRequest(Need need, List<String> instructions) {
         this(need, instructions, Optional.empty());
     }

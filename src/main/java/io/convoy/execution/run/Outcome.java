@@ -21,8 +21,8 @@ public sealed interface Outcome {
     record Waiting(Progress progress, Duration checkAgainAfter) implements Outcome {}
 
     /**
-     * Only an operator can unblock the step, for example by answering a gate or fixing a failed preflight check. The
-     * step is still polled meanwhile.
+     * Only an operator can unblock the step, for example by confirming it or by fixing the cause of a failed preflight
+     * check. The step is still polled meanwhile.
      */
     record Blocked(String reason, Duration checkAgainAfter) implements Outcome {}
 

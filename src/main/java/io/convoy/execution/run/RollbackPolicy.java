@@ -9,8 +9,8 @@ public final class RollbackPolicy {
     private RollbackPolicy() {}
 
     /**
-     * Returns true until the plan's point of no return has been completed. A rollback that is already in progress may
-     * always continue.
+     * Returns true until the run has completed the step that its plan marks as the point of no return. A rollback that
+     * is already in progress may always continue.
      */
     public static boolean canRollBack(ChangePlan plan, Active state) {
         return plan.pointOfNoReturn()

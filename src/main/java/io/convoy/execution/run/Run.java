@@ -10,7 +10,8 @@ import java.time.Instant;
  * One execution of an approved plan.
  *
  * @param wave the name of the wave to which the run belongs
- * @param epoch increases with every write; writes with an older epoch are rejected
+ * @param epoch the version for optimistic locking; it increases with every write, and a write based on an older value
+ *     is rejected
  */
 public record Run(
         RunId id,

@@ -6,19 +6,18 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Where a run stands, offering only its legal moves.
+ * The state of a run. Each state offers only its legal transitions:
  *
- * <pre>
- *  Pending ─started─▶ Running ⇄ Waiting          step = index of the step that is next or under way
- *                      │  ▲  └──paused──▶ Paused ─resumed─▶ (where it was)
- *        step by step  │  └──retried── NeedsAttention ◀─gaveUp─ Running | RollingBack
- *                      ▼                    │
- *                  Succeeded             rollBack (also from Running, Waiting, Paused)
- *                                           ▼
- *                                      RollingBack ─undone, step by step─▶ RolledBack
- * </pre>
+ * <ul>
+ * <li>{@code Pending} becomes {@code Running}, which advances step by step to {@code Succeeded}.
+ * <li>{@code Waiting}, {@code Paused} and {@code NeedsAttention} interrupt a run, which later continues at the same
+ * step and in the same direction.
+ * <li>A run that is running or interrupted can become {@code RollingBack}, which undoes its steps one by one and ends
+ * in {@code RolledBack}.
+ * <li>Every state that is not final can become {@code Abandoned}.
+ * </ul>
  *
- * <p>Every state that is not final can become Abandoned.
+ * <p>The {@code step} of a state is the index of the step that is next or in progress.
  */
 public sealed interface RunState {
 
@@ -40,7 +39,7 @@ public sealed interface RunState {
         return this instanceof Active active ? active.direction() : Direction.FORWARD;
     }
 
-    /** The run has been admitted but has not started a step. */
+    /** The run has been created but has not started a step. */
     record Pending() implements RunState {
         public Running started() {
             return new Running(0);

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Decides whether a run may start or continue a step. It is consulted inside the transaction that claims the step. */
+/**
+ * Decides whether a run may start or continue a step, for example according to maintenance windows and concurrency
+ * limits. It is consulted at the start of each poll, inside the transaction that stores the attempt.
+ */
 public interface StartPermission {
 
     /** Returns why the run may not start or continue the step now, or empty if it may. */

@@ -2,10 +2,10 @@ package io.convoy.execution.run;
 
 import io.convoy.plan.model.Step;
 
-/** A step handler without step memory, which reads everything it needs from the cluster in each poll. */
+/** A step handler that stores no state between polls and reads everything it needs from the cluster each time. */
 public interface StatelessHandler<S extends Step> extends StepHandler<S, StatelessHandler.NoMemory> {
 
-    /** The placeholder for the memory type. */
+    /** The empty record that stands in for the stored state of a handler that has none. */
     record NoMemory() {}
 
     @Override

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param attempt the one-based attempt number, which increases after each failure
  * @param now the time of this call
  * @param attemptStarted when this attempt started
- * @param confirmation the operator's comment, if the step's gate has been answered
+ * @param confirmation the operator's comment, if an operator has confirmed the step
  * @param notes the data that the run stores across its steps
  */
 public record StepContext(

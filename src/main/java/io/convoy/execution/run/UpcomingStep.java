@@ -8,9 +8,9 @@ import java.time.Duration;
 /**
  * The step that a run is about to start or continue.
  *
- * @param begun whether an attempt in this direction is in progress
- * @param longest the 90th percentile of the step's forward duration, which is checked against windows and written to
- *     the audit log
+ * @param begun whether an attempt in this direction (forward or rollback) is in progress
+ * @param longest the 90th percentile of the step's forward duration, which is checked against maintenance windows and
+ *     written to the audit log
  */
 public record UpcomingStep(PlannedStep planned, RunState.Direction direction, boolean begun, Duration longest) {
 

@@ -14,7 +14,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jboss.logging.Logger;
 
-/** Fires {@link AdmissionDue} on its own thread. All requests that arrive during one check result in one more check. */
+/**
+ * Fires {@link AdmissionDue}, the event that requests a check of which runs may start now, on a dedicated thread. All
+ * requests that arrive during one check result in a single further check.
+ */
 @ApplicationScoped
 class AdmissionNotifier {
 

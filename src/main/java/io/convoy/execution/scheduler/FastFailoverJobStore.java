@@ -14,10 +14,13 @@ import org.slf4j.LoggerFactory;
  * A Quartz job store that recovers the jobs of a failed instance 1.5 seconds after a missed check-in, instead of the built-in 7.5
  * seconds. {@code application.properties} refers to this class by name.
  */
-@SuppressWarnings("unchecked") // JobStoreCMT overrides a generic method without its type parameter.
+@SuppressWarnings("unchecked") // The warning is suppressed because the superclass JobStoreCMT overrides a generic method without its type parameter.
 public class FastFailoverJobStore extends JobStoreCMT {
 
-    /** Quartz would log under the name of the subclass, outside the categories that are configured for it. */
+    /**
+     * The logger of Quartz's own job store. Quartz would otherwise log under the name of this subclass, to which the
+     * configured log levels do not apply.
+     */
     private static final Logger QUARTZ_LOG = LoggerFactory.getLogger(JobStoreSupport.class);
 
     private static final long BUILT_IN_GRACE_MILLIS = 7_500;
@@ -34,7 +37,11 @@ public class FastFailoverJobStore extends JobStoreCMT {
         this.graceMillis = grace.toMillis();
     }
 
-    /** A check-in from the future comes from a wrong clock. It would delay the recovery of that instance by the clock's error. */
+    /**
+     * Returns the time after which an instance that has not checked in counts as failed, with a shorter grace period
+     * than Quartz's. An instance whose last check-in is more than ten seconds in the future counts as failed at once,
+     * because its wrong clock would otherwise delay the recovery of its jobs.
+     */
     @Override
     protected long calcFailedIfAfter(SchedulerStateRecord instance) {
         return instance.getCheckinTimestamp() > System.currentTimeMillis() + MAX_CLOCK_LEAD_MILLIS
@@ -42,7 +49,10 @@ public class FastFailoverJobStore extends JobStoreCMT {
                 : super.calcFailedIfAfter(instance) - BUILT_IN_GRACE_MILLIS + graceMillis;
     }
 
-    /** An instance in standby may have a wrong clock, by which every other instance would seem to have failed. */
+    /**
+     * Finds the failed instances, or none while this scheduler is in standby. Convoy puts it in standby if this
+     * machine's clock is wrong, and by that clock every other instance could seem to have failed.
+     */
     @Override
     protected List<SchedulerStateRecord> findFailedInstances(Connection connection) throws JobPersistenceException {
         return isInStandby ? List.of() : super.findFailedInstances(connection);

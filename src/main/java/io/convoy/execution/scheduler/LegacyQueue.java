@@ -8,13 +8,18 @@ import java.time.OffsetDateTime;
 import javax.sql.DataSource;
 
 /**
- * Supports the upgrade from releases before 0.2.0, whose instances poll runs from the table {@code run_turn} and write heartbeats to the
- * table {@code instance}. While one of them is alive it drives all runs; afterwards its schedule is moved to Quartz.
+ * Supports the rolling upgrade from Convoy releases before 0.2.0. Their instances poll runs from a queue in the table
+ * {@code run_turn} instead of Quartz, and write heartbeats to the table {@code instance}. While such an instance is
+ * alive, the old instances poll all runs. Afterwards the queue's entries are moved to Quartz.
  */
 @Singleton
 class LegacyQueue {
 
-    /** A heartbeat far in the future was written under another clock, for example before the database was restored elsewhere. */
+    /**
+     * An SQL condition that is true while an instance of a Convoy release before 0.2.0 has an unexpired heartbeat. A
+     * heartbeat more than ten minutes in the future is ignored: it was written under another clock, for example before
+     * the database was restored on another machine.
+     */
     static final String HAS_LIVE_INSTANCE = """
             exists (select from instance
                     where alive_until between clock_timestamp() and clock_timestamp() + interval '10 minutes')
@@ -40,7 +45,10 @@ class LegacyQueue {
         this.isActive = isActive;
     }
 
-    /** Has the older instances poll the run now. They lock the queue's row before the run's row, so the caller does too. */
+    /**
+     * Asks the instances of an older Convoy release, if any is alive, to poll the run now. Call this before locking the
+     * run's row: those instances lock the {@code run_turn} row first, and the opposite order could deadlock.
+     */
     void forwardWakeUp(RunId run) {
         if (isActive) {
             sql.execute(WAKE_UP, run.value());
@@ -53,7 +61,10 @@ class LegacyQueue {
         }
     }
 
-    /** Replaces each entry by a trigger with the same due time, in one transaction per run. */
+    /**
+     * Replaces each entry of the old {@code run_turn} queue by a Quartz trigger with the same due time, in one
+     * transaction per run.
+     */
     void moveEntriesTo(RunTriggers triggers) {
         for (RunId run : sql.queryRunIds(SCHEDULED_RUNS)) {
             QuarkusTransaction.requiringNew()

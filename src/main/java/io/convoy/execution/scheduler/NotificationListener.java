@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
-/** Receives what {@link InstanceNotifier} sends. After each reconnect it acts as if it had received every kind of notification. */
+/**
+ * Receives the PostgreSQL notifications that {@link InstanceNotifier} sends. Notifications are lost while it is
+ * disconnected, so after each reconnect it acts as if it had received one of every kind.
+ */
 @Singleton
 class NotificationListener {
 
@@ -35,7 +38,10 @@ class NotificationListener {
         this.admission = admission;
     }
 
-    /** Runs after every observer that may still refuse the start. */
+    /**
+     * Starts the listener thread. The late priority makes it run after every startup observer that may still abort the
+     * server's start.
+     */
     void start(@Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent event) {
         thread.start(this::listenUntilFailure);
     }

@@ -17,10 +17,11 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 /**
- * Stores the triggers of runs in Quartz's tables.
+ * Stores the triggers that schedule each run's next poll in Quartz's tables.
  *
- * <p>The writes are deferred until just before the commit. Quartz's locks thus come last in the lock order, after the run's row and the
- * head of the audit log, and a slow transaction cannot delay the polls of other runs.
+ * <p>The writes are deferred until just before the commit. A transaction thus takes Quartz's cluster-wide lock last,
+ * after the locks on the run's row and on the audit log. It holds that lock only briefly, so a slow transaction cannot
+ * delay the polls of other runs.
  */
 @Singleton
 class QuartzRunTriggers implements RunTriggers {
@@ -93,7 +94,11 @@ class QuartzRunTriggers implements RunTriggers {
         notifier.notifyAdmissionDue();
     }
 
-    /** The firing is checked after the lock is granted, so a stale worker cannot claim after its successor has. */
+    /**
+     * Locks the run's row and clears its request for an immediate poll, unless Quartz has meanwhile handed the poll to
+     * another instance. That is checked only after the lock is granted, so a delayed worker cannot start its poll after
+     * its successor has.
+     */
     @Override
     public boolean lockForClaim(FiredTrigger trigger) {
         boolean hasWakeUp = lockAndReadWakeUp(trigger.run());
@@ -106,7 +111,10 @@ class QuartzRunTriggers implements RunTriggers {
         return true;
     }
 
-    /** Delays the retry of a poll that failed. It is called outside a transaction, and keeps a wake-up for that retry. */
+    /**
+     * Moves the run's trigger to a later time after a poll has failed. It is called outside a transaction. A pending
+     * request for an immediate poll neither shortens the delay nor is lost: the delayed poll serves it.
+     */
     void postpone(RunId run, Instant at) {
         moveTrigger(run, at);
     }
@@ -125,7 +133,8 @@ class QuartzRunTriggers implements RunTriggers {
         if (pending == null) {
             pending = new PendingTriggers();
             transactions.putResource(PendingTriggers.class, pending);
-            // Interposed synchronizations run after Hibernate has flushed.
+            // An interposed synchronization runs after Hibernate has flushed, so Quartz's lock is the last one that the
+            // transaction takes.
             transactions.registerInterposedSynchronization(pending);
         }
         pending.nextPolls.put(run, nextPoll);
@@ -133,7 +142,8 @@ class QuartzRunTriggers implements RunTriggers {
 
     private void write(Map<RunId, Optional<Instant>> nextPolls) {
         audit.flush();
-        // Two trigger rows could deadlock with Quartz, unless its lock is taken first.
+        // A single trigger is updated directly, without Quartz's cluster-wide lock. Several go through Quartz, which
+        // takes that lock first, because locking two trigger rows without it could deadlock with Quartz.
         if (nextPolls.size() == 1 && tryToMove(nextPolls.entrySet().iterator().next())) {
             return;
         }
@@ -146,8 +156,12 @@ class QuartzRunTriggers implements RunTriggers {
     }
 
     /**
-     * Moves an existing trigger with one statement, so that the usual outcome of a poll does not hold Quartz's cluster-wide lock while
-     * its commit waits for the disk. Quartz overwrites the time only when it fires the trigger, and that poll sees this transaction.
+     * Changes the fire time of a run's existing trigger with one SQL statement, and returns false if the trigger is
+     * missing or is to be deleted. Quartz's API is bypassed so that an ordinary poll does not hold Quartz's
+     * cluster-wide lock while its commit waits for the disk.
+     *
+     * <p>This is safe because Quartz overwrites the time only when it fires the trigger, and the poll that it then
+     * starts sees this transaction's changes.
      */
     private boolean tryToMove(Map.Entry<RunId, Optional<Instant>> nextPoll) {
         if (nextPoll.getValue().isEmpty()) {
@@ -155,21 +169,29 @@ class QuartzRunTriggers implements RunTriggers {
         }
         Instant at = nextPoll.getValue().get();
         Optional<Boolean> isBlocked = moveTrigger(nextPoll.getKey(), at);
-        // A blocked trigger needs no notification: the end of its poll signals the scheduler.
+        // Quartz blocks a trigger while its run is being polled. The schedulers need no notification then, because the
+        // end of that poll wakes them.
         if (isBlocked.equals(Optional.of(false)) && isDue(at)) {
             notifier.notifyRunDue();
         }
         return isBlocked.isPresent();
     }
 
-    /** Returns whether a poll in progress blocks the trigger; empty if the run has no trigger. */
+    /**
+     * Sets the next fire time of the run's trigger. Returns whether the trigger is blocked because a poll is in
+     * progress, or empty if the run has no trigger.
+     */
     private Optional<Boolean> moveTrigger(RunId run, Instant at) {
         long millis = toFireTime(at).toEpochMilli();
         return sql.query(MOVE_TRIGGER, row -> row.getBoolean(1), millis, millis, run.toString()).stream()
                 .findFirst();
     }
 
-    /** Quartz uses the machine's clock. If that is slightly behind the database's, a poll that is due must not wait for it. */
+    /**
+     * Converts a time by the database's clock into a fire time for Quartz, which uses this machine's clock. If the poll
+     * is already due and the machine's clock is slightly behind, the machine's current time is used, so that the poll
+     * is not delayed.
+     */
     private Instant toFireTime(Instant at) {
         Instant machineTime = Clock.systemUTC().instant();
         return isDue(at) && machineTime.isBefore(at) ? machineTime : at;
@@ -182,7 +204,7 @@ class QuartzRunTriggers implements RunTriggers {
     /** The trigger changes of one transaction. */
     private final class PendingTriggers implements Synchronization {
 
-        /** An empty time deletes the trigger. */
+        /** The time of each run's next poll. An empty value means that the run's trigger is to be deleted. */
         private final Map<RunId, Optional<Instant>> nextPolls = new HashMap<>();
 
         @Override

@@ -45,7 +45,10 @@ public final class QuartzTables implements JavaMigration {
         }
     }
 
-    /** The script begins with DROP and ends with COMMIT, which are left out because Flyway manages the schema and the transaction. */
+    /**
+     * Returns whether a statement of Quartz's script creates a table or index. The script's DROP and COMMIT statements
+     * are skipped, because Flyway manages the schema and the transaction.
+     */
     private static boolean isCreateStatement(String command) {
         return command.toUpperCase(java.util.Locale.ROOT).contains("CREATE ");
     }

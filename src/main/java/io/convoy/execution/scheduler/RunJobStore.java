@@ -12,21 +12,37 @@ import org.quartz.JobPersistenceException;
 import org.quartz.Trigger.CompletedExecutionInstruction;
 import org.quartz.spi.OperableTrigger;
 
-/** The job store of {@link RunScheduler}. It keeps runs moving, one poll at a time, when instances freeze or commits are lost. */
-@SuppressWarnings("unchecked") // JobStoreCMT overrides a generic method without its type parameter.
+/**
+ * The Quartz job store of {@link RunScheduler}. It extends Quartz's clustered JDBC store so that every run keeps being
+ * polled, by one worker at a time, even if an instance hangs or a database crash loses Quartz's latest commits.
+ *
+ * <p>A <em>firing</em> is a row of {@code qrtz_fired_triggers}, which records that an instance is executing a trigger.
+ * The trigger stays blocked until that row is deleted.
+ */
+@SuppressWarnings("unchecked") // The warning is suppressed because the superclass JobStoreCMT overrides a generic method without its type parameter.
 final class RunJobStore extends FastFailoverJobStore {
 
-    /** Makes PostgreSQL end the transaction of a frozen or unreachable instance, whose locks would stop all other instances. */
+    /**
+     * An SQL expression that makes PostgreSQL abort the current transaction once it has been idle for five seconds. A
+     * hung or unreachable instance would otherwise keep its Quartz locks and stop all other instances.
+     */
     static final String LIMIT_IDLE_TIME = "set_config('idle_in_transaction_session_timeout', '5s', true)";
 
     /**
-     * Quartz's own transactions hold a cluster-wide lock, so they do not wait for the disk. A durable claim implies that its firing is
-     * durable too, because it comes later in the same log; {@link #repairTriggers} handles the loss of the others.
+     * The statement that begins each of Quartz's own transactions. It turns off synchronous commit, because these
+     * transactions hold a cluster-wide lock and should not wait for the disk.
+     *
+     * <p>A database crash can thus lose the record that a trigger fired, but not once the poll has committed its first
+     * transaction: that commit is synchronous and comes later in the same write-ahead log. {@link #repairTriggers}
+     * handles the other lost commits.
      */
     private static final String CONFIGURE_TRANSACTION =
             "select set_config('synchronous_commit', 'off', true), " + LIMIT_IDLE_TIME;
 
-    /** Firings that this instance does not execute, and those of instances that are no longer registered. */
+    /**
+     * An SQL fragment that selects the rows of {@code qrtz_fired_triggers} that no worker will complete: those of this
+     * instance that it is not executing, and those of instances that are no longer registered.
+     */
     private static final String LOST_FIRINGS = """
             qrtz_fired_triggers fired
             where sched_name = 'runs' and fired_time < ?
@@ -35,7 +51,10 @@ final class RunJobStore extends FastFailoverJobStore {
                                         where state.sched_name = 'runs' and state.instance_name = fired.instance_name) end
             """;
 
-    /** Triggers that are acquired, blocked or in error without a firing whose end would release them. */
+    /**
+     * An SQL condition for triggers that would never fire again: they are acquired, blocked or in error, and have no
+     * row in {@code qrtz_fired_triggers} whose completion would release them.
+     */
     private static final String IS_STUCK = """
             sched_name = 'runs' and trigger_state <> 'WAITING'
               and not exists (select from qrtz_fired_triggers fired
@@ -45,7 +64,10 @@ final class RunJobStore extends FastFailoverJobStore {
     private static final String NEEDS_REPAIR = "select exists (select from " + LOST_FIRINGS
             + ") or exists (select from qrtz_triggers where " + IS_STUCK + ")";
 
-    /** Quartz acquires a trigger up to a second before it fires it. */
+    /**
+     * The age below which a row of {@code qrtz_fired_triggers} without a worker is not considered lost. Quartz creates
+     * the row when it acquires the trigger, up to a second before it starts the job.
+     */
     private static final Duration MIN_AGE_OF_LOST_FIRING = Duration.ofSeconds(3);
 
     private static final int NETWORK_TIMEOUT_MILLIS = 10_000;
@@ -72,7 +94,8 @@ final class RunJobStore extends FastFailoverJobStore {
     }
 
     /**
-     * Deletes firings that no worker will complete, and releases the triggers that are left without one.
+     * Deletes the rows of {@code qrtz_fired_triggers} that no worker will complete, and resets to WAITING the triggers
+     * that would otherwise stay blocked forever.
      *
      * @param executingIds supplies the fire instance ids of the polls that are in progress on this instance
      */
@@ -109,7 +132,11 @@ final class RunJobStore extends FastFailoverJobStore {
         return PreparedStatements.prepare(connection, sql, firedBefore, getInstanceId(), executingIds);
     }
 
-    /** Quartz unblocks a released trigger even while another instance executes its job, which would start a second poll. */
+    /**
+     * Releases a trigger that was acquired but not fired, and blocks it again if its job is still executing. Quartz
+     * alone would leave it unblocked even while another instance executes the job, which would start a second,
+     * concurrent poll of the run.
+     */
     @Override
     protected void releaseAcquiredTrigger(Connection connection, OperableTrigger trigger)
             throws JobPersistenceException {
@@ -125,8 +152,11 @@ final class RunJobStore extends FastFailoverJobStore {
     }
 
     /**
-     * Unblocks the trigger, unless the firing has been recovered: the trigger may then be blocked by another instance's poll. The
-     * instruction is ignored, because only the transactions of a run may end its trigger.
+     * Unblocks the trigger after its poll has ended. If another instance has meanwhile taken this one for failed and
+     * recovered the job, the trigger is left alone, because that instance's poll may now be blocking it.
+     *
+     * <p>Quartz's {@code instruction} is ignored, because only the transactions that change a run's state may delete
+     * its trigger.
      */
     @Override
     protected void triggeredJobComplete(
@@ -143,7 +173,10 @@ final class RunJobStore extends FastFailoverJobStore {
         signalSchedulingChangeOnTxCompletion(0);
     }
 
-    /** The short network timeout lets the scheduler follow a database failover that leaves the old connections open. */
+    /**
+     * Opens a connection for one of Quartz's own transactions, with a short network timeout. The timeout lets the
+     * scheduler reconnect after a database failover that leaves the old connections open but unresponsive.
+     */
     @Override
     protected Connection getNonManagedTXConnection() throws JobPersistenceException {
         Connection connection = super.getNonManagedTXConnection();

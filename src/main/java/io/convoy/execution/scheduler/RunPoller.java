@@ -31,7 +31,10 @@ class RunPoller {
         this.polls = new KeyedTasks<>("Polling run", Runnable::run, outages::recordFailure);
     }
 
-    /** If this instance was taken for failed, it may still be polling the same run; the new poll then waits for that one. */
+    /**
+     * Executes one poll of the trigger's run. If Quartz wrongly considered this instance failed and fired the trigger
+     * again, an earlier poll of the same run may still be in progress here; the new poll then waits for it.
+     */
     void poll(FiredTrigger trigger) {
         polls.submitAfterCurrent(trigger.run(), () -> advance(trigger)).join();
     }

@@ -51,10 +51,16 @@ class RunScheduler {
     /** The value of {@code sched_name} in Quartz's tables; the SQL in this package repeats it. */
     private static final String NAME = "runs";
 
-    /** Quartz's minimum. A trigger that was stored without a notification is found within this time. */
+    /**
+     * The interval at which an idle scheduler looks for due triggers; Quartz allows no shorter one. A trigger that was
+     * stored without notifying the schedulers is found within this time.
+     */
     private static final long IDLE_WAIT_MILLIS = 1_000;
 
-    /** Quartz appends a counter to the instance id in a column of 95 characters. */
+    /**
+     * The maximum length of the {@code pid@host} part of the Quartz instance id. The id must fit, with a counter that
+     * Quartz appends, into a column of 95 characters.
+     */
     private static final int MAX_PROCESS_NAME_LENGTH = 64;
 
     /** Each poll holds the read lock, so the write lock is free once all polls have ended. */
@@ -84,11 +90,15 @@ class RunScheduler {
         } catch (SchedulerException | InvalidConfigurationException e) {
             throw new IllegalStateException("The scheduler of runs cannot be created", e);
         }
-        // Quartz's registry allows one scheduler per name and JVM, and nothing looks this one up.
+        // Quartz's JVM-wide registry allows only one scheduler per name. Nothing looks this one up, so it is removed,
+        // which lets another be created in the same JVM.
         SchedulerRepository.getInstance().remove(NAME);
     }
 
-    /** Returns {@code pid@host/random}; a restarted container may have the same pid and host name. */
+    /**
+     * Returns a unique Quartz instance id of the form {@code pid@host/random}. The random part is needed because a
+     * restarted container may have the same pid and host name.
+     */
     private static String createInstanceId() {
         String process = ManagementFactory.getRuntimeMXBean().getName();
         return process.substring(0, Math.min(process.length(), MAX_PROCESS_NAME_LENGTH)) + "/"
@@ -123,10 +133,12 @@ class RunScheduler {
     }
 
     /**
-     * Stores or replaces a run's job and trigger. Joins the caller's transaction, which holds Quartz's lock from then on.
+     * Stores or replaces the Quartz job and trigger that poll a run. Joins the caller's transaction, which holds
+     * Quartz's cluster-wide lock from then on.
      *
-     * <p>The trigger repeats until a transaction of the run moves or deletes it, so a poll that ends without an outcome is retried. It
-     * ignores misfires, so a late trigger fires at once and does not wait for Quartz's misfire handler.
+     * <p>The trigger repeats every second until it is rescheduled or deleted, so a poll that ends without storing an
+     * outcome is retried. It ignores misfires, so a late trigger fires at once and does not wait for Quartz's misfire
+     * handler.
      */
     void storeTrigger(RunId run, Instant at) {
         JobDetail job =
@@ -145,7 +157,10 @@ class RunScheduler {
         call(() -> quartz.unscheduleJob(TriggerKey.triggerKey(run.toString())));
     }
 
-    /** Releases the triggers that Quartz would never fire again. */
+    /**
+     * Resets triggers that Quartz would never fire again, because they are still marked as acquired or blocked although
+     * no worker executes them.
+     */
     void repairTriggers() {
         call(() -> store.repairTriggers(() ->
                 listPolls().stream().map(JobExecutionContext::getFireInstanceId).toArray(String[]::new)));
@@ -166,7 +181,10 @@ class RunScheduler {
         }
     }
 
-    /** Stops checking in. Other instances recover what this one leaves unfinished. */
+    /**
+     * Shuts Quartz down, which ends this instance's cluster check-ins. Other instances then recover the polls that it
+     * leaves unfinished.
+     */
     @PreDestroy
     void shutdown() {
         call(quartz::shutdown);

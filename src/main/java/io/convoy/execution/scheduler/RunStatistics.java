@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class RunStatistics {
 
-    // A poll increments its run's epoch twice. Triggers cannot be counted instead, because they are deleted with their
-    // runs.
+    // The query for all metrics. The number of polls is half the sum of the runs' version numbers (column epoch),
+    // because each poll writes its run twice. Quartz's triggers cannot provide that count, because they are deleted
+    // when their runs end.
     private static final String FIGURES = """
             select 'runs' as name, state as kind, cast(count(*) as float8) as value from run group by state
             union all
@@ -34,10 +35,10 @@ public class RunStatistics {
     }
 
     /**
-     * The figures of one instant.
+     * The values of all run metrics at one instant.
      *
-     * @param values {@code runs} by state, {@code attempts} by result, {@code polls}, and {@code lateness}: for how many seconds the
-     *     run that has waited longest has been due
+     * @param values {@code runs} by state, {@code attempts} by result, {@code polls}, and {@code lateness}: the number
+     *     of seconds by which the most overdue poll is late
      */
     public record Figures(Map<Figure, Double> values) {
 
@@ -45,13 +46,21 @@ public class RunStatistics {
             values = Map.copyOf(values);
         }
 
-        /** Returns zero for a figure that has no rows. */
+        /**
+         * Returns the value of a metric for one run state or attempt result, or zero if the query returned no row for
+         * it.
+         */
         public double of(String name, String kind) {
             return values.getOrDefault(new Figure(name, kind), 0.0);
         }
     }
 
-    /** The name of a figure and the state or result that it counts. */
+    /**
+     * Identifies one metric value.
+     *
+     * @param name the metric, such as {@code runs}
+     * @param kind the run state or attempt result that it counts; empty for other metrics
+     */
     public record Figure(String name, String kind) {}
 
     @Transactional

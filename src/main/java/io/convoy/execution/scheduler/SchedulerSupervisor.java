@@ -71,7 +71,10 @@ class SchedulerSupervisor {
                 });
     }
 
-    /** Runs after every observer that may still refuse the start. */
+    /**
+     * Starts the supervisor thread. The late priority makes it run after every startup observer that may still abort
+     * the server's start.
+     */
     void start(@Observes @Priority(Interceptor.Priority.PLATFORM_AFTER) StartupEvent event) {
         thread.start(this::superviseUntilFailure);
     }

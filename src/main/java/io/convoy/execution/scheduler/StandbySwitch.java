@@ -6,10 +6,11 @@ import java.time.Duration;
 import org.jboss.logging.Logger;
 
 /**
- * Keeps this instance's schedulers in standby while they must not fire triggers, and logs the reason once.
+ * Keeps this instance's Quartz schedulers in standby while this machine's clock differs from the database's, or while
+ * an instance of an older Convoy release polls the runs. It logs the reason once.
  *
- * <p>Quartz uses the machine's clock. An instance that is an hour ahead of the database would fire all triggers early, take all other
- * instances for failed, and postpone the recurring jobs by an hour.
+ * <p>Quartz uses the machine's clock. An instance that is an hour ahead of the database would fire all triggers early,
+ * consider all other instances failed, and postpone the recurring jobs by an hour.
  */
 final class StandbySwitch {
 

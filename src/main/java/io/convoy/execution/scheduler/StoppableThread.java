@@ -5,7 +5,10 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A thread that restarts its task after a short delay until it is stopped. It is never interrupted, which could break a connection. */
+/**
+ * A thread that restarts its task after a short delay until it is stopped. Stopping does not interrupt the thread,
+ * because an interrupt could break its database connection.
+ */
 final class StoppableThread {
 
     private static final Duration RESTART_DELAY = Duration.ofMillis(250);
@@ -29,7 +32,10 @@ final class StoppableThread {
         thread.start();
     }
 
-    /** Returns false, at once, if the task should end. */
+    /**
+     * Sleeps for the duration and returns true. If a stop is requested, it returns false at once, and the task should
+     * end.
+     */
     boolean sleep(Duration duration) {
         try {
             return !stopRequest.await(duration.toMillis(), TimeUnit.MILLISECONDS);
@@ -43,7 +49,7 @@ final class StoppableThread {
         return stopRequest.getCount() == 0;
     }
 
-    /** Waits until the task has ended. */
+    /** Asks the task to stop and waits until it has ended. */
     void stop() throws InterruptedException {
         stopRequest.countDown();
         if (thread != null) {

@@ -11,7 +11,10 @@ import io.convoy.hooks.permits.RunRestrictions;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 
-/** Withholds permits while a cluster's run is inside one of its {@link SchemaWindows}. */
+/**
+ * Denies client jobs permission to change a cluster's schema while its run streams data or removes a datacenter. {@link
+ * SchemaWindows} defines these periods.
+ */
 @ApplicationScoped
 class ActiveRunRestrictions implements RunRestrictions {
 

@@ -19,8 +19,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Treats the schema freezes of runs as leases, so that the lease monitor enforces or releases a freeze whose step was
- * overridden or whose run was abandoned.
+ * Registers schema freezes (during which Cassandra refuses to drop or truncate tables) with the background job that
+ * maintains temporary settings. That job enforces or releases a freeze even if an operator skipped its step or
+ * abandoned its run.
  */
 @Singleton
 class FreezeLeases implements LeaseKind<SchemaFreeze> {
@@ -86,7 +87,13 @@ class FreezeLeases implements LeaseKind<SchemaFreeze> {
                 reconciler::restoreLeftoverNodes);
     }
 
-    /** Guardrails that no run holds. Their reconciliation decides under the cluster's lock whether to enforce or to restore them. */
+    /**
+     * Represents Cassandra guardrail changes that belong to no run: an operator's schema freeze, or guardrails left on
+     * nodes that were unreachable when a freeze ended.
+     *
+     * @param reconciliation decides, under the cluster's lock, whether to enforce the guardrails or to restore their
+     *     original values
+     */
     private record WithoutRun(
             Job job, String description, Supplier<List<ClusterName>> clusters, Consumer<Cluster> reconciliation)
             implements LeaseKind<ClusterName> {

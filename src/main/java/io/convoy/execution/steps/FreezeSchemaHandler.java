@@ -9,7 +9,9 @@ import io.convoy.plan.model.CassandraStep.FreezeSchema;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
-/** Freezes the cluster's schema until the run releases it. */
+/**
+ * Makes the Cassandra cluster refuse to drop or truncate tables until a later step of the run ends this schema freeze.
+ */
 @Singleton
 class FreezeSchemaHandler implements StatelessHandler<FreezeSchema> {
 

@@ -7,7 +7,7 @@ import io.convoy.plan.model.GeneralStep;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
-/** Waits for an operator to answer a gate. */
+/** Handles a gate, which is a step that waits until an operator confirms it. */
 @Singleton
 class GateHandler implements StatelessHandler<GeneralStep.Gate> {
 

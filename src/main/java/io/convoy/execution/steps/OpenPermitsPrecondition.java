@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Delays a step inside one of the {@link SchemaWindows} while a permit is open. The step's attempt is committed before
- * this check, so {@link ActiveRunRestrictions} already rejects new permits.
+ * Delays a step that needs a stable schema (see {@link SchemaWindows}) while a client job still holds a permit, which
+ * is a time-limited right to change the schema. No new permit can be granted after this check: the step's attempt is
+ * already committed, so {@link ActiveRunRestrictions} rejects requests.
  */
 @Singleton
 class OpenPermitsPrecondition implements StepPrecondition {
@@ -32,8 +33,8 @@ class OpenPermitsPrecondition implements StepPrecondition {
     public Optional<Outcome> check(Position position, StepContext context) {
         ClusterName cluster = context.cluster().name();
         if (SchemaWindows.reliesOnFreeze(position)) {
-            // The freeze is missing only if its step was overridden. The monitor then enforces it on the nodes that
-            // answer.
+            // The schema freeze normally exists already. It is missing only if an operator skipped the step that sets
+            // it; a background job then enforces it on the reachable nodes.
             freezes.requestFreeze(cluster, context.run(), "Run " + context.run() + " streams data to a new datacenter");
         } else if (!SchemaWindows.isDatacenterLeaving(position, true)) {
             return Optional.empty();
@@ -42,7 +43,8 @@ class OpenPermitsPrecondition implements StepPrecondition {
         if (openPermits.isEmpty()) {
             return Optional.empty();
         }
-        // A permit may outlast the step's time limit, and this kind of wait does not count against the limit.
+        // A client's permit to change the schema may last longer than the step's time limit. NeedsOperator is returned
+        // because, unlike Waiting, it does not count against that limit.
         return Optional.of(Outcome.NeedsOperator.of(
                 new FreezeProgress.WaitingForPermits(openPermits).describe(),
                 List.of(

@@ -6,7 +6,9 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.plan.model.GeneralStep;
 import jakarta.inject.Singleton;
 
-/** Waits for an operator to confirm that the run may pass its point of no return. */
+/**
+ * Waits for an operator to confirm that the run may pass its point of no return, after which it cannot be rolled back.
+ */
 @Singleton
 class PointOfNoReturnHandler implements StatelessHandler<GeneralStep.PointOfNoReturn> {
 

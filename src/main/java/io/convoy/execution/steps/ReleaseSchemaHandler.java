@@ -8,7 +8,10 @@ import io.convoy.hooks.freeze.SchemaFreezes;
 import io.convoy.plan.model.CassandraStep.ReleaseSchema;
 import jakarta.inject.Singleton;
 
-/** Ends the run's schema freeze and restores every node's original settings. */
+/**
+ * Ends the run's schema freeze, so that tables can be dropped and truncated again, by restoring every node's original
+ * guardrail settings.
+ */
 @Singleton
 class ReleaseSchemaHandler implements StatelessHandler<ReleaseSchema> {
 

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Derives from a run's position when its cluster's schema must not change. Nothing is stored, so this also holds for plans of older
- * releases and after an operator has overridden a step.
+ * Derives from a run's current step whether its cluster's schema must not change. That is the case while data is
+ * streamed to a new datacenter, and while a datacenter is being removed. Nothing is stored, so this also works for
+ * plans of older Convoy releases and after an operator has skipped a step.
  */
 final class SchemaWindows {
 
@@ -32,7 +33,10 @@ final class SchemaWindows {
                 && position.currentSteps(ReleaseSchema.class).findAny().isEmpty();
     }
 
-    /** Returns whether the run is at a position where it may hold a freeze that one of its later steps releases. */
+    /**
+     * Returns whether the run may currently hold a schema freeze: it has reached a step that freezes the schema, and
+     * has not completed the step that releases it.
+     */
     static boolean mayHoldFreeze(Position position) {
         return isFrozenAfter(position.completedSteps())
                 || position.currentSteps(FreezeSchema.class).findAny().isPresent();
@@ -69,8 +73,9 @@ final class SchemaWindows {
     }
 
     /**
-     * Returns whether the step removes nodes. Going forwards, {@link LeaveDatacenter} only checks that the new
-     * datacenter does not exist yet.
+     * Returns whether the step removes nodes from the ring. {@link LeaveDatacenter} does so only in a rollback, where
+     * it removes the new datacenter's nodes. As a forward step it runs before they are started, and only checks that
+     * the ring has none of them.
      */
     private static boolean removesNodes(Step step, boolean isForward) {
         return isForward

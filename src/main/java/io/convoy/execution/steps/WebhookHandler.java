@@ -23,8 +23,9 @@ class WebhookHandler implements StepHandler<Webhook, WebhookHandler.DeferralCoun
     private final WebhookCaller caller;
 
     /**
-     * The number of times the webhook has answered "not yet". Each change counts as progress, so occasional failures do
-     * not exhaust the step's attempts.
+     * The number of times the webhook has answered "not yet". It is stored because a change in a handler's stored state
+     * counts as progress and resets the failure count, so occasional failures during a long wait do not exhaust the
+     * step's attempts.
      */
     record DeferralCount(int times) {}
 

@@ -1,6 +1,6 @@
 /**
- * Handlers for steps that apply to any kind of cluster: gates, schema freezes and webhooks. No other package imports
- * them; CDI discovers the beans.
+ * Handlers for general steps: those that wait for an operator's confirmation, freeze or release the schema, or call a
+ * webhook. No other package imports them; CDI discovers the beans.
  */
 @NullMarked
 package io.convoy.execution.steps;

@@ -9,7 +9,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Stores operators' answers to gates. */
+/** Stores operators' confirmations of the steps that wait for one (gates). */
 @ApplicationScoped
 public class ConfirmationStore implements PanacheRepositoryBase<ConfirmationRow, ConfirmationRow.Key> {
 
@@ -17,7 +17,7 @@ public class ConfirmationStore implements PanacheRepositoryBase<ConfirmationRow,
         return findByIdOptional(toRowKey(gate)).map(row -> row.comment + " (" + row.confirmedBy + ")");
     }
 
-    /** Stores an answer. Only the first answer to a gate counts; later ones are ignored. */
+    /** Stores an operator's confirmation of a step. Only the first confirmation counts; later ones are ignored. */
     public void confirm(GateId gate, String comment, Actor actor, Instant now) {
         ConfirmationRow.Key key = toRowKey(gate);
         if (findById(key) == null) {
@@ -25,7 +25,7 @@ public class ConfirmationStore implements PanacheRepositoryBase<ConfirmationRow,
         }
     }
 
-    /** Identifies the gate of a step, or of its undo step, in a run. */
+    /** Identifies what an operator confirms: a step of a run, or its undo step. */
     public record GateId(RunId run, StepId step, Direction direction) {}
 
     private static ConfirmationRow.Key toRowKey(GateId gate) {

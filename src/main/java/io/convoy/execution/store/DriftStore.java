@@ -12,15 +12,17 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Stores the schedule and results of drift checks, including the unreported drift in the {@code run} table. All methods
- * join the caller's transaction.
+ * Stores the schedule and results of the checks for drift, that is, for changes made to a cluster outside its run.
+ * Drift that has not been reported to the operator yet is kept in the {@code run} table. All methods join the caller's
+ * transaction.
  */
 @ApplicationScoped
 public class DriftStore implements PanacheRepositoryBase<WatchRow, UUID> {
 
     private static final Instant NEVER = Instant.parse("9999-12-31T00:00:00Z");
 
-    // If two instances race, the second sees the due times that the first has set and claims nothing.
+    // Selects the runs whose cluster is due to be checked for outside changes, and postpones their due times in the
+    // same statement. If two instances race, the second sees the new due times and gets none of these runs.
     private static final String CLAIM_DUE_RUNS_SQL = """
             insert into run_watch as watch (run, due_at, soonest_at, step)
             select run.id, cast(:due as timestamptz), cast(:soonest as timestamptz), run.step
@@ -44,23 +46,26 @@ public class DriftStore implements PanacheRepositoryBase<WatchRow, UUID> {
     private static final String CLEAR_UNREPORTED_SQL = "update run set differences = '[]' where id = :run";
 
     /**
-     * The drift of one run.
+     * The changes that were made to a run's cluster outside the run.
      *
      * @param observed the differences that the last check found
      * @param reported the differences that were reported to the operator and are not yet accepted
-     * @param accepted the differences with which an operator has continued the run
+     * @param accepted the differences that an operator has accepted by continuing the run
      */
     public record DriftState(List<Difference> observed, List<Difference> reported, List<Difference> accepted) {
 
-        /** Returns the drift that will be accepted once the operator accepts the reported differences. */
+        /**
+         * Returns the accepted and the reported differences together. This becomes the accepted list when the operator
+         * continues the run.
+         */
         public List<Difference> acceptedAndReported() {
             return Stream.concat(accepted.stream(), reported.stream()).toList();
         }
     }
 
     /**
-     * Claims the runs whose drift check is due. No other instance checks them before {@code dueAt}, or before {@code
-     * soonestAt} if the run moves to another step.
+     * Returns the runs whose cluster is due to be checked for outside changes, and reserves them for this instance. No
+     * other instance checks them before {@code dueAt}, or before {@code soonestAt} if the run moves to another step.
      */
     public List<RunId> claimDueRuns(Instant now, Instant soonestAt, Instant dueAt, int limit) {
         List<?> runs = getEntityManager()
@@ -80,7 +85,10 @@ public class DriftStore implements PanacheRepositoryBase<WatchRow, UUID> {
         row.soonestAt = NEVER;
     }
 
-    /** Returns the run's drift, or empty if no check has been claimed for it yet. */
+    /**
+     * Returns the outside changes that were found in the run's cluster, or empty if no check has been started for the
+     * run yet.
+     */
     public Optional<DriftState> findDriftState(RunId run) {
         return findByIdOptional(run.value())
                 .map(row -> new DriftState(
@@ -96,8 +104,8 @@ public class DriftStore implements PanacheRepositoryBase<WatchRow, UUID> {
     }
 
     /**
-     * Stores drift for reporting at the run's next safe point. Does nothing if the run has left the given position
-     * meanwhile.
+     * Stores outside changes to the cluster, so that the run reports them as soon as it can be interrupted safely. Does
+     * nothing if the run's step or direction is no longer the given one.
      */
     public void saveUnreportedDrift(RunId run, Position position, List<Difference> differences) {
         getEntityManager()

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** A run's notes during one poll or transaction. They are loaded lazily, and changes are buffered. */
+/**
+ * Gives access to a run's notes (the records that it stores across steps) during one poll or transaction. They are
+ * loaded lazily from JSON, and changes are buffered until the caller saves them.
+ */
 public final class JsonNotes implements RunNotes {
 
     private final Function<String, Map<String, String>> storedByPrefix;

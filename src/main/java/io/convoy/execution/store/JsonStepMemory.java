@@ -15,16 +15,17 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Holds a step's memory during one poll. It converts the stored JSON to the handler's record before the call, and back
- * afterwards.
+ * Holds, during one poll, the state that a step's handler keeps between polls (its memory). It converts the stored JSON
+ * to the handler's record before the call, and back afterwards.
  */
 public final class JsonStepMemory {
 
     private static final Logger LOG = Logger.getLogger(JsonStepMemory.class);
 
     /**
-     * The mapper writes only a record's components, and on reading requires all that are not {@code Optional}. Unknown
-     * properties are ignored, so stored memory stays readable when a handler drops a component or adds an optional one.
+     * The mapper for the state that handlers store between polls. It writes only a record's components, and on reading
+     * requires all that are not {@code Optional}. Unknown properties are ignored, so stored state stays readable when a
+     * handler drops a component or adds an optional one.
      */
     private static final JsonMapper JSON = JsonMapper.builder()
             .addModules(new Jdk8Module(), new JavaTimeModule())
@@ -55,8 +56,8 @@ public final class JsonStepMemory {
     }
 
     /**
-     * Returns the memory as the handler's record type. If the stored JSON does not fit that type, it is discarded and
-     * the result is empty.
+     * Returns the state that the previous poll stored, as the handler's record type. If the stored JSON does not fit
+     * that type, it is discarded and the result is empty.
      */
     public <M extends Record> Optional<StepMemory<M>> deserialize(Class<M> type) {
         try {

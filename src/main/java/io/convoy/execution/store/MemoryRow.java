@@ -12,12 +12,12 @@ import java.io.Serializable;
 import java.util.UUID;
 import org.hibernate.annotations.ColumnTransformer;
 
-/** A row of {@code step_memory}. */
+/** A row of {@code step_memory}, which holds the state that a step's handler keeps between polls. */
 @Entity
 @Table(name = "step_memory")
 class MemoryRow {
 
-    /** The primary key. All attempts at a step in one direction share one memory. */
+    /** The primary key. All attempts at a step in one direction (forward or rollback) share one row. */
     @Embeddable
     record Key(
             @Column(name = "run") UUID run,
@@ -33,7 +33,7 @@ class MemoryRow {
     @EmbeddedId
     Key key;
 
-    /** The handler's memory record as JSON. */
+    /** The state that the step's handler keeps between polls, as JSON. */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
     String memory;

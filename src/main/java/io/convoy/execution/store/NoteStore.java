@@ -7,13 +7,13 @@ import jakarta.transaction.Transactional;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The notes of runs in PostgreSQL. */
+/** Stores the notes of runs in PostgreSQL. A note is a record that a run keeps across its steps. */
 @ApplicationScoped
 public class NoteStore implements PanacheRepositoryBase<NoteRow, NoteRow.Key> {
 
     /**
-     * Opens a run's notes. They can be read outside a transaction; changes persist only once they are {@linkplain #save
-     * saved}.
+     * Opens the records (notes) that a run keeps across its steps. They can be read outside a transaction; changes
+     * persist only once they are {@linkplain #save saved}.
      */
     public JsonNotes open(RunId run) {
         return new JsonNotes(prefix -> readByPrefix(run, prefix));

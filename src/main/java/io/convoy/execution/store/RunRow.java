@@ -62,7 +62,10 @@ class RunRow {
     @Column(name = "started_by")
     String startedBy;
 
-    /** The drift that has been detected but not yet reported to the operator, as JSON. */
+    /**
+     * The changes made to the cluster outside this run that have been detected but not yet reported to the operator, as
+     * JSON.
+     */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
     String differences = DifferenceJsonCodec.EMPTY_LIST;

@@ -78,14 +78,20 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 .map(RunRow::toRun);
     }
 
-    /** Returns a sum over the epochs of all runs, which increases whenever a run is created or written. */
+    /**
+     * Returns a counter that increases whenever any run is created or written. It is a sum over the runs' epochs, which
+     * are their optimistic-locking versions.
+     */
     public long sumEpochs() {
         return getEntityManager()
                 .createQuery("select coalesce(sum(epoch + 1), 0) from RunRow", Long.class)
                 .getSingleResult();
     }
 
-    /** Lists the active runs by id, which is the order in which a transaction must lock several of them. */
+    /**
+     * Lists the active runs, ordered by id. A transaction that locks several runs must do so in this order to avoid
+     * deadlocks.
+     */
     public List<Run> listActiveRuns() {
         return toReadableRuns(list(ACTIVE_CONDITION + " order by id"));
     }
@@ -112,7 +118,7 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
     /**
      * Writes the run's new state, provided that the run has not been written since it was read.
      *
-     * @return the run with its new epoch
+     * @return the run with its incremented version number (epoch)
      * @throws StaleEpochException if the run has been written meanwhile
      */
     public Run writeState(Run run, RunState nextState, Instant now) {
@@ -144,7 +150,10 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 run.startedBy());
     }
 
-    /** Stores an operator's request for the run's next poll. This does not change the run's epoch. */
+    /**
+     * Stores an operator's request to pause or roll back, for the run's next poll. The run's optimistic-locking version
+     * is not changed, so a poll that is in progress can still store its outcome.
+     */
     public void saveRequest(RunId id, RunRequest request) {
         update(
                 "request = ?1, requestedBy = ?2 where id = ?3",
@@ -153,7 +162,7 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 id.value());
     }
 
-    /** Returns and clears the run's pending request, if any. */
+    /** Returns and clears an operator's pending request to pause or roll back the run, if any. */
     public Optional<RunRequest> takeRequest(RunId id) {
         Optional<RunRequest> pendingRequest = findByIdOptional(id.value()).flatMap(RunStore::requestOf);
         if (pendingRequest.isPresent()) {
@@ -169,7 +178,10 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
         return Optional.of(new RunRequest(RunRequest.Kind.valueOf(row.request), new Actor(row.requestedBy)));
     }
 
-    /** Returns the drift that has been detected for the run but not yet reported to the operator. */
+    /**
+     * Returns the changes made to the cluster outside the run that have been detected but not yet reported to the
+     * operator.
+     */
     public List<Difference> findUnreportedDrift(RunId id) {
         return findByIdOptional(id.value())
                 .map(row -> DifferenceJsonCodec.read(row.differences))

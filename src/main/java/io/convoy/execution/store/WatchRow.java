@@ -10,8 +10,8 @@ import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.DynamicUpdate;
 
 /**
- * A row of {@code run_watch}. Drift checks, polls and operators each write different columns, so only changed columns
- * are updated.
+ * A row of {@code run_watch}, which tracks the checks for changes made to a run's cluster outside the run. These
+ * checks, the run's polls and operators' commands each write different columns, so only changed columns are updated.
  */
 @Entity
 @DynamicUpdate
@@ -21,11 +21,14 @@ class WatchRow {
     @Id
     UUID run;
 
-    /** When the next drift check is due. */
+    /** When the cluster is next checked for changes made outside the run. */
     @Column(name = "due_at")
     Instant dueAt;
 
-    /** The earliest time of the next drift check if the run moves to another step before {@code dueAt}. */
+    /**
+     * The earliest time of the next check for outside changes. It applies instead of the later {@code dueAt} once the
+     * run has moved to another step.
+     */
     @Column(name = "soonest_at")
     Instant soonestAt;
 

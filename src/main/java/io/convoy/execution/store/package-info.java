@@ -1,4 +1,7 @@
-/** Stores runs, attempts and gate answers in PostgreSQL. Start with {@link RunReport} and {@link RunStore}. */
+/**
+ * Stores runs, their attempts and operators' confirmations in PostgreSQL. Start with {@link RunReport} and {@link
+ * RunStore}.
+ */
 @NullMarked
 package io.convoy.execution.store;
 

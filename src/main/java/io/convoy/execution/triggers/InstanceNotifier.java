@@ -14,7 +14,8 @@ public class InstanceNotifier {
 
     public static final String CHANNEL = "convoy";
 
-    // Instances of older releases read the same payloads during an upgrade, and accept no others.
+    // The notification payloads must not change: during an upgrade, instances of older Convoy releases receive them too
+    // and accept no others.
     public static final String RUN_DUE = "RUN_DUE";
     public static final String ADMISSION_DUE = "ADMISSION_DUE";
 
@@ -26,7 +27,10 @@ public class InstanceNotifier {
         this.database = database;
     }
 
-    /** Fires {@link AdmissionDue} on every instance. {@link RunTriggers} does this for runs that end or stop. */
+    /**
+     * Makes every instance check which waiting clusters may start, by firing {@link AdmissionDue} there. {@link
+     * RunTriggers} already does this when a run ends or stops.
+     */
     @Transactional(TxType.MANDATORY)
     public void notifyAdmissionDue() {
         send(ADMISSION_DUE);

@@ -9,18 +9,27 @@ import java.time.Instant;
  */
 public interface RunTriggers {
 
-    /** Schedules the next poll for the given time, or for now if a wake-up has been requested since the last claim. */
+    /**
+     * Schedules the run's next poll for the given time. If {@code wakeUp} has been called since the last poll started,
+     * it is scheduled for now instead.
+     */
     void schedule(RunId run, Instant at);
 
     /** Requests a poll now. If a poll is in progress, another one follows it. */
     void wakeUp(RunId run);
 
-    /** Stops polling a run that waits for an operator, unless a wake-up has been requested since the last claim. */
+    /**
+     * Stops polling a run that waits for an operator. If {@code wakeUp} has been called since the last poll started,
+     * one more poll is scheduled for now instead.
+     */
     void suspend(RunId run);
 
     /** Stops polling a run that has ended. */
     void remove(RunId run);
 
-    /** Locks the run for a claim and consumes its wake-up. Returns false if another instance has taken the poll over. */
+    /**
+     * Locks the run's row before a worker starts to poll it, and clears the flag that requested an immediate poll.
+     * Returns false if another instance has taken the poll over.
+     */
     boolean lockForClaim(FiredTrigger trigger);
 }

@@ -4,7 +4,9 @@ import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 import java.time.Duration;
 
-/** The configuration of the drift checks on clusters with active runs. */
+/**
+ * The configuration of the periodic checks for drift, that is, for changes made to a cluster outside its active run.
+ */
 @ConfigMapping(prefix = "convoy.execution.watch")
 interface DriftCheckSettings {
 
@@ -13,7 +15,8 @@ interface DriftCheckSettings {
     Duration every();
 
     /**
-     * The delay before a newly found difference is checked again. It is also the minimum interval between two checks.
+     * The delay before a newly found outside change to a cluster is checked again to confirm it. It is also the minimum
+     * interval between two checks of a cluster.
      */
     @WithDefault("10s")
     Duration again();

@@ -46,8 +46,9 @@ class DriftDetector implements DriftChecker {
     }
 
     /**
-     * Checks the cluster once, without a confirming second check. A false positive disappears in the next poll and
-     * costs only a few seconds.
+     * Reads the cluster once and returns the outside changes that no operator has accepted. Unlike the periodic check,
+     * it does not wait for a second read to confirm them: a false alarm only delays the calling step until its next
+     * poll.
      */
     @Override
     public List<Difference> findUnacceptedDrift(RunId run) {

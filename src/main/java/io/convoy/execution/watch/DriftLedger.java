@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs the transactions around each drift check: one claims the check and one stores its result.
+ * Runs the transactions around each check for drift (changes made to a cluster outside its run): one reserves the check
+ * for this instance, and one stores its result.
  *
  * <p>A difference counts only if two consecutive checks find it, which filters out nodes with stale metadata. A result
- * is discarded if the run advanced during the check. Confirmed drift is stored for the run's next poll, which reports
- * it.
+ * is discarded if the run moved to another step during the check. Confirmed drift is stored for the run's next poll,
+ * which reports it.
  */
 @ApplicationScoped
 class DriftLedger {
@@ -43,7 +44,7 @@ class DriftLedger {
         this.settings = settings;
     }
 
-    /** Claims up to {@code limit} runs whose drift check is due. */
+    /** Reserves for this instance up to {@code limit} runs whose cluster is due to be checked for outside changes. */
     @Transactional
     List<RunId> claimDueRuns(int limit, Instant now) {
         return driftStore.claimDueRuns(now, now.plus(settings.again()), now.plus(settings.every()), limit);
@@ -76,14 +77,18 @@ class DriftLedger {
         driftStore.disableChecks(run);
     }
 
-    /** Stores the differences that were found while the run was at the given position. */
+    /**
+     * Stores the outside changes that a check found. Those that the previous check also found are passed to the run for
+     * reporting. The result is discarded if the run has moved to another step since the check started.
+     */
     @Transactional
     void recordResult(WatchedRun watchedRun, List<Difference> differences, Instant now) {
         RunId id = watchedRun.run().id();
         boolean hasAdvanced = findWatchedRun(id)
                 .filter(current -> current.position().isSameAs(watchedRun.position()))
                 .isEmpty();
-        // Read the drift after the run, so that it includes everything accepted before the run continued.
+        // The accepted differences are read after the run's state. If an operator has just continued the run, they then
+        // include everything that the operator accepted.
         DriftStore.DriftState driftState = driftStore.findDriftState(id).orElseThrow();
         if (hasAdvanced) {
             driftStore.saveObservedDrift(id, driftState.observed(), now.plus(settings.again()));
@@ -94,7 +99,8 @@ class DriftLedger {
                 .filter(difference -> difference.isAmong(driftState.observed()))
                 .toList();
         if (!confirmed.isEmpty()) {
-            // The run's row is locked before anything is written, as in a claim.
+            // This call also locks the run's row. It must precede the writes below, because a poll takes its locks in
+            // the same order.
             triggers.wakeUp(id);
         }
         boolean hasUnconfirmed = confirmed.size() < unaccepted.size();

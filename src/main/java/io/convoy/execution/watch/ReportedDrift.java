@@ -7,7 +7,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.List;
 
-/** Lists the drift that a run has reported to the operator. */
+/** Lists the changes made to a cluster outside its run (drift) that the run has reported to the operator. */
 @ApplicationScoped
 public class ReportedDrift {
 

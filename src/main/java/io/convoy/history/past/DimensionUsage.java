@@ -4,7 +4,10 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The migrating or soaking clusters that share one value of a dimension, such as one region. */
+/**
+ * The clusters that count against a concurrency limit for one value of an attribute, such as one region. A cluster
+ * counts while it is being migrated and during the observation period (soak) that follows.
+ */
 public final class DimensionUsage {
 
     private static final int MAX_LISTED_NAMES = 10;

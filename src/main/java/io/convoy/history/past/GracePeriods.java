@@ -2,16 +2,23 @@ package io.convoy.history.past;
 
 import java.time.Duration;
 
-/** The tolerances for the delay between an action and its audit entry. */
+/**
+ * The delays between an action and its audit entry that are tolerated when the audit log is checked for rule
+ * violations.
+ */
 public final class GracePeriods {
 
     /**
-     * The tolerance for decisions. A decision is recorded in the same transaction but not at the same instant, and a
-     * hold takes effect within a second.
+     * The tolerated delay between a scheduling decision, such as starting a step, and the timestamp of its audit entry.
+     * Both belong to one transaction but not to the same instant, and a new hold (an operator's pause) may take up to a
+     * second to take effect.
      */
     public static final Duration DECISION = Duration.ofSeconds(1);
 
-    /** The time that the lease monitors have to release what an ended run has left behind. */
+    /**
+     * The time that background jobs have, after a run has ended, to restore the settings that it changed temporarily,
+     * such as throttles. A setting that stays changed for longer is a violation.
+     */
     public static final Duration LEASE_RELEASE = Duration.ofMinutes(1);
 
     private GracePeriods() {}

@@ -42,7 +42,10 @@ public record HistoryEvent(long sequence, Instant at, String action, String subj
         return action.equals(expectedAction);
     }
 
-    /** Returns the subject as a cluster name, without the optional {@code cluster:} prefix. */
+    /**
+     * Returns the name of the cluster that the audit entry is about: its {@code subject} without the optional {@code
+     * cluster:} prefix.
+     */
     public String cluster() {
         return subject.startsWith(CLUSTER_PREFIX) ? subject.substring(CLUSTER_PREFIX.length()) : subject;
     }

@@ -2,7 +2,10 @@ package io.convoy.history.past;
 
 import java.time.Instant;
 
-/** A change freeze in the recorded program. */
+/**
+ * A period in which the selected clusters may start no run and no step other than an undo step, as recorded in the
+ * audit log.
+ */
 public record RecordedChangeFreeze(String name, RecordedSelector selector, TimeInterval interval) {
 
     public boolean overlaps(Instant from, Instant to) {

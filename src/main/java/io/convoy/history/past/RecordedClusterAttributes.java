@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A cluster's attributes as recorded in the audit entry of its admission.
+ * A cluster's attributes as the audit log recorded them when its run was allowed to start.
  *
- * @param traits the cluster's values in each dimension, such as its regions
+ * @param traits the cluster's values for each attribute that limits and selectors can use, such as its regions
  */
 public record RecordedClusterAttributes(String name, long nodes, long dataBytes, Map<String, Set<String>> traits) {
 

@@ -3,10 +3,11 @@ package io.convoy.history.past;
 import java.util.Optional;
 
 /**
- * A dependency in the recorded program: the dependent clusters may start only after the prerequisite clusters have been
- * migrated.
+ * An ordering rule, as recorded in the audit log: the dependent clusters may start only after the prerequisite clusters
+ * have been migrated.
  *
- * @param sharedDimension if present, the dependency applies only to pairs that share a value in this dimension
+ * @param sharedDimension if present, the name of an attribute such as {@code region}; the rule then applies only to
+ *     pairs of clusters that share a value of it
  */
 public record RecordedDependency(
         RecordedSelector dependents, RecordedSelector prerequisites, Optional<String> sharedDimension) {

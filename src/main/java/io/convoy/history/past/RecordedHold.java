@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A hold that the audit log shows as set and not yet removed.
+ * A hold (a pause of the migration of selected clusters) that the audit log shows as set and not yet removed.
  *
  * @param setBy a description of the audit entry that set it
  */
@@ -17,7 +17,8 @@ public record RecordedHold(String scope, Instant since, Optional<Instant> until,
     }
 
     /**
-     * Merges this hold with a later one for the same scope. If this hold is still active then, its start time is kept.
+     * Returns the hold that results when a later hold replaces this one for the same clusters. If this hold has not
+     * expired by then, the pause is continuous and keeps this hold's start time.
      */
     public RecordedHold mergeWith(RecordedHold next) {
         boolean isStillActive = until.map(next.since()::isBefore).orElse(true);
@@ -25,8 +26,8 @@ public record RecordedHold(String scope, Instant since, Optional<Instant> until,
     }
 
     /**
-     * Returns whether the hold is active at the instant, and was set early enough that a decision at that instant must
-     * have seen it.
+     * Returns whether the hold must have prevented a step from starting at this instant: it has not expired, and it was
+     * set more than the tolerated recording delay earlier.
      */
     public boolean isActiveAt(Instant instant) {
         return since.plus(GracePeriods.DECISION).isBefore(instant)

@@ -4,9 +4,10 @@ import io.convoy.base.ByteSize;
 import java.util.Optional;
 
 /**
- * One concurrency limit in the recorded program.
+ * One limit on concurrent migrations, as recorded in the audit log.
  *
- * @param onlyValue if present, the only value of the dimension to which the limit applies
+ * @param dimension the cluster attribute, such as {@code region}, for each of whose values the limit is counted
+ * @param onlyValue if present, the only value of that attribute to which the limit applies
  */
 public record RecordedLimit(String dimension, Optional<String> onlyValue, LimitUnit unit, long max) {
 

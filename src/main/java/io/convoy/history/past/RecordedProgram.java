@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One version of the program document, as recorded in the audit log.
+ * One version of the program (the waves, limits and maintenance windows of a fleet's migration), as recorded in the
+ * audit log.
  *
- * @param sinceSequence the audit entry that introduced this version; 0 for the default program
+ * @param sinceSequence the sequence number of the audit entry that introduced this version; 0 for the default program
  * @param nodeRate the assumed copy rate of one node, in bytes per second
  */
 public record RecordedProgram(

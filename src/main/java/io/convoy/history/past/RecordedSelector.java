@@ -8,7 +8,10 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A cluster selector in the recorded program. A cluster matches if it meets all conditions. */
+/**
+ * A cluster selector such as {@code tier=gold; region=aws/*}, from the migration schedule that the audit log records. A
+ * cluster matches if it meets all conditions.
+ */
 public record RecordedSelector(List<Predicate<RecordedClusterAttributes>> conditions) {
 
     public static final RecordedSelector ALL = new RecordedSelector(List.of());

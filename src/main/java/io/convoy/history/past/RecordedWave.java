@@ -9,10 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A wave in the recorded program.
+ * A wave of the migration schedule that the audit log records.
  *
  * @param clusters the clusters that the wave lists by name, in their order
- * @param inOrder whether the clusters are admitted in the listed order
+ * @param inOrder whether the clusters start in the listed order
+ * @param pilotCount how many of the first clusters must finish before the others start
+ * @param soak how long later waves must wait after this wave has ended
+ * @param clusterSoak how long a migrated cluster is observed, and still counts against the limits
  */
 public record RecordedWave(
         String name,

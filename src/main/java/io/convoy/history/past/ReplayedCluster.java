@@ -36,8 +36,8 @@ public final class ReplayedCluster {
     }
 
     /**
-     * Returns the attributes recorded at the cluster's last admission, or empty if an inventory import has changed the
-     * cluster since.
+     * Returns the attributes that were recorded when the cluster's last run was allowed to start, or empty if an
+     * inventory import has changed the cluster since.
      */
     public Optional<RecordedClusterAttributes> attributes() {
         return attributes;
@@ -84,7 +84,10 @@ public final class ReplayedCluster {
         return activeRun;
     }
 
-    /** Returns the sequence number of the cluster's last admission, or 0 if it was never admitted. */
+    /**
+     * Returns the sequence number of the audit entry that allowed the cluster's last run to start, or 0 if there is
+     * none.
+     */
     public long lastAdmissionSequence() {
         return lastAdmissionSequence;
     }
@@ -100,7 +103,7 @@ public final class ReplayedCluster {
         lastRunEnd = Optional.empty();
     }
 
-    /** Records the wave in which the cluster is admitted, and returns its previous wave. */
+    /** Records the wave in which the cluster's run starts, and returns its previous wave. */
     public Optional<String> assignWave(String newWave) {
         Optional<String> previousWave = wave;
         wave = Optional.of(newWave);
@@ -117,7 +120,8 @@ public final class ReplayedCluster {
     }
 
     /**
-     * Returns since when the cluster has been finished or skipped, or empty if the program still has work to do on it.
+     * Returns the time at which the cluster's last run ended or the cluster was skipped. The result is empty if its
+     * migration has not started, is in progress or is to be repeated.
      */
     public Optional<Instant> settledSince() {
         if (activeRun.isPresent()) {

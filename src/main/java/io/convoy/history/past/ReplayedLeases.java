@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Tracks the schema freezes, throttles and permits that the replayed audit entries have acquired and released. */
+/**
+ * Tracks, while the audit log is replayed, which temporary arrangements are in effect on each cluster: schema freezes,
+ * throttles, and permits (a client job's time-limited right to change the schema).
+ */
 public final class ReplayedLeases {
 
     public static final String FREEZE = "schema freeze";
@@ -44,7 +47,10 @@ public final class ReplayedLeases {
         return new ArrayList<>(leasesByKey.values());
     }
 
-    /** Returns the ids of the cluster's permits that have neither been returned nor expired. */
+    /**
+     * Returns the ids of the cluster's schema change permits that client jobs have not returned and that have not
+     * expired.
+     */
     public List<String> listOpenPermits(String cluster, Instant at) {
         Map<String, Instant> clusterPermits = permitExpiries.getOrDefault(cluster, new HashMap<>());
         clusterPermits.values().removeIf(expiresAt -> !expiresAt.isAfter(at));

@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Tracks which clusters count against the limits, by dimension and value: those that are migrating, and those that are
- * migrated and still soaking.
+ * Tracks which clusters count against the concurrency limits, for each value of each attribute such as region. A
+ * cluster counts while it is being migrated and during the observation period (soak) that follows.
  */
 public final class ReplayedLimitUsage {
 
@@ -59,7 +59,10 @@ public final class ReplayedLimitUsage {
         }
     }
 
-    /** Ends a cluster's soak early, because the cluster is about to be migrated again. */
+    /**
+     * Ends a migrated cluster's observation period (soak) early, because the cluster is about to be migrated again. It
+     * then no longer counts against the concurrency limits.
+     */
     public void cancelSoak(String cluster) {
         SoakingCluster removed = soakingClusters.remove(cluster);
         if (removed != null) {
@@ -67,7 +70,10 @@ public final class ReplayedLimitUsage {
         }
     }
 
-    /** Removes the clusters whose soak time has elapsed at the given instant. */
+    /**
+     * Stops counting against the concurrency limits those migrated clusters whose observation period (soak) has elapsed
+     * at the given instant.
+     */
     public void expireSoaks(RecordedProgram program, Instant at) {
         for (Iterator<SoakingCluster> iterator = soakingClusters.values().iterator(); iterator.hasNext(); ) {
             SoakingCluster soakingCluster = iterator.next();

@@ -16,7 +16,12 @@ public final class ReplayedRun {
     private Optional<String> rollbackStartedBy = Optional.empty();
     private boolean pastPointOfNoReturn;
 
-    /** The facts that were recorded when the run was admitted. */
+    /**
+     * The facts that the audit log recorded when the run was allowed to start.
+     *
+     * @param soak how long the cluster is to be observed after its migration
+     * @param sequence the sequence number of the audit entry
+     */
     public record RecordedAdmission(RecordedClusterAttributes attributes, String wave, Duration soak, long sequence) {}
 
     public ReplayedRun(String id, String planDigest) {
@@ -45,8 +50,8 @@ public final class ReplayedRun {
     }
 
     /**
-     * Returns the soak time of the run's cluster: that of its wave in the given program or, if the wave is gone, the
-     * one recorded at admission.
+     * Returns how long the cluster is observed after its migration. The value comes from its wave in the given
+     * migration schedule or, if that wave was removed, from the audit entry of the run's start.
      */
     Duration soakDuration(RecordedProgram program) {
         return admission
@@ -91,8 +96,9 @@ public final class ReplayedRun {
     }
 
     /**
-     * Returns the attempts to which a failure entry refers, which records no direction: the undo attempts if one is
-     * open, otherwise the forward attempts.
+     * Returns the attempts at a step to which an audit entry about a failure refers. Such an entry does not say whether
+     * the step was being executed or undone. The undo attempts are chosen if one of them is in progress, and otherwise
+     * the forward attempts.
      */
     public ReplayedAttempts currentAttemptsAt(String step) {
         ReplayedAttempts undoAttempts = attemptsAt(step, RecordedDirection.BACK);

@@ -1,4 +1,4 @@
-/** The programs, waves, clusters and runs that are reconstructed from audit entries. */
+/** The migration schedules, waves, clusters and runs that are reconstructed from audit entries. */
 @NullMarked
 package io.convoy.history.past;
 

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A window that opens according to a cron expression and stays open for a fixed duration. It caches the open or closed
- * interval around the last instant queried.
+ * A maintenance window that opens according to a cron expression and stays open for a fixed duration. It caches the
+ * open or closed interval around the last instant queried.
  */
 final class CronWindowSchedule implements RecordedWindow.WindowSchedule {
 
@@ -64,8 +64,8 @@ final class CronWindowSchedule implements RecordedWindow.WindowSchedule {
     }
 
     /**
-     * Returns the instant of a daylight saving transition if the window would have opened in the hour that the
-     * transition skips.
+     * Returns the instant of a daylight saving transition if the cron expression matches a local time that the
+     * transition skips. The maintenance window then opens at the transition instead.
      */
     private Stream<Instant> openingInDstGap(@Nullable ZoneOffsetTransition transition) {
         if (transition == null || !transition.isGap()) {

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A window that opens on the given weekdays between two local times. If the end time is not after the start time, the
- * window closes on the next day.
+ * A maintenance window that opens on the given weekdays between two local times. If the end time is not after the start
+ * time, the window closes on the next day.
  */
 record DailyWindowSchedule(ZoneId zone, Set<DayOfWeek> days, LocalTime from, LocalTime to)
         implements RecordedWindow.WindowSchedule {

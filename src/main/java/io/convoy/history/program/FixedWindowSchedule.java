@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** A window that consists of a fixed list of intervals. */
+/** A maintenance window that is open during a fixed list of intervals. */
 record FixedWindowSchedule(List<TimeInterval> openings) implements RecordedWindow.WindowSchedule {
 
     FixedWindowSchedule {

@@ -6,8 +6,8 @@ import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
 
 /**
- * Converts a window's local times to instants. A time that a daylight saving transition skips maps to the instant of
- * that transition.
+ * Converts the local times of a maintenance window to instants. A time that a daylight saving transition skips maps to
+ * the instant of that transition.
  */
 final class LocalTimeResolver {
 

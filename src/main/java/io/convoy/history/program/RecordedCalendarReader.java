@@ -14,7 +14,7 @@ import java.time.ZoneOffset;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Reads the windows and change freezes from a recorded program document. */
+/** Reads the maintenance windows and change freezes from a migration schedule that is recorded in the audit log. */
 final class RecordedCalendarReader {
 
     private RecordedCalendarReader() {}

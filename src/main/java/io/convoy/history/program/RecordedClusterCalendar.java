@@ -11,7 +11,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The windows and change freezes of the recorded program that apply to one cluster. */
+/**
+ * The maintenance windows and change freezes that apply to one cluster, according to the migration schedule recorded in
+ * the audit log.
+ */
 public record RecordedClusterCalendar(List<RecordedWindow> windows, List<RecordedChangeFreeze> freezes) {
 
     public static RecordedClusterCalendar of(RecordedProgram program, RecordedClusterAttributes cluster) {
@@ -24,7 +27,10 @@ public record RecordedClusterCalendar(List<RecordedWindow> windows, List<Recorde
                         .toList());
     }
 
-    /** Returns why the cluster may not be changed throughout the given period, or empty if it may. */
+    /**
+     * Returns a reason if any part of the given period lies in a change freeze or outside the cluster's maintenance
+     * windows. The result is empty if the cluster may be changed during the whole period.
+     */
     public Optional<String> findClosedReason(Instant from, Duration length) {
         Instant to = from.plus(length);
         Optional<String> freezeReason = freezes.stream()
@@ -35,7 +41,8 @@ public record RecordedClusterCalendar(List<RecordedWindow> windows, List<Recorde
     }
 
     /**
-     * Checks that the period is covered by windows, following each opening to the next one that adjoins or overlaps it.
+     * Returns a reason if the maintenance windows do not cover the whole period, or empty if they do. Windows that
+     * adjoin or overlap count as one.
      */
     private Optional<String> findWindowViolation(Instant from, Instant to) {
         Instant coveredUntil = from;

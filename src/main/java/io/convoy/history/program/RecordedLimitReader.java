@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads the limits from a recorded program document. */
+/** Reads the limits on concurrent migrations from a migration schedule that is recorded in the audit log. */
 final class RecordedLimitReader {
 
     private static final String FLEET_DIMENSION = "fleet";

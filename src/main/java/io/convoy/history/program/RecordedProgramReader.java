@@ -15,14 +15,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Parses a program document that is recorded in the audit log. */
+/**
+ * Parses a program (the waves, limits and maintenance windows of a fleet's migration) from the JSON that the audit log
+ * records.
+ */
 public final class RecordedProgramReader {
 
     private static final String DEFAULT_NODE_RATE = "20MiB";
 
     private RecordedProgramReader() {}
 
-    /** Returns the program that applies before any has been recorded: one cluster at a time, and no waves. */
+    /**
+     * Returns the migration schedule that applies before the audit log records any: one cluster at a time, and no
+     * waves.
+     */
     public static RecordedProgram defaultProgram() {
         return read(0, "{}");
     }

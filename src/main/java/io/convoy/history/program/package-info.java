@@ -1,6 +1,6 @@
 /**
- * Parses the versions of the program that the audit log records. Start with {@link RecordedProgramReader} and {@link
- * RecordedClusterCalendar}.
+ * Parses the versions of the program (the fleet's migration schedule) that the audit log records. Start with {@link
+ * RecordedProgramReader} and {@link RecordedClusterCalendar}.
  */
 @NullMarked
 package io.convoy.history.program;

@@ -6,7 +6,10 @@ import io.convoy.history.past.ReplayedRun;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that every step is started by a run that was admitted and has not ended. */
+/**
+ * Checks that every step in the audit log was started by a run that the scheduler had allowed to start and that had not
+ * ended.
+ */
 final class AdmittedRunRule implements HistoryRule {
 
     @Override

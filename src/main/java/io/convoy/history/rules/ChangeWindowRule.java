@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that runs and forward steps start inside a window and outside every change freeze. An uninterruptible step
- * must also fit into the window with the P90 duration that the server recorded, or with its expected duration if that
- * is longer.
+ * Checks that runs and their steps, except undo steps, start inside a maintenance window and outside every change
+ * freeze. An uninterruptible step must also fit into the window with the P90 duration that the server recorded, or with
+ * its expected duration if that is longer.
  */
 final class ChangeWindowRule implements HistoryRule {
 

@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Checks that a cluster starts only after its prerequisites have been migrated and have soaked. The audit log shows a
- * cluster's attributes only once it is admitted, so a first admission is also checked against earlier clusters that
- * should have waited for it.
+ * Checks that a cluster starts only after the clusters on which it depends have been migrated and their observation
+ * period (soak) has passed.
+ *
+ * <p>Dependencies select clusters by attributes, which the audit log shows only once a cluster starts. When a cluster
+ * first starts, the rule therefore also looks back for clusters that should have waited for it.
  */
 final class DependencyRule implements HistoryRule {
 

@@ -7,12 +7,16 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * Replays the audit log from its first entry and checks that the program's rules were obeyed. For each entry:
+ * Replays the audit log from its first entry and checks that the migration's scheduling rules, such as limits,
+ * maintenance windows and approvals, were obeyed. For each entry:
  *
  * <ol>
  * <li>Every rule checks the event against the state before it.
  * <li>The event is applied to the state.
- * </ol> The state holds only open items and one record per cluster. This class is not thread-safe.
+ * </ol>
+ *
+ * <p>The state stays small, because it holds only what is still in progress and one record per cluster. This class is
+ * not thread-safe.
  */
 public final class HistoryCheck {
 

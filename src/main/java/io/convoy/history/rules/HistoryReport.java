@@ -3,11 +3,11 @@ package io.convoy.history.rules;
 import java.util.List;
 
 /**
- * The result of checking the audit history.
+ * The result of checking the audit log for violations of the scheduling rules.
  *
- * @param starts the number of admissions
+ * @param starts the number of runs that were started
  * @param steps the number of step attempts that were started
- * @param leases the number of schema freezes, permits and throttles that were acquired
+ * @param leases the number of schema freezes, schema change permits and throttles that were acquired
  * @param violationCount the total number of violations
  * @param violations the first violations, up to {@link HistoryCheck#MAX_REPORTED_VIOLATIONS}
  */

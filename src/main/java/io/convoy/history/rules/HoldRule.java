@@ -7,7 +7,10 @@ import io.convoy.history.past.ReplayedRun;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that no run and no step starts while a hold applies to its cluster. */
+/**
+ * Checks that no run and no step starts while a hold (a pause set by an operator or an external system) applies to its
+ * cluster.
+ */
 final class HoldRule implements HistoryRule {
 
     @Override

@@ -9,7 +9,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that every lease of a run is released once the run has ended. */
+/**
+ * Checks that every lease of a run (a schema freeze or throttle that it set temporarily) is released once the run has
+ * ended.
+ */
 final class LeaseRule implements HistoryRule {
 
     @Override
@@ -17,7 +20,7 @@ final class LeaseRule implements HistoryRule {
         return "lease";
     }
 
-    /** Reports a run that acquires a lease that another run still holds. */
+    /** Reports a run that sets a schema freeze or throttle on a cluster while another run still holds the same one. */
     @Override
     public List<String> findViolations(HistoryEvent event, ReplayState state) {
         String kind =

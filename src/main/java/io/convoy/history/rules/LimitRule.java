@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Checks that no admission exceeds a limit that applied at that time, in any dimension. Only admissions increase the
- * usage, so no limit is ever exceeded, except by runs that were already active when the limit was lowered.
+ * Checks that no run started in excess of a concurrency limit that applied at that time, such as the number of clusters
+ * per region. Checking the starts suffices, because nothing else increases the usage. Runs that were already active
+ * when a limit was lowered may exceed it.
  */
 final class LimitRule implements HistoryRule {
 

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that a wave's pilot clusters finish and soak before its other clusters start. It applies only if the wave
- * lists its pilots by name, because the audit log does not show how a selector ordered the clusters.
+ * Checks that a wave's first clusters (its pilots) finish and pass their observation period before its other clusters
+ * start. It applies only if the wave lists its pilots by name, because the audit log does not show how a selector
+ * ordered the clusters.
  */
 final class PilotRule implements HistoryRule {
 

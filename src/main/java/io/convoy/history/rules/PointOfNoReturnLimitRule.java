@@ -8,7 +8,10 @@ import io.convoy.history.past.ReplayedRun;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks the limits on how many clusters may be past their point of no return at the same time. */
+/**
+ * Checks the limits on how many active runs may be past their point of no return, where they can no longer be rolled
+ * back, at the same time.
+ */
 final class PointOfNoReturnLimitRule implements HistoryRule {
 
     @Override

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The state reconstructed from the audit entries so far: the program document, the operators' decisions and the active
- * runs.
+ * The state reconstructed from the audit entries replayed so far: the migration schedule, the operators' decisions and
+ * the active runs.
  */
 final class ReplayState {
 
@@ -76,7 +76,7 @@ final class ReplayState {
         return runReplayer.limitUsage();
     }
 
-    /** Returns the sequence number of the entry that last changed the program or the inventory. */
+    /** Returns the sequence number of the audit entry that last changed the migration schedule or the inventory. */
     long lastChangeSequence() {
         return Math.max(lastImportSequence, program.sinceSequence());
     }
@@ -99,7 +99,10 @@ final class ReplayState {
                 .equals(event.runId()));
     }
 
-    /** Returns the clusters that the wave lists by name, and those whose last admission was in this wave. */
+    /**
+     * Returns the clusters that may belong to the wave: those that it lists by name, and those whose last run started
+     * in it.
+     */
     Collection<ReplayedCluster> listWaveCandidates(RecordedWave wave) {
         List<ReplayedCluster> candidates = new ArrayList<>();
         wave.clusters().forEach(name -> candidates.add(findCluster(name).orElseGet(() -> new ReplayedCluster(name))));

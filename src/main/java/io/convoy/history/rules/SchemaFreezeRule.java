@@ -5,8 +5,9 @@ import io.convoy.history.past.ReplayedLeases;
 import java.util.List;
 
 /**
- * Checks that no permit is granted or renewed during a schema freeze, and that none is open when the freeze is
- * enforced.
+ * Checks that schema freezes and permits exclude each other. A permit is a client job's time-limited right to change
+ * the schema. None may be granted or renewed during a freeze, and none may still be valid when the freeze takes effect
+ * on the nodes.
  */
 final class SchemaFreezeRule implements HistoryRule {
 

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks that a wave starts only after its preceding waves have ended and soaked. */
+/**
+ * Checks that a wave starts only after its preceding waves have ended and their observation period (soak) has passed.
+ */
 final class WaveOrderRule implements HistoryRule {
 
     @Override
@@ -32,7 +34,10 @@ final class WaveOrderRule implements HistoryRule {
                 .toList();
     }
 
-    /** Describes at most one cluster of the preceding wave that has not ended or is still soaking. */
+    /**
+     * Describes at most one cluster of the preceding wave whose migration has not ended, or ended less than that wave's
+     * observation period (soak) ago.
+     */
     private static Stream<String> findUnfinishedCluster(RecordedWave precedingWave, Instant at, ReplayState state) {
         Instant latestAllowedEnd = at.minus(precedingWave.soak()).plus(GracePeriods.DECISION);
         return state.listWaveCandidates(precedingWave).stream()

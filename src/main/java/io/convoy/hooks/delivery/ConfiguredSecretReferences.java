@@ -11,8 +11,9 @@ public final class ConfiguredSecretReferences {
     private ConfiguredSecretReferences() {}
 
     /**
-     * Returns all references in the server's own configuration. These may be read regardless of the restrictions in
-     * {@code convoy.secrets}.
+     * Returns all secret references, such as {@code env:NAME}, in the server's webhook configuration. The server's
+     * administrator wrote them, so they are exempt from {@code convoy.secrets}, which restricts the secrets that may be
+     * read.
      */
     static Set<SecretReference> listAll(HooksConfig config) {
         Stream<String> subscriberReferences = config.subscribers().stream()

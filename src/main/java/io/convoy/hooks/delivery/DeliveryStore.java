@@ -9,7 +9,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** The delivery log in PostgreSQL. Each delivery is recorded before it is sent, and its result afterwards. */
+/**
+ * Stores the log of webhook calls in PostgreSQL. Each attempt to deliver a message is recorded before it is sent, and
+ * its result afterwards.
+ */
 @ApplicationScoped
 public class DeliveryStore implements PanacheRepositoryBase<DeliveryRow, Long> {
 

@@ -23,7 +23,7 @@ public enum EventType {
     WAVE_ABORTED("wave.aborted"),
     AUDIT_CHECKPOINT("audit.checkpoint");
 
-    /** The audit actions, separated by spaces. */
+    /** The names of the audit log actions that produce this event, separated by spaces. */
     private final String auditActions;
 
     EventType(String auditActions) {
@@ -31,8 +31,8 @@ public enum EventType {
     }
 
     /**
-     * Returns the event types that an audit action produces. A step's event comes before the event of the run that the
-     * step ends.
+     * Returns the event types that an action in the audit log produces. If it produces both a step event and a run
+     * event, as the completion of a run's last step does, the step event comes first.
      */
     public static List<EventType> forAuditAction(String action) {
         return Arrays.stream(values())

@@ -67,7 +67,8 @@ final class HookClient {
                 new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
         var unused = timedOut.thenAccept(hasTimedOut -> cancelIf(hasTimedOut, request));
         try {
-            // Check the host explicitly, because with a proxy the client resolves only the proxy's name.
+            // Resolve the receiver's host only to check that its address is allowed. With a proxy, the HTTP client
+            // would resolve, and thus check, only the proxy's name.
             resolver.resolve(request.getAuthority().getHostName());
             return execute(request);
         } catch (IOException e) {

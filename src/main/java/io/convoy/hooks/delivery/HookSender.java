@@ -47,7 +47,10 @@ public class HookSender {
         this.client = new HookClient(resolver, config.webhookTimeout());
     }
 
-    /** Lists the receiver's references that this server may not read. */
+    /**
+     * Lists the receiver's secret references, to its URL and its signing keys, that this server is not allowed to read.
+     * References in the server's own configuration are always allowed.
+     */
     public List<SecretReference> listForbiddenReferences(HookReceiver receiver) {
         return Stream.concat(Stream.of(receiver.url()), receiver.secret().stream())
                 .filter(reference -> !configuredReferences.contains(reference) && !reference.isAllowed())

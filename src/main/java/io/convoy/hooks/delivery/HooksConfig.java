@@ -40,26 +40,32 @@ public interface HooksConfig {
     Optional<List<String>> addresses();
 
     /**
-     * Whether receivers may be on loopback, where other services may trust any local caller. A range in {@link
-     * #addresses} that includes loopback also allows it.
+     * Whether webhooks may be sent to loopback addresses. This is a risk, because other services on the host may trust
+     * any local caller. A range in {@link #addresses} that includes loopback also allows it.
      */
     @WithDefault("false")
     boolean loopback();
 
-    /** The subscribers to events, in addition to those in the program. */
+    /**
+     * The webhooks that receive events, in addition to those declared in the migration program (the document that
+     * schedules the fleet's waves).
+     */
     List<SubscriberConfig> subscribers();
 
     /** One subscriber. See {@link io.convoy.hooks.subscriptions.HookSubscription} for the meaning of its properties. */
     interface SubscriberConfig {
 
-        /** A reference to the URL of a subscriber to events. */
+        /** A secret reference, such as {@code env:NAME} or {@code file:/path}, to the subscriber's URL. */
         String url();
 
         /** The events that the subscriber receives, such as {@code run.succeeded} or {@code run.*}. */
         @WithDefault("*")
         List<String> events();
 
-        /** A reference to the keys that sign its events; without it, {@code convoy.hooks.secret} is used. */
+        /**
+         * A secret reference to the keys that sign the events for this subscriber. The default is {@code
+         * convoy.hooks.secret}.
+         */
         Optional<String> secret();
     }
 }

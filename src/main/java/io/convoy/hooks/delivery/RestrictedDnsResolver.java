@@ -8,9 +8,10 @@ import java.util.List;
 import org.apache.hc.client5.http.DnsResolver;
 
 /**
- * A DNS resolver that restricts the addresses to which webhooks are sent. A URL comes from one of the server's secrets,
- * but the owner of its host name can point that name anywhere. Cloud metadata addresses are therefore rejected, and so
- * is loopback unless it is allowed. If {@code convoy.hooks.addresses} is set, exactly the listed ranges are allowed.
+ * A DNS resolver that restricts the addresses to which webhooks are sent. Webhook URLs come from the server's own
+ * secrets, but the owner of a URL's host name can point that name at any address. Cloud metadata addresses are
+ * therefore rejected, and so is loopback unless it is allowed. If {@code convoy.hooks.addresses} is set, exactly the
+ * listed ranges are allowed.
  */
 record RestrictedDnsResolver(List<AddressRange> allowedRanges, boolean allowLoopback) implements DnsResolver {
 

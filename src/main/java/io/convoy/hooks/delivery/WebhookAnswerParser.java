@@ -32,7 +32,10 @@ public final class WebhookAnswerParser {
                 : new Failed(Optional.empty(), ((HookReply.NoResponse) reply).reason());
     }
 
-    /** Like {@link #parseDecision}, but for notifications, which ask nothing: any 2xx status counts as delivered. */
+    /**
+     * Interprets the reply to an event notification. Any 2xx status counts as delivered, because a notification needs
+     * no decision. Other replies are interpreted as by {@link #parseDecision}.
+     */
     public static WebhookAnswer parseAcknowledgement(HookReply reply, Instant now) {
         return reply instanceof Response response && response.status() / 100 == 2
                 ? new Agreed(response.status())

@@ -66,7 +66,10 @@ class FreezeLedger {
         return operatorFreezes.findByCluster(cluster).isPresent();
     }
 
-    /** Stores the run's request for a freeze. No permit is granted or renewed after this method returns. */
+    /**
+     * Stores the run's request to freeze the cluster's schema. After this method returns, no job is granted a permit to
+     * change tables, and no existing permit is renewed.
+     */
     @Transactional(TxType.REQUIRES_NEW)
     void requestFreeze(ClusterName cluster, RunId run, String reason) {
         lock.lockPermits(cluster);
@@ -120,7 +123,10 @@ class FreezeLedger {
         return runFreeze.isPresent();
     }
 
-    /** Deletes the freeze and the stored original settings, except those of unreachable nodes. */
+    /**
+     * Deletes the run's schema freeze and the saved pre-freeze guardrail values. The values of unreachable nodes are
+     * kept, so that they can be restored later.
+     */
     @Transactional(TxType.REQUIRES_NEW)
     void completeRelease(ClusterName cluster, RunId run, Collection<String> unreachableNodes, String reason) {
         lock.lockPermits(cluster);
@@ -134,7 +140,8 @@ class FreezeLedger {
     }
 
     /**
-     * Ends the run's freeze but keeps the nodes' original settings, which are restored when the operator's freeze ends.
+     * Ends the run's schema freeze while an operator has also frozen the cluster. The saved pre-freeze guardrail values
+     * are kept, and are restored when the operator's freeze ends.
      */
     @Transactional(TxType.REQUIRES_NEW)
     void handOverToOperator(ClusterName cluster, RunId run, String reason) {
@@ -148,8 +155,8 @@ class FreezeLedger {
     }
 
     /**
-     * Deletes the stored original settings of a cluster that no run has frozen, except those of nodes that are still
-     * unreachable.
+     * Deletes the saved pre-freeze guardrail values after they have been restored, except those of nodes that are still
+     * unreachable. Does nothing while a run holds a schema freeze on the cluster.
      */
     @Transactional(TxType.REQUIRES_NEW)
     void deleteRestoredOriginals(ClusterName cluster, Collection<String> unreachableNodes) {

@@ -17,7 +17,10 @@ public sealed interface FreezeProgress {
     /** Returns a one-line description for the operator. */
     String describe();
 
-    /** New permits are refused, but the listed permits must still be returned or expire. */
+    /**
+     * The freeze is waiting for jobs that still hold a permit to change tables. New permits are refused, but the listed
+     * ones must first be returned or expire.
+     */
     record WaitingForPermits(List<Permit> permits) implements FreezeProgress {
         public WaitingForPermits {
             permits = List.copyOf(permits);
@@ -35,7 +38,10 @@ public sealed interface FreezeProgress {
         }
     }
 
-    /** The listed nodes still allow drops or are unreachable. All other nodes refuse drops. */
+    /**
+     * The freeze is incomplete: the listed nodes still allow tables to be dropped, or are unreachable. All other nodes
+     * refuse drops.
+     */
     record NotEnforced(List<NodeGuardrails> nodes) implements FreezeProgress {
         public NotEnforced {
             nodes = List.copyOf(nodes);
@@ -47,7 +53,7 @@ public sealed interface FreezeProgress {
         }
     }
 
-    /** Every node refuses drops. */
+    /** The freeze is in effect: every node refuses to drop or truncate tables. */
     record Enforced(List<NodeGuardrails> nodes) implements FreezeProgress {
         public Enforced {
             nodes = List.copyOf(nodes);
@@ -65,7 +71,10 @@ public sealed interface FreezeProgress {
         }
     }
 
-    /** The listed nodes are reachable but do not have their original settings yet. The freeze remains until they do. */
+    /**
+     * The release is incomplete: the listed nodes are reachable, but their guardrails are not yet back at the values
+     * from before the freeze. The freeze remains until they are.
+     */
     record NotReleased(List<NodeGuardrails> nodes) implements FreezeProgress {
         public NotReleased {
             nodes = List.copyOf(nodes);
@@ -102,7 +111,10 @@ public sealed interface FreezeProgress {
         }
     }
 
-    /** The run's freeze is over, but the nodes keep refusing drops for an operator's freeze. */
+    /**
+     * The run's schema freeze has ended, but the nodes still refuse to drop tables because an operator has also frozen
+     * the cluster.
+     */
     record HandedOver() implements FreezeProgress {
         @Override
         public boolean isComplete() {

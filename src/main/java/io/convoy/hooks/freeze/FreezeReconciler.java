@@ -9,7 +9,11 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import org.jboss.logging.Logger;
 
-/** Enforces freezes on nodes that restart or join, and releases the freezes that their runs have abandoned. */
+/**
+ * Keeps schema freezes in effect, during which Cassandra guardrails prevent tables from being dropped or truncated. It
+ * sets the guardrails on nodes that restart or join, and releases freezes that are left over after their run has ended
+ * or passed its release step.
+ */
 @ApplicationScoped
 public class FreezeReconciler {
 
@@ -35,9 +39,10 @@ public class FreezeReconciler {
     }
 
     /**
-     * Enforces the freeze on nodes that lack it.
+     * Sets the freeze's guardrails on nodes that still allow tables to be dropped.
      *
-     * @param isPastFreezeStep whether the run already relies on the freeze, as it does after an override of the freeze step
+     * @param isPastFreezeStep whether the run has moved past the step that freezes the schema; a freeze that is only
+     *     requested, as after an operator's override of that step, is then enforced too
      */
     public void maintain(Cluster cluster, SchemaFreeze freeze, boolean isPastFreezeStep) {
         if (freeze.state() == FreezeState.ENFORCED) {
@@ -95,7 +100,9 @@ public class FreezeReconciler {
         }
     }
 
-    /** Restores the settings of nodes that were unreachable when their freeze ended. */
+    /**
+     * Restores the pre-freeze guardrail values on nodes that were unreachable when the cluster's schema freeze ended.
+     */
     public void restoreLeftoverNodes(Cluster cluster) {
         lock.withNodeLockIfFree(cluster.name(), () -> restoreIfUnfrozen(cluster));
     }

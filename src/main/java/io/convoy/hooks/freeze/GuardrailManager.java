@@ -9,8 +9,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
 /**
- * Sets and restores the guardrails on a cluster's nodes, and stores their original values. Callers must hold the
- * cluster's node lock.
+ * Sets and restores the Cassandra guardrails that implement a schema freeze, and saves their original values. Callers
+ * must hold the lock that {@code ClusterLock.withNodeLock} takes for the cluster.
  */
 @ApplicationScoped
 class GuardrailManager {

@@ -14,8 +14,9 @@ final class GuardrailRestorePlanner {
     private GuardrailRestorePlanner() {}
 
     /**
-     * Returns the stored original settings. A frozen node without any gets those of the other nodes; it joined or came
-     * back between reading the originals and enforcing the freeze.
+     * Returns the guardrail values to restore on each node, which are normally the ones saved before the freeze. A
+     * frozen node has no saved values if it joined or came back between saving them and enforcing the freeze; it gets
+     * the values of the other nodes.
      */
     static List<GuardrailSetting> settingsToRestore(
             List<GuardrailSetting> storedOriginals, List<NodeGuardrails> nodeStates) {

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Stores and audits operators' freezes. Each method is one transaction of its own. */
+/**
+ * Stores the schema freezes that operators set by hand, and records their changes in the audit log. Each method runs in
+ * its own transaction.
+ */
 @ApplicationScoped
 @Transactional(TxType.REQUIRES_NEW)
 class OperatorFreezeLedger {
@@ -41,7 +44,10 @@ class OperatorFreezeLedger {
         return store.listClusters();
     }
 
-    /** Stores a freeze, replacing any existing one. No permit is granted or renewed after this method returns. */
+    /**
+     * Stores an operator's schema freeze, replacing any existing one. After this method returns, no permit to change
+     * tables is granted or renewed.
+     */
     OperatorFreeze setFreeze(ClusterName cluster, String reason, Instant until, Actor actor) {
         lock.lockPermits(cluster);
         Optional<Instant> enforcedAt = store.findByCluster(cluster)

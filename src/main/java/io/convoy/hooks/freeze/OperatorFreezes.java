@@ -20,10 +20,12 @@ import java.util.UUID;
 import org.jboss.logging.Logger;
 
 /**
- * Sets and ends the time-limited freezes of operators.
+ * Sets and ends the time-limited schema freezes that operators request by hand.
  *
- * <p>Such a freeze works like a run's: it refuses permits at once, and sets the nodes' guardrails when no permit is open any more. The two
- * kinds share the stored original guardrails, and the one that ends last restores them. Never call these methods inside a transaction.
+ * <p>Like the freeze that a migration run sets, an operator's freeze immediately stops new permits to change tables.
+ * Once all existing permits have been returned or have expired, it sets guardrails so that the nodes refuse drops. Both
+ * kinds of freeze share the saved original guardrail values, and the freeze that ends last restores them. Never call
+ * these methods inside a transaction.
  */
 @ApplicationScoped
 public class OperatorFreezes {
@@ -32,7 +34,10 @@ public class OperatorFreezes {
     private static final Duration MAX_DURATION = Duration.ofDays(14);
     private static final int MAX_REASON_LENGTH = 200;
 
-    /** A placeholder run id, needed because each stored original setting names the run that changed it. */
+    /**
+     * A placeholder run id. Each saved guardrail value must name the run that changed it, but an operator's freeze has
+     * no run.
+     */
     private static final RunId NO_RUN = new RunId(new UUID(0, 0));
 
     private final OperatorFreezeLedger ledger;
@@ -79,9 +84,10 @@ public class OperatorFreezes {
     }
 
     /**
-     * Ends the freeze early, if there is one.
+     * Ends the operator's schema freeze early, if there is one.
      *
-     * @return whether it is gone; otherwise the monitor keeps trying to restore the guardrails
+     * @return true if the freeze is gone; false if the nodes' guardrails could not be restored yet, which a background
+     *     task then retries
      */
     public boolean liftFreeze(Cluster cluster, Actor actor) {
         ledger.liftFreeze(cluster.name(), actor);
@@ -106,8 +112,8 @@ public class OperatorFreezes {
     }
 
     /**
-     * Reconciles the freeze and only logs a failure. The operator's decision is already stored, so an unreachable
-     * cluster must not fail the request.
+     * Applies the stored freeze, or its end, to the nodes' guardrails, and only logs a failure. The operator's decision
+     * is already stored, so an unreachable cluster must not fail the request.
      */
     private void tryToReconcile(Cluster cluster) {
         try {
@@ -119,14 +125,17 @@ public class OperatorFreezes {
         }
     }
 
-    /** Enforces the freeze on nodes that lack it, or ends it if its time is over. Skips a cluster whose nodes are being changed. */
+    /**
+     * Enforces the operator's schema freeze on nodes that lack it, or ends the freeze if it has expired. Does nothing
+     * while another thread or instance is changing the cluster's guardrails.
+     */
     public void reconcileIfIdle(Cluster cluster) {
         lock.withNodeLockIfFree(cluster.name(), () -> reconcile(cluster));
     }
 
     /**
-     * Enforces or ends the freeze, and returns whether the nodes have reached the desired state. The caller must hold
-     * the node lock.
+     * Enforces the freeze, or ends it if it has expired, and returns whether the nodes have reached the desired state.
+     * The caller must hold the lock that {@code ClusterLock.withNodeLock} takes.
      */
     private boolean reconcile(Cluster cluster) {
         return find(cluster.name())

@@ -46,7 +46,10 @@ class OriginalGuardrailStore implements PanacheRepositoryBase<OriginalRow, Origi
                 .toList();
     }
 
-    /** Returns the clusters that are not frozen but have nodes that were unreachable when the freeze ended. */
+    /**
+     * Returns the clusters whose schema freeze has ended but that still have saved guardrail values, because some nodes
+     * were unreachable when the values were to be restored.
+     */
     @Transactional(TxType.REQUIRES_NEW)
     public List<ClusterName> listClustersWithLeftovers() {
         return getEntityManager().createQuery("""

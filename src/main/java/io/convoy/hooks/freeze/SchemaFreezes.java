@@ -17,7 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Starts and ends schema freezes, during which no table of a cluster can be dropped or truncated.
+ * Starts and ends schema freezes, during which no table of a cluster can be dropped or truncated. A <em>permit</em> is
+ * a short-lived right to change tables, which a customer's job requests beforehand.
  *
  * <ol>
  * <li>The freeze is requested. From then on no permit is granted or renewed.
@@ -55,7 +56,7 @@ public class SchemaFreezes {
     }
 
     /**
-     * Requests a freeze. No permit is granted after this method returns.
+     * Requests a schema freeze. After this method returns, no job is granted a permit to change the cluster's tables.
      *
      * @throws io.convoy.base.Refusal a conflict, if another run has frozen the cluster
      */
@@ -73,7 +74,7 @@ public class SchemaFreezes {
         return ledger.findFreeze(cluster);
     }
 
-    /** Returns the guardrails that the nodes had before a freeze changed them; empty if none has. */
+    /** Returns the guardrail values that the nodes had before a freeze changed them; empty if no values are saved. */
     public List<NodeGuardrails.GuardrailSetting> listOriginals(ClusterName cluster) {
         return guardrails.listOriginals(cluster);
     }
@@ -83,7 +84,10 @@ public class SchemaFreezes {
         return ledger.listFreezes();
     }
 
-    /** Makes every node refuse drops, provided that no permit is open. The freeze must have been requested. */
+    /**
+     * Makes every node refuse to drop tables, unless a job still holds a permit to change tables. The run must already
+     * have requested the freeze.
+     */
     public FreezeProgress enforce(Cluster cluster, RunId run) {
         return lock.withNodeLock(cluster.name(), () -> enforceUnderLock(cluster, run));
     }

@@ -20,8 +20,8 @@ import java.util.concurrent.Callable;
 public class ClusterLock {
 
     /**
-     * The timeout of the transaction that holds the node lock. It allows for setting the guardrails of a thousand
-     * nodes, some of which do not respond.
+     * The timeout of the transaction that holds the advisory lock while guardrails are changed. It is long enough for a
+     * thousand nodes, some of which do not respond.
      */
     private static final Duration TRANSACTION_TIMEOUT = Duration.ofMinutes(10);
 
@@ -42,8 +42,8 @@ public class ClusterLock {
     }
 
     /**
-     * Waits for the cluster's node lock and runs the action while holding it. The action must write in its own
-     * transactions.
+     * Waits for the lock that serialises changes to the guardrails of the cluster's nodes, and runs the action while
+     * holding it. The action must write in its own transactions, not in the one that holds the lock.
      */
     public <T> T withNodeLock(ClusterName cluster, Callable<T> action) {
         return inTransaction(() -> {

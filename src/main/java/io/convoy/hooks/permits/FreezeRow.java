@@ -61,8 +61,8 @@ class FreezeRow {
     }
 
     /**
-     * Returns a substitute for a freeze whose stored state is unknown. It counts as requested, so that permits are
-     * still refused.
+     * Converts a row whose {@code state} column is not a known {@code FreezeState}. The freeze is treated as requested,
+     * so that schema changes are still refused.
      */
     SchemaFreeze toFallbackFreeze() {
         return toFreezeInState(FreezeState.REQUESTED);

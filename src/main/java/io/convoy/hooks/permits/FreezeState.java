@@ -2,9 +2,9 @@ package io.convoy.hooks.permits;
 
 /** The phase of a schema freeze. */
 public enum FreezeState {
-    /** No new permit is granted; open ones may still be in use. */
+    /** Jobs get no new permits to change tables, but may still be using permits that were granted earlier. */
     REQUESTED,
-    /** Every node refused drops when it was last checked. */
+    /** Every node refused to drop or truncate tables when it was last checked. */
     ENFORCED,
     /** The nodes' original settings are being restored. */
     RELEASING

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, UnreadableRowSource {
 
     /**
-     * Reads the change tokens of both runs' and operators' freezes. It is a single query, because it runs up to fifty
-     * times a second.
+     * Selects, for each schema freeze of a run or an operator, a string that changes whenever the freeze does. One
+     * query covers both tables, because it runs up to fifty times a second.
      */
     private static final String CHANGE_TOKENS_SQL = """
             select cluster, concat(run, '/', state, '/', version) from schema_freeze
@@ -41,7 +41,10 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
         return readAllRows().values();
     }
 
-    /** Returns a token for each frozen cluster that changes whenever one of its freezes changes. */
+    /**
+     * Returns, for each frozen cluster, an opaque string that changes whenever one of the cluster's schema freezes
+     * changes.
+     */
     Map<ClusterName, String> readChangeTokens() {
         List<?> rows = getEntityManager().createNativeQuery(CHANGE_TOKENS_SQL).getResultList();
         return rows.stream()

@@ -6,11 +6,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A schema freeze that an operator has set for a limited time. It is independent of a run's freeze.
+ * A schema freeze that an operator has set for a limited time. It is independent of the freeze that a migration run
+ * sets.
  *
- * @param until the end of the freeze; permits are refused slightly longer, until the nodes' original guardrails are
- *     restored
- * @param enforcedAt when no permit was open any more and every node refused drops
+ * @param until the end of the freeze; permits to change tables are refused slightly longer, until the nodes' original
+ *     guardrails are restored
+ * @param enforcedAt when the freeze took full effect: no job held a permit any more, and every node refused to drop
+ *     tables
  */
 public record OperatorFreeze(
         ClusterName cluster, String reason, Instant until, Actor setBy, Instant setAt, Optional<Instant> enforcedAt) {

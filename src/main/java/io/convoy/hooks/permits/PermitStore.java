@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Permits in PostgreSQL. Every method joins the caller's transaction. */
+/** Stores permits for schema changes in PostgreSQL. Every method joins the caller's transaction. */
 @ApplicationScoped
 class PermitStore implements PanacheRepositoryBase<PermitRow, UUID> {
 
@@ -16,7 +16,7 @@ class PermitStore implements PanacheRepositoryBase<PermitRow, UUID> {
         persist(new PermitRow(permit));
     }
 
-    /** Returns the cluster's open permits, oldest first. */
+    /** Returns the cluster's permits that have neither been returned nor expired, oldest first. */
     List<Permit> listOpen(ClusterName cluster, Instant now) {
         return list(
                         "cluster = ?1 and returnedAt is null and expiresAt > ?2 order by grantedAt, id",
@@ -27,7 +27,7 @@ class PermitStore implements PanacheRepositoryBase<PermitRow, UUID> {
                 .toList();
     }
 
-    /** Returns the cluster's permit with this id, whether or not it is open. */
+    /** Returns the cluster's permit with this id, even if it has been returned or has expired. */
     Optional<PermitRow> findRow(ClusterName cluster, UUID id) {
         return find("id = ?1 and cluster = ?2", id, cluster.value()).firstResultOptional();
     }

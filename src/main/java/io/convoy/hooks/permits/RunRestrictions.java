@@ -6,6 +6,9 @@ import java.util.Optional;
 /** Determines whether the current step of a cluster's run rules out schema changes. */
 public interface RunRestrictions {
 
-    /** Returns why no permit may be granted; empty if no run objects. Joins the caller's transaction. */
+    /**
+     * Returns why the current step of the cluster's run rules out schema changes; empty if there is no such run or
+     * step. Joins the caller's transaction.
+     */
     Optional<String> findReason(ClusterName cluster);
 }

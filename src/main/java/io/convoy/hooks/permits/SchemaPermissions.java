@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Determines whether a freeze or a run rules out schema changes. The {@code nodestatus} package adds restrictions that
- * follow from the nodes' activity.
+ * Determines whether a schema freeze or the current step of a run rules out schema changes on a cluster. Restrictions
+ * that depend on what the nodes are currently doing are added separately, by the {@code nodestatus} package.
  */
 @ApplicationScoped
 public class SchemaPermissions {
@@ -45,8 +45,9 @@ public class SchemaPermissions {
     }
 
     /**
-     * Returns a token for each frozen cluster that changes whenever its freezes do. {@link RunRestrictions} are left out: they reach
-     * cached statuses with the next check of the nodes.
+     * Returns, for each frozen cluster, an opaque string that changes whenever its schema freezes do, so that callers
+     * can refresh a cached cluster status. The string does not reflect {@link RunRestrictions}; a cached status picks
+     * those up when the cluster's nodes are next checked.
      */
     @Transactional
     public Map<ClusterName, String> readChangeTokens() {

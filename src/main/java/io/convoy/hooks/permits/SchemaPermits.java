@@ -102,8 +102,8 @@ public class SchemaPermits {
     }
 
     /**
-     * Like {@link #listOpen}, but waits for grants in progress. A caller that has ruled out new permits therefore
-     * misses none.
+     * Like {@link #listOpen}, but first waits for transactions that are granting a permit. If the caller has already
+     * blocked new permits, the result therefore includes every permit that can still be used.
      */
     @Transactional(TxType.REQUIRES_NEW)
     public List<Permit> listOpenAfterPendingGrants(ClusterName cluster) {
@@ -137,7 +137,7 @@ public class SchemaPermits {
         return row.map(PermitRow::toPermit);
     }
 
-    /** Returns the cluster's permit with this id, whether or not it is open. */
+    /** Returns the cluster's permit with this id, even if it has been returned or has expired. */
     @Transactional(TxType.REQUIRES_NEW)
     public Optional<Permit> find(ClusterName cluster, UUID id) {
         return permits.findRow(cluster, id).map(PermitRow::toPermit);

@@ -7,7 +7,10 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jboss.logging.Logger;
 
-/** Finds stored subscribers that get no events because the server may not read their secrets, for example after an upgrade. */
+/**
+ * Finds stored webhook subscribers that get no events because their URL or signing key is in an environment variable or
+ * file that the server is not allowed to read. This can happen after an upgrade of Convoy, for example.
+ */
 @ApplicationScoped
 public class ForbiddenSubscribers {
 
@@ -23,7 +26,8 @@ public class ForbiddenSubscribers {
     }
 
     /**
-     * Returns a description of the problem and its remedy for each such subscriber, keyed by the reference to its URL.
+     * Returns a description of the problem and its remedy for each subscriber whose secrets the server is not allowed
+     * to read. The key is the secret reference to the subscriber's URL.
      */
     public Map<String, String> describeAll() {
         Map<String, String> problems = new TreeMap<>();
@@ -38,7 +42,10 @@ public class ForbiddenSubscribers {
         return problems;
     }
 
-    /** Logs the problems once after startup, as soon as the database is reachable. */
+    /**
+     * Logs a warning for each subscriber whose secrets the server may not read. Later calls do nothing once one call
+     * has reached the database.
+     */
     void logOnce() {
         if (!isLogged.get()) {
             describeAll().values().forEach(LOG::warn);

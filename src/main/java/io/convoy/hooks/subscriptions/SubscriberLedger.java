@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs the two transactions around a delivery to a subscriber: the claim before it and the settlement after it.
+ * Tracks which events each webhook subscriber has received. One transaction reserves (claims) the next delivery, so
+ * that only one sender makes it, and a second transaction records (settles) its result.
  *
- * <p>The audit log serves as a transactional outbox. An entry exists if and only if the change that it describes was
- * committed, and entries become visible in sequence order. A subscriber's position is therefore a single sequence
- * number.
+ * <p>Events are derived from the audit log, which serves as a transactional outbox. An entry exists if and only if the
+ * change that it describes was committed, and entries become visible in sequence order. A subscriber's position is
+ * therefore a single sequence number.
  */
 @ApplicationScoped
 class SubscriberLedger {
@@ -43,13 +44,15 @@ class SubscriberLedger {
      *
      * @param sequence the sequence number of the audit entry
      * @param events the events derived from that entry
-     * @param version the row version that permits the one write that settles this claim
+     * @param version the version of the subscriber's row when this right was acquired; the result is stored only if the
+     *     row still has that version
      */
     record Claim(HookSubscription subscription, long sequence, List<HookEvent> events, long version) {}
 
     /**
-     * Claims the subscriber's next delivery, if there is one and it is due. No other thread or instance can claim for
-     * this subscriber until the claim is settled, or until enough time has passed for the delivery to have timed out.
+     * Reserves the subscriber's next delivery for the caller, if there is one and it is due. No other thread or
+     * instance can send to this subscriber until the result is recorded, or until enough time has passed for the
+     * delivery to have timed out.
      */
     @Transactional(TxType.REQUIRES_NEW)
     Optional<Claim> claimNextDelivery(HookSubscription subscription) {
@@ -78,9 +81,10 @@ class SubscriberLedger {
     }
 
     /**
-     * Records the result of a claimed delivery.
+     * Records the result of a delivery that {@code claimNextDelivery} reserved.
      *
-     * @return false if the result was discarded because the subscriber has been claimed again in the meantime
+     * @return false if the result was discarded, because another sender has reserved a delivery or a redelivery was
+     *     requested in the meantime
      */
     @Transactional(TxType.REQUIRES_NEW)
     boolean settleClaim(Claim claim, WebhookAnswer answer) {
@@ -107,8 +111,8 @@ class SubscriberLedger {
     }
 
     /**
-     * Schedules all events after the given audit entry for immediate redelivery. A delivery that is in progress can no
-     * longer be settled.
+     * Schedules all events after the given audit entry for immediate redelivery. The result of a delivery that is still
+     * in progress will be discarded.
      */
     @Transactional
     void redeliverAfter(HookSubscription subscription, long afterSequence) {

@@ -34,8 +34,8 @@ class SubscriberRow {
     Instant deliveredAt;
 
     /**
-     * Incremented by each claim and settlement, so that a stalled sender cannot settle after another sender has
-     * claimed.
+     * Incremented whenever a sender reserves a delivery or records its result. A stalled sender therefore cannot record
+     * a result after another sender has taken over.
      */
     @Column
     long version;

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Lists the event subscribers of all sources, reports their backlogs and triggers redeliveries. */
+/**
+ * Lists the webhooks that subscribe to events, combining every {@code SubscriptionSource}. It also reports their
+ * undelivered events and triggers redeliveries.
+ */
 @ApplicationScoped
 public class Subscribers {
 

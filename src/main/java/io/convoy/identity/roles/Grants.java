@@ -21,8 +21,8 @@ public record Grants(List<Grant> all) {
     }
 
     /**
-     * Returns whether any grant covers the location. Callers without such a grant are answered as if nothing existed
-     * there.
+     * Returns whether the caller has any role that applies to resources at this location. If not, the API responds as
+     * if those resources did not exist.
      */
     public boolean canSee(FleetLocation location) {
         return all.stream().anyMatch(grant -> grant.scope().covers(location));

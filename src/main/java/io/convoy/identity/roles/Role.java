@@ -58,7 +58,10 @@ public enum Role {
             MOVE_STOP,
             MOVE_UNDO,
             AUDIT_READ),
-    /** The role for a customer's automated jobs, which take schema permits. */
+    /**
+     * The role for a customer's automated jobs, which request a permit from Convoy before they drop, truncate or alter
+     * tables.
+     */
     AUTOMATION(ME_READ, STATUS_READ, PERMIT_TAKE),
     AUDITOR(ME_READ, STATUS_READ, FLEET_READ, CALENDAR_READ, AUDIT_READ, TOKEN_READ),
     /**

@@ -25,7 +25,7 @@ public class TokenHolders {
         return required;
     }
 
-    /** Looks the token up in the tokens file only, without a database query. */
+    /** Looks the token up only in the file that {@code convoy.tokens.file} names, without a database query. */
     public Optional<TokenHolder> findInFile(String token) {
         return file.flatMap(tokens -> tokens.findHolder(token));
     }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The tokens of the tokens file. They are held and compared as hashes, so that neither a heap dump nor a timing attack
- * reveals one.
+ * The static API tokens from the file that {@code convoy.tokens.file} names. They are held and compared as hashes, so
+ * that neither a heap dump nor a timing attack reveals one.
  */
 final class TokensFile {
 

@@ -18,10 +18,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Rate-limits clients that send unknown tokens, and reports them in the audit record.
+ * Rate-limits clients that send unknown API tokens, and reports them in the audit log.
  *
- * <p>Attempts are counted per client address. Behind a proxy all clients share one address, so valid tokens are never
- * throttled: once an address exceeds the limit, only tokens with an unknown id are rejected without a database query.
+ * <p>Attempts are counted per client address. Behind a proxy all clients share one address, so valid tokens must keep
+ * working when that address exceeds the limit. Convoy then compares the id part of each token with a cached set of
+ * existing ids, and rejects tokens with other ids without a database query.
  */
 @ApplicationScoped
 public class UnknownTokenLimiter {
@@ -58,13 +59,14 @@ public class UnknownTokenLimiter {
 
     private static Caffeine<Object, Object> newCacheBuilder(Duration timeToLive, Clock clock) {
         Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clock.millis());
-        // Evict in the caller's thread, because the size estimate below would otherwise include expired entries.
+        // Evict in the caller's thread. Otherwise estimatedSize(), which limits the number of audited addresses, would
+        // include expired entries.
         return Caffeine.newBuilder().ticker(ticker).executor(Runnable::run).expireAfterWrite(timeToLive);
     }
 
     /**
-     * Returns the token's holder; empty if the token is unknown, or if the address is over its limit and the token's id
-     * is not in the cache.
+     * Returns the token's holder; empty if the token is unknown. If the client address has made too many failed
+     * attempts, the database is queried only if the token's id is in the cached set of existing ids.
      */
     public Optional<TokenHolder> findHolder(TokenText token, String address) {
         boolean shouldLookUp =

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Binds the datacenters of one cluster. The current datacenters must be bound before the target ones, which refer to
- * them.
+ * Converts the datacenter entries of one cluster in an inventory file to model objects. The existing datacenters must
+ * be converted before the migration's target datacenters, which name the ones that they replace.
  */
 final class DatacenterBinder {
 

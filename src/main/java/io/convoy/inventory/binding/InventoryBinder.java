@@ -69,8 +69,8 @@ final class InventoryBinder {
             }
         }
         clusters.forEach(cluster -> kinds.put(cluster.name(), cluster.kind()));
-        // An invalid cluster still exists in the file. Assume Kafka, so that references to it cause no further
-        // problems.
+        // A cluster that failed validation has no known kind, but other clusters may name it as sharing their
+        // ZooKeeper. Treat it as Kafka, so that those references cause no follow-up errors.
         placesByName.keySet().forEach(name -> kinds.putIfAbsent(name, ClusterKind.KAFKA));
         zooKeeperSharing.checkDeclarations(kinds, problems);
         return clusters;

@@ -86,8 +86,10 @@ public final class InventoryReader {
     /**
      * The fleet that was read, and how the files were interpreted.
      *
+     * @param origin whether the files were a native inventory, tables or another tool's output
      * @param providedColumns the columns, or equivalent fields of a tool's output, for which the files have a value
-     * @param clustersWithEnvironment the clusters whose environment was stated rather than guessed
+     * @param clustersWithEnvironment the clusters whose environment (such as production or staging) was stated rather
+     *     than guessed
      */
     public record ReadResult(
             Fleet fleet,

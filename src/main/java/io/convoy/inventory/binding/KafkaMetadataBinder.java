@@ -28,8 +28,8 @@ final class KafkaMetadataBinder {
     }
 
     /**
-     * Binds the section. If the cluster has no valid name, its {@code sharedWith} list is not cross-checked against
-     * other clusters.
+     * Converts a cluster's {@code metadata} section. Its {@code sharedWith} list, which names the other clusters on the
+     * same ZooKeeper ensemble, is registered for cross-checking only if this cluster has a valid name.
      */
     Optional<KafkaMetadata> bind(SourceItem item, Optional<ClusterName> cluster) {
         return FieldReader.of(item, problems, KEYS).flatMap(fields -> {

@@ -44,8 +44,8 @@ final class LayoutBinder {
     }
 
     /**
-     * Binds the dedicated KRaft controllers. They must use the same notation, counts or names, as the datacenter's
-     * other nodes.
+     * Converts a datacenter's list of dedicated KRaft controllers. If the datacenter's other nodes are given as counts
+     * per rack, the controllers must be too; otherwise both are listed by name.
      */
     Optional<NodeLayout> bindControllers(FieldReader datacenter) {
         return datacenter.has("controllers")

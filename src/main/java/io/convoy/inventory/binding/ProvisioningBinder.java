@@ -55,7 +55,8 @@ final class ProvisioningBinder {
                 flattenSettings(key + ".", nested, kind, settings);
                 return;
             }
-            // The JSON pointer of a malformed key would quote it, and the key may be a whole line such as "password=…".
+            // An error's JSON pointer contains the key, and a malformed key may be a whole line such as "password=…".
+            // Use "?" in its place, so that no secret is echoed.
             SourceLocation keyPlace = KEY.matcher(key).matches()
                     ? entry.key()
                     : mapping.place().child(entry.key().line(), entry.key().column(), "?");
@@ -91,7 +92,7 @@ final class ProvisioningBinder {
             throw new IllegalArgumentException("The value of " + Quoted.of(key) + " must be one line");
         }
         if (containsLiteralSecret(key, value)) {
-            // The message must not repeat the value.
+            // The value contains a password or key, so the error message must not quote it.
             throw new IllegalArgumentException("The setting " + Quoted.of(key)
                     + " holds a secret: write a reference such as ${env:NAME} or ${file:/path} in its place");
         }
@@ -102,7 +103,8 @@ final class ProvisioningBinder {
         if (EMBEDDED_SECRET.matcher(value).find()) {
             return true;
         }
-        // A broker's JAAS line often names only a login module.
+        // A jaas.config value often names only a login module and holds no secret. It is rejected only if it contains a
+        // literal password, which was checked above.
         return Provisioning.isSecret(key)
                 && !key.endsWith("jaas.config")
                 && !value.isEmpty()

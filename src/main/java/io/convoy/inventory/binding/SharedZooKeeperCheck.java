@@ -13,10 +13,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Validates the {@code metadata.sharedWith} declarations of the Kafka clusters in one file.
+ * Validates {@code metadata.sharedWith}, in which a Kafka cluster lists the other clusters that use the same ZooKeeper
+ * ensemble.
  *
- * <p>Migrating a ZooKeeper ensemble breaks any other cluster that uses it unnoticed. If two sharing clusters are both
- * in the file, each must therefore list the other, and each needs its own chroot.
+ * <p>Migrating an ensemble would break any cluster that uses it without Convoy's knowledge. If two sharing clusters are
+ * both in the inventory file, each must therefore list the other, and each needs its own chroot.
  */
 public final class SharedZooKeeperCheck {
 
@@ -37,7 +38,10 @@ public final class SharedZooKeeperCheck {
         chroots.put(cluster, path);
     }
 
-    /** Cross-checks the declarations. Call this after all clusters have been bound. */
+    /**
+     * Checks every {@code sharedWith} entry against the other clusters of the file. Call this after all clusters have
+     * been read.
+     */
     void checkDeclarations(Map<ClusterName, ClusterKind> clusters, ProblemCollector problems) {
         for (Declaration declaration : declarations) {
             if (declaration.cluster().equals(declaration.other())) {
@@ -51,8 +55,9 @@ public final class SharedZooKeeperCheck {
     }
 
     /**
-     * Reports a name that is not in the file only if it looks like a typo. A cluster outside the file may well share
-     * the ensemble, for example another team's or one that is not migrated.
+     * Checks a {@code sharedWith} entry that names no cluster in the file, and reports it only if it closely resembles
+     * the name of one. A cluster outside the file, such as another team's or one that is not migrated, may legitimately
+     * share the ZooKeeper ensemble.
      */
     private static void checkForTypo(
             Declaration declaration, Map<ClusterName, ClusterKind> clusters, ProblemCollector problems) {

@@ -57,7 +57,10 @@ final class TargetBinder {
     private static final Pattern WAIVED_NAME = Pattern.compile("(client|group|table|transactions):.+");
     private static final List<String> CUTOVER_KEYS = List.of("webhook", "secret");
 
-    /** The minimum for {@code clientsQuiet}. Brokers report a client for about this long after its last request. */
+    /**
+     * The minimum for {@code target.clientsQuiet}, the time for which the old nodes must see no client before they are
+     * retired. Brokers still report a client for about this long after its last request.
+     */
     private static final Duration MIN_QUIET_PERIOD = Duration.ofSeconds(10);
 
     private final ProblemCollector problems;
@@ -99,7 +102,10 @@ final class TargetBinder {
         });
     }
 
-    /** Binds the strategy. It is optional for Kafka, where Convoy proposes one of several strategies. */
+    /**
+     * Reads the name of the migration strategy. A Kafka cluster may omit it, in which case Convoy proposes a strategy
+     * during planning.
+     */
     private static Optional<String> bindStrategy(FieldReader target, Optional<ClusterKind> kind) {
         return kind.equals(Optional.of(ClusterKind.KAFKA)) && !target.has("strategy")
                 ? Optional.of(MigrationTarget.PROPOSED_KAFKA)
@@ -107,8 +113,9 @@ final class TargetBinder {
     }
 
     /**
-     * Binds {@code target.access}. All nodes of a Cassandra cluster are reached in the same way, so a Cassandra target
-     * may have its own access only if it names a Kubernetes cluster.
+     * Reads {@code target.access}, the connection settings for the migration's target. New Cassandra nodes join the
+     * existing cluster and are reached with its settings, so a Cassandra target may have this section only if it names
+     * a Kubernetes cluster.
      */
     private Optional<Access> bindAccess(SourceItem item, Optional<ClusterKind> kind) {
         Optional<Access> access = new AccessBinder(problems).bind(item, kind);

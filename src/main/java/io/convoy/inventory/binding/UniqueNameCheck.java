@@ -10,8 +10,8 @@ import java.util.Map;
 final class UniqueNameCheck {
 
     /**
-     * The maximum number of nodes in a cluster and its target. It exceeds any real cluster, yet is small enough to list
-     * every node.
+     * The maximum number of existing and planned nodes of one cluster, taken together. It exceeds any real cluster, yet
+     * is small enough that a name can be generated for every node.
      */
     private static final int MAX_NODES = 20_000;
 
@@ -24,8 +24,8 @@ final class UniqueNameCheck {
     }
 
     /**
-     * Adds to the node count and returns whether it is still within the limit. Call this before generating the nodes'
-     * names.
+     * Adds to the cluster's node count and returns whether it is still within {@code MAX_NODES}. Call this before
+     * expanding a count into named nodes, so that a huge count cannot exhaust the memory.
      */
     boolean tryAddNodes(long additionalNodes, SourceLocation location) {
         nodeCount += additionalNodes;

@@ -13,12 +13,13 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * Decides to which hosts Convoy may send credentials. A caller who names an address may control it, and would then
- * receive the credentials.
+ * Decides to which hosts Convoy may send credentials. An API caller who supplies an address may control that host, and
+ * would then receive the credentials.
  *
- * <p>The ranges in {@code convoy.secrets.addresses} apply to every cluster. If none are configured, clusters in the
- * inventory get their credentials at any address. A discovery then sends credentials only to private networks, and
- * never sends a known cluster's credentials to a host outside that cluster.
+ * <p>The ranges in {@code convoy.secrets.addresses} apply to every cluster. If none are configured, Convoy logs in to
+ * clusters in the inventory at any address. Discovery, which connects to a caller-supplied address to describe the
+ * cluster there, is then restricted: it sends credentials only to private networks, and never sends a known cluster's
+ * credentials to a host outside that cluster.
  */
 public record CredentialsPolicy(List<AddressRange> ranges) {
 
@@ -52,8 +53,8 @@ public record CredentialsPolicy(List<AddressRange> ranges) {
     }
 
     /**
-     * Returns why credentials may not be sent to an address that a discovery request names along with them; empty if
-     * they may.
+     * Checks a discovery request, in which the caller supplies both an address and the credentials with which to log in
+     * there. Returns why the credentials may not be sent to that address; empty if they may.
      */
     Optional<String> findDiscoveryObjection(
             Endpoint address, SecretReference credentials, List<Cluster> knownClusters) {
@@ -67,16 +68,17 @@ public record CredentialsPolicy(List<AddressRange> ranges) {
     }
 
     /**
-     * Returns why credentials may not be sent to a host, allowing the private networks if no ranges are configured.
-     * This applies to credentials that no cluster uses yet, or whose cluster includes the host.
+     * Returns why credentials may not be sent to the host; empty if it lies in the configured address ranges or, when
+     * none are configured, in a private network. This rule applies if no known cluster uses the credentials, or if the
+     * host belongs to a cluster that does.
      */
     private Optional<String> findObjectionForNewCredentials(String host) {
         return new CredentialsPolicy(ranges.isEmpty() ? PRIVATE_RANGES : ranges).findObjection(host);
     }
 
     /**
-     * Returns why credentials may not be sent to an additional host; empty only if the host is within a range that an
-     * administrator has configured.
+     * Returns why credentials may not be sent to a host for which the inventory does not already use them. The result
+     * is empty, which allows it, only if the host is within an address range that an administrator has configured.
      */
     Optional<String> findObjectionToNewHost(String host) {
         return ranges.isEmpty()

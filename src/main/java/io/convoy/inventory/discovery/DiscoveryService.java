@@ -45,7 +45,8 @@ public class DiscoveryService {
     }
 
     /**
-     * Discovers one cluster, as a fleet with the cluster's name, or all clusters of a platform. Nothing is stored.
+     * Connects to a running cluster, or to a platform that hosts several clusters, and describes what it finds as a
+     * fleet. A single cluster yields a fleet named after it. Nothing is stored.
      *
      * @param address the address of one node, or the name of a platform such as {@code kubernetes}
      * @param accessSettings the login settings, with the keys of the inventory's {@code access} section

@@ -14,8 +14,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Prevents a user who may import, but is not an administrator, from redirecting credentials to a host of their own.
- * Convoy logs in at any address that the inventory names.
+ * Prevents a non-administrator from stealing cluster credentials through an inventory import. Convoy logs in at any
+ * address that the inventory names, so an import that points a cluster at the user's own host would send the
+ * credentials there.
  */
 @ApplicationScoped
 public class ImportCredentialsCheck {
@@ -27,11 +28,11 @@ public class ImportCredentialsCheck {
     }
 
     /**
-     * Rejects an import that would send a login to a new host, unless the host is within the ranges that an
-     * administrator has configured.
+     * Rejects an import that would make Convoy send credentials to a new host, unless the host is within the address
+     * ranges that an administrator has configured.
      *
-     * @param wasApproved tests whether a plan for a cluster was ever approved, in which case Convoy also logs in there
-     *     as its own superuser
+     * @param wasApproved tests whether a plan for a cluster was ever approved; from then on Convoy also logs in to that
+     *     cluster with its own Cassandra superuser, whose password needs the same protection
      */
     public void requireAllowedDestinations(Fleet imported, Predicate<ClusterName> wasApproved) {
         findViolation(imported, inventory.listClusters(), CredentialsPolicy.fromConfig(), wasApproved)

@@ -14,15 +14,17 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A login and a host to which an inventory entry would make Convoy send it.
+ * A pair of credentials and a host to which Convoy would send them because of an inventory entry.
  *
- * @param login the secret reference, or a synthetic name for a login that the inventory does not list
+ * @param login the secret reference to the credentials, or a synthetic name for credentials that the inventory does not
+ *     list, such as those of Convoy's own Cassandra superuser
  */
 record LoginDestination(String login, String host) {
 
     /**
-     * The prefix for Convoy's own superuser. The cluster's name follows, so that an address accepted for one cluster is
-     * not thereby accepted for another, approved one.
+     * The prefix of the synthetic login name for Convoy's own Cassandra superuser, which is used only on clusters with
+     * an approved plan. The cluster's name is appended, so that a host accepted for an unapproved cluster is not
+     * thereby accepted for an approved one.
      */
     private static final String SUPERUSER_PREFIX = "superuser of ";
 

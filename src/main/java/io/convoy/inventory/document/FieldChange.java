@@ -19,7 +19,10 @@ public record FieldChange(String fact, Optional<String> before, Optional<String>
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    /** Returns all fields that differ, in the order of the YAML format. */
+    /**
+     * Returns all fields that differ between two versions of a cluster, in the order in which an inventory file lists
+     * them.
+     */
     public static List<FieldChange> between(ClusterDocument before, ClusterDocument after) {
         Optional<JsonNode> treeBefore = parseTree(before);
         if (treeBefore.isEmpty()) {

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Collects all problems of an import, so that the author can fix them in one pass. It also holds the import's notes and
- * enforces its memory budget.
+ * Collects all errors in the files of an inventory import, so that their author can fix them in one pass. It also holds
+ * the informational notes for the import report, and limits how much memory the import may use.
  */
 public final class ProblemCollector {
 
@@ -23,7 +23,10 @@ public final class ProblemCollector {
     private static final Comparator<Problem> BY_POSITION =
             Comparator.comparingInt(Problem::line).thenComparingInt(Problem::column);
 
-    /** The problems to report. This is a set, because an invalid default recurs in every cluster that inherits it. */
+    /**
+     * The problems to report. A set removes duplicates, because an invalid value in the file's {@code defaults} section
+     * is reported once for every cluster that inherits it.
+     */
     private final Set<Problem> listedProblems = new LinkedHashSet<>();
 
     private final ImportNotes notes = new ImportNotes();

@@ -19,7 +19,10 @@ public record SourceLocation(int line, int column, @Nullable SourceLocation pare
         return new SourceLocation(childLine, childColumn, this, childToken);
     }
 
-    /** Returns a child at the same line and column, for a value that has a name but no text of its own in the file. */
+    /**
+     * Returns a location one JSON pointer segment below this one, at the same line and column. It is for a value that
+     * has no position of its own in the file.
+     */
     public SourceLocation child(String childToken) {
         return child(line, column, childToken);
     }

@@ -31,8 +31,8 @@ public final class TextDecoder {
     }
 
     /**
-     * Returns the start of a file with one character per non-zero byte. That is enough to detect the format in any
-     * supported encoding.
+     * Returns the first 64 KiB of a file as Latin-1 text without zero bytes. ASCII keywords are then readable in both
+     * UTF-8 and UTF-16 files, which is enough to detect the file's format.
      */
     public static String readHead(byte[] file) {
         String head = new String(file, 0, Math.min(file.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);
@@ -78,7 +78,8 @@ public final class TextDecoder {
     }
 
     /**
-     * Returns whether more than 70 % of every second byte, starting at the offset, are zero, as is typical of UTF-16.
+     * Returns whether more than 70 % of the sampled bytes at even (offset 0) or odd (offset 1) positions are zero, as
+     * is typical of Latin text in UTF-16.
      */
     private static boolean looksLikeUtf16(byte[] file, int offset) {
         int zeros = 0;

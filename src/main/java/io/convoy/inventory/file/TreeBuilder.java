@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class TreeBuilder {
 
     /**
-     * The estimated memory of a value with its location, excluding its text. The constants below estimate a key with
-     * its entry, a mapping or list, and a string's overhead.
+     * The estimated heap size in bytes of a parsed value with its location, excluding its text. The next three
+     * constants estimate the same for a mapping entry, for a mapping or list, and for a string's overhead.
      */
     private static final int VALUE_BYTES = 60;
 

@@ -58,7 +58,8 @@ public record DocumentNode(SourceItem item) {
     }
 
     /**
-     * Returns the elements of a list. A mapping counts as a list of one element, because many tools write it that way.
+     * Returns the elements of a list. A single mapping counts as a list of one element, because many tools omit the
+     * list when it would have only one.
      */
     public List<DocumentNode> elements() {
         if (item instanceof Sequence sequence) {

@@ -27,9 +27,9 @@ public record NodeDistribution(int nodes, List<String> racks) {
     }
 
     /**
-     * Adds one row for each rack that has nodes.
+     * Adds one import row, with the rack's name and node count, to the collector for each rack that has nodes.
      *
-     * @param fillCommonColumns sets the columns that are the same for all racks
+     * @param fillCommonColumns sets the row's values that are the same for all racks
      */
     public void addRows(FactCollector collector, SourceLocation location, Consumer<FactRow> fillCommonColumns) {
         for (int i = 0; i < racks.size(); i++) {

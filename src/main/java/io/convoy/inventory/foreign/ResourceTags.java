@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The tags of a cloud machine or cluster. Tags that match an inventory column fill that column, and the others become
- * labels.
+ * The tags of a cloud machine or cluster. A tag whose key names an inventory property, such as the environment or team,
+ * sets that property. Other tags become labels of the cluster.
  */
 public record ResourceTags(Map<String, DocumentNode> entries) {
 

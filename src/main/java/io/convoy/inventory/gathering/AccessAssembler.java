@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Builds the {@code access} and {@code metadata} sections of one cluster. Each row may contribute some of the
- * addresses.
+ * Builds the {@code access} and {@code metadata} sections of one cluster's inventory entry from imported rows. Each row
+ * may contribute some of the contact points and ZooKeeper servers.
  */
 final class AccessAssembler {
 

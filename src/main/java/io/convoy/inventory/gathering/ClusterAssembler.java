@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Merges the rows of one cluster into the tree that the native YAML format would have for it. */
+/**
+ * Merges the imported rows that describe one cluster, from tables or other tools' output, into the syntax tree that the
+ * cluster would have in Convoy's own YAML inventory format.
+ */
 final class ClusterAssembler {
 
     private static final Map<String, String> COLUMN_BY_KEY =
@@ -35,8 +38,8 @@ final class ClusterAssembler {
     private boolean explicitEnvironment = true;
 
     /**
-     * The environments inferred from the names of groups, modules and files. An explicitly stated environment overrides
-     * them.
+     * The deployment environments, such as staging, that were inferred from the names of Ansible groups, Terraform
+     * modules and files. An explicitly stated environment overrides them.
      */
     private final Map<String, Scalar> guessedEnvironments = new LinkedHashMap<>();
 
@@ -82,8 +85,9 @@ final class ClusterAssembler {
     }
 
     /**
-     * Fills missing values from the mapping and guesses the environment. For tool output it then reports the required
-     * values that are still missing; a table's are reported by column name later.
+     * Fills the cluster's missing values from the defaults in the operator's mapping file, and guesses the environment
+     * if none is stated. If the cluster comes from a tool's output, required values that are still missing are reported
+     * here. For a table they are reported later, during validation, which can name the empty column.
      */
     void fillMissingValues(SourceMapping mapping) {
         CLUSTER_COLUMNS.stream()
@@ -101,8 +105,8 @@ final class ClusterAssembler {
     }
 
     /**
-     * Infers the environment from the rows' guesses or the cluster's name, and notes the result. The default is
-     * production, which is the safe choice.
+     * Infers the cluster's deployment environment from the guesses made for its rows or from its name, and adds a note
+     * to the import report. Without any hint the cluster counts as production, which is the safe choice.
      */
     private void guessEnvironment() {
         if (!guessedEnvironments.isEmpty()) {
@@ -143,7 +147,8 @@ final class ClusterAssembler {
     }
 
     /**
-     * Returns whether a file or the mapping states the environment. A guessed environment never replaces a stored one.
+     * Returns whether an imported file or the operator's mapping file states the cluster's environment. If not, the
+     * environment is only a guess, which must not replace that of an already stored cluster.
      */
     boolean hasExplicitEnvironment() {
         return explicitEnvironment;

@@ -38,7 +38,10 @@ final class ClusterNameResolver {
                 .add(environmentOf(row)));
     }
 
-    /** Returns the name of the row's cluster; an empty string if neither the files nor the mapping give one. */
+    /**
+     * Returns the name of the cluster to which an imported row belongs; an empty string if neither the imported files
+     * nor the operator's mapping file give one.
+     */
     String resolve(FactRow row) {
         String sourceName = row.isGuessed(Column.CLUSTER) ? qualifyGuessedName(row) : row.getText(Column.CLUSTER);
         if (sourceName.isEmpty()) {
@@ -50,8 +53,8 @@ final class ClusterNameResolver {
     }
 
     /**
-     * Appends the environment to a guessed name that occurs in several environments, because such machines belong to
-     * different clusters.
+     * Returns the row's guessed cluster name. If the same name was guessed for machines in several environments, such
+     * as staging and production, the environment is appended, because those machines belong to different clusters.
      */
     private String qualifyGuessedName(FactRow row) {
         String name = row.getText(Column.CLUSTER);
@@ -92,8 +95,9 @@ final class ClusterNameResolver {
     }
 
     /**
-     * Returns whether another cluster's name has the same DNS label but different letters, for example non-ASCII ones.
-     * The name is then left invalid and rejected, so that the two clusters are not merged.
+     * Returns whether converting this cluster name to a DNS label gives the same label as a different name did, for
+     * example because non-ASCII letters are dropped. The caller then keeps the unconverted name, which fails
+     * validation, instead of merging two clusters.
      */
     private boolean collidesWithOtherName(String label, String sourceName) {
         String letters = sourceName.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{M}\\p{N}]+", "");

@@ -44,8 +44,8 @@ public enum Column {
     public static final List<Column> REQUIRED = List.of(CLUSTER, KIND, VERSION, DATACENTER, PROVIDER, REGION, NODES);
 
     /**
-     * The optional columns against which labels are checked for typos. A misspelled optional column would otherwise
-     * silently become a label.
+     * The optional columns with which unrecognised headers are compared to detect typos. An unrecognised column is
+     * imported as a cluster label, so a misspelled optional column would otherwise go unnoticed.
      */
     private static final List<Column> OPTIONAL_COLUMNS =
             List.of(ENVIRONMENT, TIER, TEAM, CONTACT, RACK, NODE_SIZE, DATA_SIZE);
@@ -53,8 +53,8 @@ public enum Column {
     private static final int MAX_HEADER_LENGTH = 64;
 
     /**
-     * Matches prefixes of variable and tag names that only identify the subject, such as {@code kafka_} or {@code
-     * ec2_tag_}.
+     * Matches prefixes such as {@code kafka_} or {@code ec2_tag_}, which are removed from the name of an Ansible
+     * variable or cloud tag before it is matched to a column.
      */
     private static final Pattern PREFIX = Pattern.compile("(?i)^((ec2|tags?|cassandra|kafka|broker|node)[ _.-]*)+");
 
@@ -71,11 +71,11 @@ public enum Column {
     }
 
     /**
-     * Creates a column with alternative names, each list separated by spaces.
+     * Creates a column with alternative header names. Each parameter is a space-separated list.
      *
      * @param aliases headers that always mean this column
-     * @param synonyms headers that may mean this column or something else; a table that uses one gets a note or an
-     *     error
+     * @param synonyms headers that may mean this column or something else; a table with such a header gets a note or an
+     *     error in its import report instead of a silent match
      */
     Column(String aliases, String synonyms) {
         this.aliases = aliases;
@@ -106,7 +106,10 @@ public enum Column {
                 .findFirst());
     }
 
-    /** Returns the optional column that the header probably stands for, among those that the table lacks. */
+    /**
+     * Returns the optional column of which an unrecognised header is probably a misspelling or synonym. Only columns
+     * that the table does not already have are considered.
+     */
     public static Optional<Column> findIntendedColumn(String header, Set<Column> presentColumns) {
         return OPTIONAL_COLUMNS.stream()
                 .filter(column -> !presentColumns.contains(column) && column.resemblesHeader(header))

@@ -38,8 +38,8 @@ final class DataSizeAssembler {
     }
 
     /**
-     * Returns false if the row's host has been counted already. The import may hold output from every node, and each
-     * output lists all nodes.
+     * Marks the row's host as included in the cluster's total data size, and returns false if it already was. An import
+     * may contain the {@code nodetool status} output of several nodes, each of which lists all nodes.
      */
     private boolean tryMarkCounted(FactRow row) {
         return !row.isHost() || countedHosts.add(row.getText(Column.ADDRESS) + " " + row.getText(Column.HOST));
@@ -56,8 +56,8 @@ final class DataSizeAssembler {
     }
 
     /**
-     * Interprets the {@code data_size} of host rows. If all hosts have the same value, it is the cluster's size;
-     * otherwise the values are summed.
+     * Interprets the {@code data_size} column of a table that has one row per host. If all hosts have the same value,
+     * it is taken as the whole cluster's size; otherwise the values are summed.
      */
     private void resolveHostSizes() {
         if (hostSizes.isEmpty() || clusterFacts.has("dataSize")) {

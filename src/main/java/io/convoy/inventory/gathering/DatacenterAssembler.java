@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Groups the nodes of one cluster into datacenters and racks. Node counts are taken row by row, and named nodes are
- * merged across files.
+ * Groups the imported nodes of one cluster into datacenters and racks. A row that gives only a number of nodes becomes
+ * a rack entry. Rows that name the same node are merged, even across files.
  */
 final class DatacenterAssembler {
 
@@ -29,7 +29,10 @@ final class DatacenterAssembler {
     private static final Map<String, String> RACK_COLUMNS = Map.of("name", "rack", "nodes", "nodes");
     private static final Map<String, String> NODE_COLUMNS = Map.of("name", "host", "rack", "rack");
 
-    /** The placeholder for a missing name. Cluster discovery uses the same one. */
+    /**
+     * The placeholder for a rack, datacenter, provider or region that the imported files do not name. The discovery of
+     * running clusters uses the same placeholder.
+     */
     private static final String UNKNOWN = "unknown";
 
     private final String subject;
@@ -118,8 +121,8 @@ final class DatacenterAssembler {
     }
 
     /**
-     * Returns the name of the row's datacenter. In tables the first spelling is used for all, because hand-written
-     * names vary in case. Tool output falls back to the region.
+     * Returns the name of the row's datacenter. In a hand-written table, names that differ only in case all resolve to
+     * the spelling that came first. A row from a tool's output that names no datacenter uses its region as the name.
      */
     private String resolveDatacenterName(FactRow row) {
         String name = row.getText(Column.DATACENTER);
@@ -139,8 +142,8 @@ final class DatacenterAssembler {
     }
 
     /**
-     * Builds the tree of each datacenter. If tool output lacks a provider or region, a question for the operator is
-     * noted.
+     * Builds the inventory syntax tree of each datacenter. If the data comes from a tool's output and lacks the
+     * provider or region, the import report asks the operator to supply it.
      */
     List<SourceItem> buildTrees(boolean fromTable) {
         Set<String> datacenterNames = nodes.drafts().stream()

@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
-/** Maps common names for environments, such as {@code prod} or {@code uat}, to the inventory's three environments. */
+/**
+ * Maps common names for deployment environments, such as {@code prod} or {@code uat}, to {@code production}, {@code
+ * staging} or {@code development}.
+ */
 public final class EnvironmentNames {
 
     private static final Map<String, String> ENVIRONMENT_BY_SYNONYM = indexSynonyms(Map.of(

@@ -77,7 +77,8 @@ public final class FactCollector {
     }
 
     /**
-     * Sets an inferred value and notes the reason, unless the row or the mapping already gives a value for the column.
+     * Sets a guessed value in the row and explains the guess in the import report. Does nothing if the row already has
+     * a value for the column, or if the operator's mapping file gives a default for it.
      */
     public void guessValue(FactRow row, Column column, String text, String reason) {
         if (row.getText(column).isEmpty() && mapping.findDefault(column).isEmpty() && !text.isBlank()) {
@@ -98,8 +99,8 @@ public final class FactCollector {
     }
 
     /**
-     * Returns the headers of the columns for which any row states a value. Labels are included in the form {@code
-     * label:app}.
+     * Returns the names of the columns for which at least one imported row has a stated, rather than guessed, value. A
+     * cluster label such as {@code app} is included as {@code label:app}.
      */
     public Set<String> listProvidedColumns() {
         Set<String> columns = Arrays.stream(Column.values())
@@ -121,7 +122,10 @@ public final class FactCollector {
         return Set.copyOf(clustersWithEnvironment);
     }
 
-    /** Summarizes the rows from {@code firstRow} on, as in {@code 3 entries with address, rack}. */
+    /**
+     * Summarizes, for the import report, how many rows were added from index {@code firstRow} on and which columns they
+     * fill, as in {@code 3 entries with address, rack}.
+     */
     public String summarizeRows(int firstRow) {
         List<FactRow> summarizedRows = rows.subList(firstRow, rows.size());
         String columns = Arrays.stream(Column.values())

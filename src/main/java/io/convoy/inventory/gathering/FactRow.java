@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The values that one location in a source gives for a node, or a group of identical nodes, and for their cluster. */
+/**
+ * The format-independent form of one imported table row, or of one entry in another tool's output. It holds values,
+ * keyed by {@code Column}, that describe a node or a group of identical nodes, and their cluster.
+ */
 public final class FactRow {
 
     private final SourceLocation location;

@@ -28,8 +28,8 @@ final class MergedFacts {
     }
 
     /**
-     * Tolerates conflicting values from now on. A key whose values conflict is taken to describe hosts rather than the
-     * cluster, and is dropped with a note.
+     * Stops reporting conflicting values as errors. From now on, a key for which rows give different values is assumed
+     * to describe individual hosts rather than the cluster; it is dropped, with a note in the import report.
      */
     void allowDifferences() {
         mayDiffer = true;

@@ -22,7 +22,10 @@ final class NodeAssembler {
     private final List<NodeDraft> nodes = new ArrayList<>();
     private final Map<String, NodeDraft> nodesByNameOrAddress = new HashMap<>();
 
-    /** A node being assembled. Its facts are keyed by column header. */
+    /**
+     * A node whose properties are still being merged from imported rows. The properties in {@code facts} are keyed by
+     * column name, such as {@code rack}.
+     */
     record NodeDraft(SourceLocation location, boolean fromTable, MergedFacts facts) {
 
         String getText(Column column) {
@@ -30,8 +33,8 @@ final class NodeAssembler {
         }
 
         /**
-         * Returns whether the row may describe this same node. Two rows of one table are always two nodes, so that a
-         * duplicate name is reported as an error.
+         * Returns whether a row with this node's name or address may be merged into it. Two rows of the same table are
+         * never merged, so that a duplicate node in a table is reported as an error.
          */
         private boolean canMergeWith(FactRow row) {
             return !fromTable

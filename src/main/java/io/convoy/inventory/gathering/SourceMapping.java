@@ -26,8 +26,8 @@ public record SourceMapping(Map<String, String> columns, Map<String, String> clu
     }
 
     /**
-     * Returns the column name, {@code label} or {@code ignore} to which the header is mapped; empty if it is not
-     * mapped.
+     * Returns what the operator's mapping file assigns to a table header: the name of an inventory column, {@code
+     * label} to import the column as a label, or {@code ignore} to skip it. Returns empty if the header is not mapped.
      */
     public Optional<String> findColumnTarget(String header) {
         return Optional.ofNullable(columns.get(header.strip().toLowerCase(Locale.ROOT)));

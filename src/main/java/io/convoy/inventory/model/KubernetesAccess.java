@@ -38,8 +38,8 @@ public record KubernetesAccess(
     }
 
     /**
-     * Returns the reference if it points to a file. A Kubernetes secret cannot hold the settings that are needed to
-     * reach Kubernetes.
+     * Returns the secret reference if it has the form {@code file:/path}, and rejects it otherwise. The settings that
+     * are needed to reach Kubernetes cannot themselves be read from a Kubernetes secret.
      */
     public static SecretReference requireFileReference(SecretReference reference) {
         if (!reference.value().startsWith("file:")) {
@@ -68,7 +68,10 @@ public record KubernetesAccess(
         return text;
     }
 
-    /** Returns whether both use the same kubeconfig, context and namespace. */
+    /**
+     * Returns whether this resource and the other one are reached with the same kubeconfig and context, and are in the
+     * same namespace.
+     */
     public boolean hasSameNamespaceAndContext(KubernetesAccess other) {
         return kubeconfig.equals(other.kubeconfig)
                 && context.equals(other.context)

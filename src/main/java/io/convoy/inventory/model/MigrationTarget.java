@@ -15,9 +15,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The {@code target} section of a cluster, which describes where and how it is to be migrated.
+ * The {@code target} section of a cluster's inventory entry, which describes where and how the cluster is to be
+ * migrated.
  *
- * @param strategy the planner's name, for example {@code cassandra-add-datacenter}
+ * @param strategy the name of the migration method, for example {@code cassandra-add-datacenter}
  * @param datacenters the datacenters to create; empty if the strategy needs none
  * @param cutover how the switch of the clients to the new nodes is requested and confirmed
  * @param throttle the bytes per second that each old broker or node may spend on copying; if empty, only its own limit
@@ -27,12 +28,12 @@ import java.util.stream.Stream;
  * @param zookeeperServers the new ensemble of a Kafka cluster that uses ZooKeeper; empty for all other clusters
  * @param access the connection settings of the new cluster, if the migration creates a second one; if empty, those of
  *     the source apply
- * @param clients the operator's statements about the clients; all but the quiet period are for Kafka only
+ * @param clients properties of the cluster's clients that only the operator can know
  * @param keyspaces the keyspaces that need non-default options; Cassandra only
  * @param mirrorWorkers the number of MirrorMaker processes, if the strategy mirrors; Kafka only
  * @param provisioning which provisioner creates the new nodes, and how they differ from the old ones
- * @param waivers the reason for each client, group or table that checks skip, keyed by a name such as {@code
- *     group:reports}
+ * @param waivers the clients, consumer groups and tables that the operator has exempted from safety checks; maps a name
+ *     such as {@code group:reports} to the reason
  */
 public record MigrationTarget(
         String strategy,
@@ -97,7 +98,7 @@ public record MigrationTarget(
                 ClientConstraints.UNKNOWN);
     }
 
-    /** Returns a copy of this target with different choices for its new nodes. */
+    /** Returns a copy of this target with a different provisioner, software version and settings for the new nodes. */
     public MigrationTarget withProvisioning(Provisioning newProvisioning) {
         return new MigrationTarget(
                 strategy,
@@ -114,7 +115,10 @@ public record MigrationTarget(
                 waivers);
     }
 
-    /** Returns a copy of this target with different waivers. */
+    /**
+     * Returns a copy of this target with different waivers, which exempt named clients, consumer groups or tables from
+     * safety checks.
+     */
     public MigrationTarget withWaivers(Map<String, String> newWaivers) {
         return new MigrationTarget(
                 strategy,
@@ -155,7 +159,8 @@ public record MigrationTarget(
      * The migration options for one keyspace of a Cassandra cluster.
      *
      * @param replicas the replication factor in each new datacenter; if empty, that of the old datacenter
-     * @param percent the percentage of the data that is compared; if empty, all of it
+     * @param percent the percentage of the data that is compared between the old and new datacenters to verify the
+     *     copy; if empty, all of it
      * @param first whether the keyspace is copied and compared before any other
      */
     public record KeyspaceOptions(String name, Optional<Integer> replicas, Optional<Integer> percent, boolean first) {
@@ -173,7 +178,10 @@ public record MigrationTarget(
     /** A datacenter to be created, with the name of the current datacenter that it replaces, if any. */
     public record TargetDatacenter(Datacenter datacenter, Optional<String> replaces) {}
 
-    /** The way in which the cutover is confirmed: by the webhook if there is one, or else by an operator at a gate. */
+    /**
+     * Defines who confirms that the clients have been switched to the new nodes: the webhook if there is one, or else
+     * an operator, for whose answer the run waits.
+     */
     public record Cutover(Optional<Webhook> webhook) {
 
         public static final Cutover GATE = new Cutover(Optional.empty());

@@ -7,7 +7,8 @@ import java.util.TreeMap;
 /**
  * The organisational attributes of a cluster.
  *
- * @param tier a free-form name by which waves and limits can select clusters; {@value #DEFAULT_TIER} by default
+ * @param tier a free-form category by which the migration schedule can select clusters, for example for a wave; {@value
+ *     #DEFAULT_TIER} by default
  * @param labels the labels, sorted by key
  */
 public record Ownership(Environment environment, String tier, Owner owner, Map<String, String> labels) {

@@ -19,12 +19,15 @@ public record Provisioning(Optional<String> provisioner, Optional<String> versio
 
     public static final Provisioning DEFAULT = new Provisioning(Optional.empty(), Optional.empty(), Map.of());
 
-    /** Marks the settings of a Kafka cluster that are meant for its new ZooKeeper servers. */
+    /**
+     * The key prefix that marks an entry of {@code settings} as meant for a Kafka cluster's new ZooKeeper servers
+     * rather than its brokers.
+     */
     public static final String ZOOKEEPER_PREFIX = "zoo.cfg/";
 
     /**
-     * Matches a secret reference in a value. Convoy never resolves it; the provisioner or the operator does so on the
-     * node.
+     * Matches a secret reference such as {@code ${env:NAME}} in a setting's value. Convoy passes it on unresolved; the
+     * tool or operator that creates the node resolves it there.
      */
     public static final Pattern SECRET_REFERENCE =
             Pattern.compile("\\$\\{(env:[A-Za-z_][A-Za-z0-9_]*|file:/[^}\\p{Cntrl}]+)}");
@@ -39,7 +42,10 @@ public record Provisioning(Optional<String> provisioner, Optional<String> versio
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
     }
 
-    /** Returns the choices in the cluster's target, or the defaults if it has no target. */
+    /**
+     * Returns the provisioner, version and settings that the cluster's migration target specifies for new nodes, or the
+     * defaults if the cluster has no target.
+     */
     public static Provisioning of(Cluster cluster) {
         return cluster.target().map(MigrationTarget::provisioning).orElse(DEFAULT);
     }
@@ -68,8 +74,9 @@ public record Provisioning(Optional<String> provisioner, Optional<String> versio
     }
 
     /**
-     * Returns the reference that replaces a secret of the source in a node order, for example {@code
-     * ${env:SSL_KEY_PASSWORD}} for {@code ssl.key.password}.
+     * Returns the environment variable reference that replaces a secret setting when the old nodes' configuration is
+     * copied into a request for new nodes. For example, {@code ssl.key.password} yields {@code
+     * ${env:SSL_KEY_PASSWORD}}.
      */
     public static String secretPlaceholder(String key) {
         return "${env:" + key.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_") + "}";

@@ -25,7 +25,10 @@ public final class ValueSyntax {
         return requireMatch(IDENTIFIER, text, "letters, digits and '.', '_', '-' inside, at most 128 characters");
     }
 
-    /** Validates a provider or region. These must be in lower case, because limits and holds compare them exactly. */
+    /**
+     * Validates a provider or region name. These must be in lower case, because scheduling rules that select clusters
+     * by provider or region compare them case-sensitively.
+     */
     static String requireLowerCaseIdentifier(String text) {
         return requireMatch(LOWER_CASE_IDENTIFIER, text, "a-z, 0-9 and '.', '_', '-' inside, at most 128 characters");
     }

@@ -19,9 +19,10 @@ final class ActiveMigrationCheck {
     private ActiveMigrationCheck() {}
 
     /**
-     * Rejects the import if it would remove or redirect a cluster that is in use.
+     * Rejects the import if it would remove a cluster that is being migrated, or change that cluster's nodes or
+     * migration target.
      *
-     * @param findUsage describes what a cluster is in use for; returns empty if it is not in use
+     * @param findUsage describes the activity, such as a run, that is using a cluster; returns empty if there is none
      */
     static void rejectIfInUse(ImportResult result, Function<ClusterName, Optional<String>> findUsage) {
         List<Problem> problems = new ArrayList<>();

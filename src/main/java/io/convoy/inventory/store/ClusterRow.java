@@ -29,7 +29,10 @@ class ClusterRow {
     @Column(nullable = false)
     String digest;
 
-    /** The document from before the cluster's last migration; null if it has not been migrated, or has a new target. */
+    /**
+     * The cluster's JSON document as it was before its last migration. It is null if the cluster has not been migrated,
+     * or if an import has since given it a new migration target.
+     */
     @Column(name = "moved_from")
     @Nullable
     String movedFrom;

@@ -38,7 +38,8 @@ record CompletedMigration(Cluster before, String strategy) {
     }
 
     /**
-     * Returns the cluster as it is after the migration, without a target.
+     * Returns the inventory entry that describes the cluster after the migration: the target's datacenters replace the
+     * retired ones, and the {@code target} section is gone.
      *
      * @param observedAddresses the addresses of the cluster's members, used if the inventory names no node addresses
      */
@@ -76,10 +77,11 @@ record CompletedMigration(Cluster before, String strategy) {
     }
 
     /**
-     * Recognises a file that was not updated after the migration: it has the old datacenters, and the same target or
-     * none.
+     * Detects an imported entry that was not updated after this migration: it still lists the old datacenters, and
+     * either the same migration target or none.
      *
-     * @return this migration with all other values taken from the file; empty if the file is not stale
+     * @return this migration, with the imported entry's other values (such as the owner) in its {@code before} cluster;
+     *     empty if the entry is not outdated
      */
     Optional<CompletedMigration> matchStaleImport(Cluster imported) {
         boolean hasOldDatacenters = imported.kind() == before.kind()
@@ -98,8 +100,8 @@ record CompletedMigration(Cluster before, String strategy) {
     }
 
     /**
-     * Returns whether the migration has retired the datacenter. A Kafka cluster always leaves one: its first, unless
-     * the target names another.
+     * Returns whether one of the migration's new datacenters has replaced this one. For Kafka, a new datacenter without
+     * a {@code replaces} setting replaces the cluster's first datacenter.
      */
     private boolean isRetired(Datacenter datacenter) {
         Optional<String> implicitlyReplaced = before.kind() == ClusterKind.KAFKA
@@ -156,8 +158,9 @@ record CompletedMigration(Cluster before, String strategy) {
     }
 
     /**
-     * Fills the target's missing access settings from the source. The new K8ssandraCluster has joined the old ring, so
-     * the same logins are valid. Its pods' addresses are looked up in Kubernetes.
+     * Completes the connection settings of a Cassandra cluster that has moved to Kubernetes with those from before the
+     * move. The old credentials remain valid, because the new K8ssandraCluster joined the old ring. The old contact
+     * points are not copied, because pod addresses are looked up in Kubernetes.
      */
     private Access completeWithOldLogins(Access targetAccess) {
         return before.access()

@@ -39,8 +39,8 @@ record FleetUpdate(
     }
 
     /**
-     * The part of a stored cluster that the comparison needs. The digest is the raw column value, which may be
-     * malformed.
+     * The name, fleet and document digest of a stored cluster, which suffice to tell whether an import changes it. The
+     * digest is the raw column value, which may be malformed.
      */
     record StoredDigest(ClusterName name, String fleet, String digest) {}
 

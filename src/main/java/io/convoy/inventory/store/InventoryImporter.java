@@ -59,10 +59,10 @@ public class InventoryImporter {
     }
 
     /**
-     * Returns what an import would do, without storing anything. Unlike a real import, it needs no confirmation for a
-     * large removal.
+     * Returns what an import would do, without storing anything. Unlike a real import, it does not require the caller
+     * to confirm the removal of many clusters.
      *
-     * @param fleetName the fleet's name for formats that cannot specify one, which is all but the native format;
+     * @param fleetName the fleet's name, used unless the file is in Convoy's own format, which contains the name;
      *     {@value Fleet#DEFAULT_NAME} if empty
      */
     @Transactional

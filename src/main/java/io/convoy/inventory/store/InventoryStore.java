@@ -34,7 +34,10 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
     private final ParsedClusterCache parseCache = new ParsedClusterCache();
     private volatile UnreadableCache unreadableCache = new UnreadableCache(-1, List.of());
 
-    /** The unreadable clusters of one inventory version. They are cached because health probes ask for them often. */
+    /**
+     * The stored clusters that cannot be parsed, with the value of the inventory's change counter at which they were
+     * found. They are cached because health probes ask for them often.
+     */
     private record UnreadableCache(long version, List<Unreadable> clusters) {}
 
     private record RawCluster(String name, String fleet, String document, String digest, Instant importedAt) {}
@@ -112,7 +115,8 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
     /** Returns a number that changes whenever a cluster is added, changed or removed. */
     @Transactional
     public long version() {
-        // With a result class, Hibernate caches a new plan at every call and then searches all of them at the next.
+        // Cast the result instead of passing a result class. With a result class, Hibernate would add a new entry to
+        // its query plan cache on every call, and search all those entries on the next.
         return (Long) getEntityManager()
                 .createNativeQuery("select version from inventory_version")
                 .getSingleResult();

@@ -22,9 +22,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Updates a cluster's inventory entry to its target when its migration has succeeded, and remembers the previous entry.
+ * Rewrites a cluster's inventory entry to describe its new nodes when its migration has succeeded, and keeps the
+ * previous entry.
  *
- * <p>The program continues to see the cluster as it was planned. Otherwise a wave that selects {@code provider=aws}
+ * <p>Waves continue to select the cluster by that previous entry. Otherwise a wave that selects {@code provider=aws}
  * would lose each cluster that has left AWS, along with its progress and its dependencies.
  */
 @ApplicationScoped
@@ -44,8 +45,9 @@ public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, S
     }
 
     /**
-     * Makes the stored cluster describe its new nodes. Call this before the transaction writes any audit entry, because
-     * an import locks the cluster table first and the audit record second.
+     * Rewrites the stored cluster to describe its new nodes after a successful migration. Call this before the
+     * transaction writes any audit entry: an import locks the cluster table first and the audit log second, and the
+     * opposite order could deadlock.
      *
      * @param observedAddresses the addresses of the cluster's members, used if the inventory names no node addresses
      */
@@ -73,7 +75,10 @@ public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, S
         audit.record(Actor.CONVOY, "inventory.moved", name.value(), Map.of("strategy", strategy));
     }
 
-    /** Returns the clusters, with each migrated one replaced by its state at planning time. */
+    /**
+     * Returns the clusters, with each one that has already been migrated given back the datacenters and migration
+     * target that it had before the migration.
+     */
     @Transactional
     public List<Cluster> asPlanned(List<Cluster> clusters) {
         Map<ClusterName, CompletedMigration> migrations = clusters.size() == 1
@@ -113,8 +118,8 @@ public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, S
     }
 
     /**
-     * Forgets the last migration of each cluster to which an import has given a new target. The cluster is about to
-     * migrate again, so the program must see its current state.
+     * Clears the saved pre-migration entry of each cluster to which an import has given a new migration target. The
+     * cluster is about to migrate again, so waves must now select it by its current entry.
      */
     void forgetMigrationsOfRetargeted(FleetUpdate update) {
         Set<ClusterName> migratedNames = findMigrations("").keySet();

@@ -14,7 +14,10 @@ public record RemovalPolicy(boolean requested, Optional<Integer> confirmedCount)
 
     public static final RemovalPolicy NONE = new RemovalPolicy(false, Optional.empty());
 
-    /** Removing more than one in this many clusters of a fleet needs a confirmation. */
+    /**
+     * The divisor of the fleet's size above which a removal needs confirmation: 10 means more than a tenth of the
+     * fleet's clusters.
+     */
     private static final int CONFIRMATION_DIVISOR = 10;
 
     /** Rejects the removal of more than a tenth of a fleet, unless the caller has confirmed the exact number. */

@@ -44,8 +44,9 @@ record StoredLayoutMerger(ClusterName cluster, Datacenter imported, Datacenter s
     }
 
     /**
-     * Returns the stored controllers if they use the same notation as the nodes and are not among the imported nodes.
-     * Some sources list controllers as if they were brokers.
+     * Returns the stored KRaft controllers if the imported datacenter can keep them. They must be described like the
+     * imported nodes, either by count or by name. They must also not appear among the imported nodes, because some
+     * sources list controllers as if they were brokers.
      */
     private Optional<NodeLayout> findReusableControllers(NodeLayout nodes) {
         return stored.controllers()
@@ -53,7 +54,10 @@ record StoredLayoutMerger(ClusterName cluster, Datacenter imported, Datacenter s
                 .filter(storedControllers -> !areControllersListedAsNodes());
     }
 
-    /** Restores the stored racks for nodes that are unchanged. The rack of a new node stays unknown. */
+    /**
+     * Fills in the racks of an import that names none, by copying them from the stored datacenter for nodes that are
+     * unchanged. The rack of a new node stays unknown.
+     */
     private NodeLayout restoreRacks() {
         if (imported.layout() instanceof NamedNodes named) {
             return new NamedNodes(named.nodes().stream().map(this::restoreRack).toList());

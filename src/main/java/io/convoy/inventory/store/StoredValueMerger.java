@@ -61,7 +61,8 @@ final class StoredValueMerger {
 
     private Cluster mergeCluster(Cluster imported, ClusterProfile profile) {
         Optional<MigrationTarget> target = imported.target().or(stored::target);
-        // Prefer the stored access as a whole, so that the contact points stay with their credentials.
+        // Keep the stored connection settings as a whole. Mixing them with imported ones could pair the stored
+        // credentials with other contact points.
         Optional<Access> access = stored.access().or(imported::access);
         List<Datacenter> datacenters = StoredLayoutMerger.mergeDatacenters(imported, stored);
         return imported.match(
@@ -84,15 +85,17 @@ final class StoredValueMerger {
     }
 
     /**
-     * Returns whether the source is a table with this column, so that an empty cell clears the stored value. A tool may
-     * report a value for one cluster and omit it for the next.
+     * Returns whether the import is a table that has this column, in which case an empty cell clears the stored value.
+     * Another tool's output never clears a value, because a tool may report it for one cluster and omit it for the
+     * next.
      */
     private boolean isProvidedByTable(String column) {
         return sourceKind == SourceKind.TABLE && providedColumns.contains(column);
     }
 
     /**
-     * Merges the ownership. An imported tier or environment that may be just a default does not replace the stored one.
+     * Merges the imported environment, tier, owner and labels with the stored ones. An imported tier or environment
+     * that may be just a default does not replace the stored one.
      */
     private Ownership mergeOwnership(Ownership imported) {
         boolean isTierDefaulted = imported.tier().equals(Ownership.DEFAULT_TIER) && !isProvidedByTable("tier");
@@ -107,7 +110,8 @@ final class StoredValueMerger {
                         .or(() -> isProvidedByTable("contact")
                                 ? Optional.empty()
                                 : stored.owner().contact()));
-        // Tools report "production" when no other environment was chosen.
+        // In a tool's output, "production" may be only the tool's default, so it must not replace the stored
+        // environment.
         boolean isEnvironmentDefaulted =
                 sourceKind == SourceKind.TOOL && imported.environment() == Environment.PRODUCTION;
         return new Ownership(

@@ -32,15 +32,24 @@ record CellCleaner(ProblemCollector problems) {
             "(?i)\\d{4}-\\d\\d-\\d\\d.*|\\d{1,2}([./-])\\d{1,2}\\1\\d{4}|\\d{1,2}/\\d{1,2}/\\d{2}|\\d{1,2}[. -]{1,2}\\p{L}{3,9}\\.?([ -]\\d{2,4})?"
                     + "|\\p{L}{3,9}[. -]{1,2}\\d{1,4}");
 
-    /** Replaces an invalid version, so that it is not also reported as missing. */
+    /**
+     * A dummy version that stands in for one that the spreadsheet turned into a date. That cell has already been
+     * reported, and the dummy avoids a second error about a missing version.
+     */
     private static final String PLACEHOLDER_VERSION = "0.0";
 
-    /** Marks a formula that has no cached result, because a program wrote it and no spreadsheet has evaluated it. */
+    /**
+     * The text that stands in for a formula cell without a cached result. This occurs when a program wrote the workbook
+     * and no spreadsheet application has evaluated it.
+     */
     static final String UNEVALUATED_FORMULA = "#NO_RESULT!";
 
     private static final int MAX_LENGTH = 40;
 
-    /** Returns the cell's text without invisible characters, text markers and surrounding whitespace. */
+    /**
+     * Returns the cell's text without invisible characters, surrounding whitespace, and the markers that force a
+     * spreadsheet to treat a value as text, as in {@code ="4.10"}.
+     */
     static String stripArtifacts(String cell) {
         String text = INVISIBLE_CHARACTERS
                 .matcher(NON_BREAKING_SPACES.matcher(cell).replaceAll(" "))
@@ -54,7 +63,10 @@ record CellCleaner(ProblemCollector problems) {
         return (marked.group(1) == null ? marked.group(2) : marked.group(1)).strip();
     }
 
-    /** Returns the cell's value; an empty string for a placeholder or a formula error. */
+    /**
+     * Returns the cell's value, or an empty string if it holds a placeholder such as {@code n/a} or a formula error
+     * such as {@code #REF!}.
+     */
     String readValue(SourceLocation location, String text) {
         if (text.length() > MAX_LENGTH) {
             return text;

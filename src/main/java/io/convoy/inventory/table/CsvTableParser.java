@@ -32,7 +32,10 @@ final class CsvTableParser {
     private static final int SAMPLE_COLUMNS = 500;
     private static final int KNOWN_COLUMN_SCORE = 1000;
 
-    /** The estimated memory of a line, excluding its text. {@link #CELL_BYTES} is the same for a cell. */
+    /**
+     * The estimated heap size in bytes of a parsed line, excluding its text. {@link #CELL_BYTES} is the corresponding
+     * estimate for a cell.
+     */
     private static final int LINE_BYTES = 200;
 
     private static final int CELL_BYTES = 80;
@@ -137,7 +140,10 @@ final class CsvTableParser {
                 .orElse(0);
     }
 
-    /** Removes separators and line breaks from quoted cells, so that they are not counted. */
+    /**
+     * Removes separator characters and line breaks from inside quoted cells, so that they do not distort the detection
+     * of the file's separator.
+     */
     private static String neutralizeQuotedCells(String text) {
         return QUOTED.matcher(text).replaceAll(cell -> cell.group(1).replaceAll("[^A-Za-z0-9_ -]", ""));
     }

@@ -16,7 +16,10 @@ final class MappingProposal {
 
     private MappingProposal() {}
 
-    /** Returns the advice to append to the problem summary; an empty string if all columns are already recognised. */
+    /**
+     * Returns a proposed mapping file, which assigns the table's unrecognised headers to inventory columns, as text to
+     * append to the import's error message. Returns an empty string if all headers are already recognised.
+     */
     static String propose(TableLine header, List<TableRow> rows, SourceMapping mapping) {
         Map<String, String> columns = new LinkedHashMap<>();
         Set<Column> assignedColumns = EnumSet.noneOf(Column.class);

@@ -89,8 +89,9 @@ final class RowReader {
     }
 
     /**
-     * Returns whether the row continues the previous cluster. With merged cells, only a cluster's first row names it.
-     * In a table of hosts, a row without a cluster belongs to none.
+     * Returns whether a row without a cluster name belongs to the previous row's cluster. This occurs when cells are
+     * merged vertically, so that only a cluster's first row has its name. It is never assumed in a table with one row
+     * per host.
      */
     private boolean continuesPreviousRow(FactRow facts) {
         return !header.hasHostRows()

@@ -26,7 +26,8 @@ final class SharedStringTable implements XmlFile.ElementHandler {
         switch (element) {
             case "si" -> current.setLength(0);
             case "t" -> inText = true;
-            // A phonetic guide for the preceding text, used in Japanese workbooks.
+            // An rPh element holds a pronunciation hint in Japanese workbooks. Its text is not part of the cell's
+            // value.
             case "rPh" -> inPhoneticRun = true;
             default -> {}
         }

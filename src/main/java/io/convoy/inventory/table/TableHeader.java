@@ -20,7 +20,10 @@ import java.util.Optional;
  */
 record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Integer> labels) {
 
-    /** The header prefix that forces a column to be read as a label. */
+    /**
+     * The header prefix that forces a column to be imported as a free-form cluster label, even if its name resembles a
+     * known column.
+     */
     private static final String LABEL_PREFIX = "label:";
 
     static TableHeader read(TableLine line, SourceMapping mapping, ProblemCollector problems) {
@@ -48,7 +51,9 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
         }
     }
 
-    /** Reports required columns that are missing, and labels that look like misspelled columns. */
+    /**
+     * Reports required columns that are missing, and unrecognised headers that look like misspellings of known columns.
+     */
     void checkColumns(SourceMapping mapping, ProblemCollector problems) {
         Column.REQUIRED.stream()
                 .filter(column -> !columns.containsKey(column))
@@ -78,8 +83,8 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
     }
 
     /**
-     * Reports a mapped header that the table lacks, but only if the table has a very similar one. Otherwise the entry
-     * may be meant for another table.
+     * Handles a header that the operator's mapping file names but this table lacks. It is reported as a typo only if
+     * the table has a very similar header; otherwise the mapping entry may be meant for another table.
      */
     private void reportMisspelledMapping(String mappedHeader, SourceMapping mapping, ProblemCollector problems) {
         List<String> unmappedHeaders = line.cells().stream()
@@ -107,8 +112,8 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
     }
 
     /**
-     * Reports a label that is probably a misspelled column. If the environment column went unnoticed, a staging cluster
-     * would be treated as production.
+     * Reports an unrecognised header that is probably a misspelling of a known column, instead of importing it as a
+     * label. A misspelled {@code environment} column, for example, would make staging clusters default to production.
      */
     void reportLikelyTypo(String label, Column intended, ProblemCollector problems) {
         if (!label.startsWith(LABEL_PREFIX)) {

@@ -19,7 +19,10 @@ record TableLayout(TableLine header, List<TableLine> titles, List<TableLine> bod
     private static final int SAMPLE_LINES = 40;
     private static final int MAX_COLUMNS = 1000;
 
-    /** The number of recognised column names that make a line a header. A single one may occur in any title. */
+    /**
+     * The minimum number of recognised column names in a line that is taken as the table's header. One is not enough,
+     * because a title above the table may contain such a word.
+     */
     private static final int MIN_KNOWN_COLUMNS = 2;
 
     static TableLayout detect(List<TableLine> lines, SourceMapping mapping, ProblemCollector problems) {
@@ -82,8 +85,8 @@ record TableLayout(TableLine header, List<TableLine> titles, List<TableLine> bod
     }
 
     /**
-     * Returns whether the line above fills empty cells of the header, which is how vertically merged header cells are
-     * exported.
+     * Returns whether the line directly above the header is part of it, because it has text where the header's cells
+     * are empty. Spreadsheets export vertically merged header cells that way.
      */
     private static boolean isGroupHeader(TableLine lineAbove, TableLine header) {
         boolean adjacent = lineAbove.number() + 1 == header.number() && lineAbove.countFilledCells() > 1;

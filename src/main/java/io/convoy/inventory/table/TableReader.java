@@ -11,7 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Reads tables that have one row for each group of identical nodes, or for each host. */
+/**
+ * Imports clusters from CSV and XLSX tables, in which each row describes either one host or a group of identical nodes.
+ */
 public final class TableReader {
 
     private final FactCollector collector;
@@ -132,8 +134,8 @@ public final class TableReader {
     }
 
     /**
-     * Skips a row with one filled cell if it looks like a note, a heading or a total. Any other single word may be an
-     * incomplete cluster row and is reported.
+     * Skips a row with only one filled cell if that cell looks like a note, an environment heading or a total. Any
+     * other single word is reported as an error, because it may be a cluster whose other cells are missing.
      */
     private void skipSingleCellRow(String cellText, String environment, SourceLocation location) {
         if (cellText.contains(" ") || !environment.isEmpty() || TotalRowDetector.isTotalLabel(cellText)) {
@@ -171,8 +173,9 @@ public final class TableReader {
     }
 
     /**
-     * Reports a label column whose values are all environments. If it went unnoticed, a staging cluster would be
-     * treated as production.
+     * Reports an unrecognised column whose values are all environment names, such as {@code prod} or {@code staging}.
+     * If it were imported as a mere label, the clusters would have no environment, and staging clusters would default
+     * to production.
      */
     private void checkEnvironment(TableHeader header, List<TableRow> rows) {
         if (header.columns().containsKey(Column.ENVIRONMENT)) {

@@ -4,9 +4,11 @@ import io.convoy.inventory.file.SourceLocation;
 import java.util.List;
 
 /**
- * A data row, with as many cells as the header. A cell's location is its line and its spreadsheet column number.
+ * A data row of an imported table, with as many cells as the header. A cell is located by its line and its spreadsheet
+ * column number.
  *
- * @param environment the environment named by a heading above the row; empty if there is none
+ * @param environment the deployment environment, such as staging, that a heading above the row or the sheet's name
+ *     indicates; empty if there is none
  */
 record TableRow(SourceLocation location, List<String> cells, String environment) {
 

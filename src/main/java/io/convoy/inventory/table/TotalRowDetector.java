@@ -21,8 +21,8 @@ final class TotalRowDetector {
     private TotalRowDetector() {}
 
     /**
-     * Returns whether a row sums up others: it names neither a version nor a location, and it either has a total label
-     * or contains only amounts.
+     * Returns whether a row is a spreadsheet total rather than a cluster. Such a row names no version, datacenter,
+     * region, rack or host. In addition it either has a label such as "Total", or contains only numbers and sizes.
      */
     static boolean isTotalRow(FactRow facts, TableRow row) {
         boolean hasNoVersionOrLocation =

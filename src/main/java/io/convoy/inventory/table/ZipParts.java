@@ -24,7 +24,10 @@ record ZipParts(Map<String, byte[]> parts) {
     private static final int SAMPLE_BYTES = 1 << 16;
     private static final int BUFFER_SIZE = 1 << 14;
 
-    /** Recognises a workbook by the names of its first entries, which a ZIP archive stores uncompressed. */
+    /**
+     * Returns whether the file is an XLSX workbook. It searches the start of the file for typical entry names, which is
+     * possible without unpacking because ZIP does not compress names.
+     */
     static boolean isWorkbook(byte[] file) {
         String head = new String(file, 0, Math.min(file.length, SAMPLE_BYTES), StandardCharsets.ISO_8859_1);
         return head.startsWith("PK\u0003\u0004")

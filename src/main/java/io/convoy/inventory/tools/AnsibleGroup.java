@@ -51,8 +51,9 @@ final class AnsibleGroup {
     }
 
     /**
-     * Stores a variable if it corresponds to an inventory column, as {@code kafka_version} and {@code rack} do. Jinja
-     * expressions are skipped, because their values are not known yet.
+     * Adds an Ansible variable to {@code target} if its name matches a property of Convoy's inventory, as {@code
+     * kafka_version} and {@code rack} do. Values with Jinja expressions are skipped, because Convoy cannot evaluate
+     * them.
      */
     static void putIfRecognised(String variable, Scalar value, Map<Column, Scalar> target) {
         if (value.text().contains("{{")) {

@@ -25,7 +25,10 @@ final class AnsibleVariablesReader implements DocumentFormatReader {
 
     private static final String RACK = "broker.rack";
 
-    /** Returns whether the text is a variables file, which has to be read before the hosts. */
+    /**
+     * Returns whether the text looks like an Ansible {@code group_vars} or {@code host_vars} file. Such a file must be
+     * read before the Ansible inventory that lists the hosts.
+     */
     static boolean isVariablesFile(String text) {
         return VARIABLE.matcher(text).find() && !HOSTS.matcher(text).find();
     }
@@ -51,8 +54,8 @@ final class AnsibleVariablesReader implements DocumentFormatReader {
     }
 
     /**
-     * Returns the scalar variables by name, including those nested under {@code tags} or {@code placement}, and a
-     * nested {@code broker.rack}.
+     * Returns the scalar Ansible variables by name. Variables nested under {@code tags} or {@code placement} are
+     * included, and so is a {@code broker.rack} entry nested under any variable.
      */
     static Map<String, Scalar> flattenVariables(DocumentNode variables) {
         Map<String, Scalar> values = new LinkedHashMap<>();

@@ -59,7 +59,8 @@ final class AnsibleYamlReader implements DocumentFormatReader {
                     .addParent(group));
             pending.content().get("children").entries().forEach((name, child) -> {
                 hosts.getOrCreateGroup(name).addParent(group);
-                // Visit each group only once, because an alias may refer to the same group from many places.
+                // Read each group definition only once, because YAML aliases may refer to the same definition from many
+                // places.
                 if (visited.add(name + " " + child.location().line() + ":"
                         + child.location().column())) {
                     queue.add(new PendingGroup(name, child));

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A virtual machine as its cloud provider describes it. Only its name and tags can show whether it is a node, and of
- * which cluster.
+ * A virtual machine as its cloud provider describes it. Whether it is a Cassandra or Kafka node, and of which cluster,
+ * can only be inferred from its name and tags.
  *
  * @param name the machine's own name; if it is empty, the {@code Name} tag is used
  * @param module the Terraform module that created the machine, whose name may indicate the environment

@@ -13,13 +13,16 @@ import java.util.Set;
 /** The readers for all supported external formats. A format is recognised by a file's content, not by its name. */
 public final class ExternalFormats {
 
-    /** The readers for command output, which is distinctive enough to be tried first. */
+    /**
+     * The readers for the output of {@code nodetool} and {@code kafka-topics}. Format detection tries them first,
+     * because this output is unlikely to be mistaken for another format.
+     */
     private static final List<TextFormatReader> COMMAND_OUTPUT_READERS =
             List.of(new NodetoolOutputReader(), new TopicDescriptionReader());
 
     /**
-     * The readers for simple line-based formats. They are tried late, because a YAML document may contain similar
-     * lines.
+     * The readers for line-based configuration files. Format detection tries them after YAML and JSON, because a YAML
+     * document may contain lines that look like these formats.
      */
     private static final List<TextFormatReader> CONFIG_FILE_READERS =
             List.of(new ServerPropertiesReader(), new AnsibleIniReader());
@@ -38,7 +41,10 @@ public final class ExternalFormats {
 
     private ExternalFormats() {}
 
-    /** Returns whether the text holds variables for hosts that another file lists. It must be read before that file. */
+    /**
+     * Returns whether the text is an Ansible variables file. It must be read before the Ansible inventory that lists
+     * the hosts to which the variables apply.
+     */
     public static boolean isHostVariablesFile(String text) {
         return AnsibleVariablesReader.isVariablesFile(text);
     }

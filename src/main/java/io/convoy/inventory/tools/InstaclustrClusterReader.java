@@ -90,7 +90,8 @@ final class InstaclustrClusterReader implements DocumentFormatReader {
     }
 
     /**
-     * Returns the first bundle, which names the cluster's software in the older formats. Further bundles are add-ons.
+     * Returns the cluster's first "bundle", which is how Instaclustr's older formats name the software (Cassandra or
+     * Kafka) and its version. Any further bundles are add-ons.
      */
     private static DocumentNode findPrimaryBundle(DocumentNode cluster) {
         return cluster.get("bundle", "bundles").elements().stream().findFirst().orElseGet(() -> cluster.get("bundle"));

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param spec the datacenter's definition
  * @param status the part of the document that lists the running nodes; the same as {@code spec} if there is no separate
  *     one
- * @param cluster the enclosing cluster; the first API version and the first Terraform resources describe the only
- *     datacenter directly in it
+ * @param cluster the enclosing cluster's definition; in Instaclustr's first API version and first Terraform resources,
+ *     it directly contains the settings of the cluster's only datacenter
  */
 record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNode cluster) {
 
@@ -56,7 +56,8 @@ record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNod
     private void fillDatacenterColumns(FactRow row) {
         DocumentNode provider = spec.get("cloudProvider", "cloud_provider", "provider", "cluster_provider");
         String name = spec.equals(cluster) ? "" : spec.get("name", "cdcName").text();
-        // The older formats name a datacenter after its region, or give the region in place of the datacenter.
+        // Instaclustr's older formats may have no region field. The region is then the value of data_centre, or the
+        // datacenter's name.
         String region = spec.get("region", "data_centre").text();
         row.with(
                         Column.PROVIDER,

@@ -24,7 +24,10 @@ final class MskClusterReader implements DocumentFormatReader {
         return document.has("ClusterInfo", "ClusterInfoList") || isBareCluster(document);
     }
 
-    /** Returns whether the document is a cluster without the response's wrapper, as {@code --query} produces. */
+    /**
+     * Returns whether the document is a cluster object without the surrounding {@code ClusterInfo} element, as the AWS
+     * CLI prints it with {@code --query}.
+     */
     private static boolean isBareCluster(DocumentNode document) {
         return document.has("ClusterArn") && document.has("ClusterName");
     }

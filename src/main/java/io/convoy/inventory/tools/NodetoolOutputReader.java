@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Reads the output of {@code nodetool status}, {@code describecluster}, {@code info} and {@code version}, in one file
- * or in several. A ring belongs to the cluster that was last named before it.
+ * or in several. The output of {@code status} does not name its cluster, so its nodes are assigned to the cluster that
+ * the nearest preceding {@code describecluster} output names.
  */
 final class NodetoolOutputReader implements TextFormatReader {
 
@@ -99,8 +100,8 @@ final class NodetoolOutputReader implements TextFormatReader {
         }
 
         /**
-         * Adds the oldest version seen for the current cluster. During an upgrade there are several, and the oldest
-         * limits what the cluster can do.
+         * Records the oldest Cassandra version that the output lists as the current cluster's version. During an
+         * upgrade the nodes run several versions, and the oldest limits what the cluster can do.
          */
         private void finishCluster() {
             oldestVersionRow.ifPresent(collector::add);
@@ -121,7 +122,8 @@ final class NodetoolOutputReader implements TextFormatReader {
                     .with(Column.RACK, node.group(5))
                     .with(Column.LOAD, normalizeLoad(node.group(3), String.valueOf(node.group(4))));
             Regions.inferProviderAndRegion(datacenter, row);
-            // Ec2Snitch omits a region's "-1" from the datacenter's name. The digit is at the start of the rack's name.
+            // Ec2Snitch names region us-east-1 "us-east" and its zones "1a", "1b" and so on. Take the missing digit
+            // from the rack's name to restore the region.
             if (provider.equals("aws") && node.group(5).matches("\\d[a-z]")) {
                 Regions.inferProviderAndRegion(datacenter + "-" + node.group(5).charAt(0), row);
             }

@@ -79,7 +79,10 @@ final class StrimziResourceReader implements DocumentFormatReader {
                 .toList();
     }
 
-    /** Adds a label with the listener's name, as the running brokers spell it, and its security protocol. */
+    /**
+     * Adds a cluster label that records a listener's security protocol. The label's key contains the listener's name in
+     * the form in which Strimzi configures it on the brokers, such as {@code PLAIN-9092}.
+     */
     private static void addListenerLabel(DocumentNode listener, FactRow row) {
         String name = listener.get("name").text().toUpperCase(Locale.ROOT) + "-"
                 + listener.get("port").text();

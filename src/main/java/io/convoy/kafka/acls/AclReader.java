@@ -36,10 +36,16 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Reads what Convoy's login may see and do in a cluster. It changes nothing. */
+/**
+ * Determines which topics Convoy's Kafka user can see in a cluster, and which operations the ACLs allow it. It changes
+ * nothing in the cluster.
+ */
 public final class AclReader {
 
-    /** A topic name that no ACL is expected to match, so that describing it reveals the authorizer's default. */
+    /**
+     * A topic name that no specific ACL is expected to match. Describing it shows whether Convoy's Kafka user may see
+     * arbitrary topics.
+     */
     private static final String PROBE_TOPIC = "convoy-visibility-probe";
 
     private static final String WILDCARD = "*";
@@ -58,16 +64,21 @@ public final class AclReader {
         this.awaiter = awaiter;
     }
 
-    /** Reads the log directories of all live brokers. */
+    /**
+     * Finds the topics that ACLs hide from Convoy's Kafka user, by comparing the topic listing with the log directories
+     * of all live brokers.
+     */
     public TopicVisibility readVisibility() {
         Set<Integer> liveBrokers = listLiveBrokers();
         return readVisibility(liveBrokers, liveBrokers, Set.of());
     }
 
     /**
-     * Reads the log directories of the given brokers. A broker that is down is reported as unread.
+     * Finds the topics that ACLs hide from Convoy's Kafka user, by comparing the topic listing with the log directories
+     * of the given brokers. A broker that is down is reported as not read.
      *
-     * @param previouslyHidden topics that were hidden earlier; they count as hidden until the login may describe them
+     * @param previouslyHidden topics that an earlier call found to be hidden; they are checked again even if no log
+     *     directory shows them now
      */
     public TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> previouslyHidden) {
         return readVisibility(brokers, listLiveBrokers(), previouslyHidden);
@@ -83,7 +94,7 @@ public final class AclReader {
         return new TopicVisibility(brokers, findDenied(unlisted), findDeniedPatterns(listed));
     }
 
-    /** Reads the operations that the login may perform on the cluster and on each listed topic. */
+    /** Reads the operations that Convoy's Kafka user may perform on the cluster and on each topic that it can list. */
     public LoginRights readRights() {
         Set<AclOperation> onCluster = awaiter.await(
                 admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true))
@@ -148,8 +159,9 @@ public final class AclReader {
     }
 
     /**
-     * Finds the ACL patterns whose topics the login may not describe. Kafka denies a forbidden name whether or not the
-     * topic exists, so one probe name per pattern is enough.
+     * Returns the topic patterns from the cluster's ACLs, and the wildcard, whose topics Convoy's Kafka user may not
+     * describe. Each pattern is tested by describing one matching name. That topic need not exist, because Kafka checks
+     * the authorization first.
      */
     private Set<String> findDeniedPatterns(Set<String> listed) {
         KafkaFuture<Collection<AclBinding>> acls =
@@ -161,7 +173,8 @@ public final class AclReader {
                         || cause instanceof UnknownServerException
                         || cause instanceof UnsupportedVersionException);
         if (error.isPresent()) {
-            // An authorizer that cannot list its rules may hide any topic.
+            // If security is disabled, no topic is hidden. Any other error means that the authorizer cannot list its
+            // ACLs, so any topic may be hidden.
             return error.get() instanceof SecurityDisabledException ? Set.of() : Set.of(WILDCARD);
         }
         Map<String, String> patternByProbe = new HashMap<>(Map.of(PROBE_TOPIC, WILDCARD));

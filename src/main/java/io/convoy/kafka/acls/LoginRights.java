@@ -16,21 +16,23 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
 
 /**
- * The operations that Convoy's login may perform in the source cluster, and their comparison with what a strategy
- * needs.
+ * The operations that Convoy's Kafka user may perform in the source cluster, with checks that they suffice for a
+ * migration.
  *
- * <p>Describe and DescribeConfigs on the cluster, and Describe on every group, are not compared: without them the
- * cluster cannot be observed at all, and that error names the resource.
+ * <p>Describe and DescribeConfigs on the cluster, and Describe on every group, are not checked here: without them,
+ * reading the cluster has already failed with an error that names the resource.
  *
  * @param onCluster the operations allowed on the cluster; empty if the brokers do not report authorized operations
  * @param onTopics the operations allowed on each listed topic for which the brokers report them
+ * @param visibility the topics that ACLs hide from this user
  */
 public record LoginRights(
         Optional<Set<AclOperation>> onCluster, Map<String, Set<AclOperation>> onTopics, TopicVisibility visibility) {
 
     /**
-     * The remedy for missing rights. It warns against new ACLs, because one on {@code Topic:*} would end every other
-     * client's open access to the topics that have no ACL yet.
+     * The advice that operators get when Convoy's Kafka user lacks a right. It warns against adding ACLs to resources
+     * that have none: with {@code allow.everyone.if.no.acl.found=true}, an ACL on {@code Topic:*} would lock all other
+     * clients out of the topics that were open to everyone.
      */
     public static final String HOW_TO_GRANT =
             "Make Convoy's login a super user, or grant it the ACLs in docs/kafka-guards.md."
@@ -40,7 +42,10 @@ public record LoginRights(
         onTopics = Map.copyOf(onTopics);
     }
 
-    /** Lists the missing rights for a migration within one cluster. */
+    /**
+     * Lists the rights that Convoy's Kafka user lacks for a migration in which new brokers join the existing cluster
+     * and partitions are reassigned to them.
+     */
     public List<Finding> checkSharedCluster(Cluster cluster) {
         List<Finding> findings = checkVisibility();
         Stream.of(AclOperation.ALTER, AclOperation.ALTER_CONFIGS)
@@ -62,7 +67,9 @@ public record LoginRights(
         return findings;
     }
 
-    /** Lists the missing rights in the source for a migration to a second cluster. */
+    /**
+     * Lists the rights that Convoy's Kafka user lacks in the source cluster for a migration to a separate new cluster.
+     */
     public List<Finding> checkTwoClusters() {
         List<Finding> findings = checkVisibility();
         checkTopics(

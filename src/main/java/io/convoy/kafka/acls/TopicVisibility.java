@@ -14,14 +14,14 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Compares the topics that Convoy's login can list with two other sources: the brokers' log directories and the ACLs.
+ * The topics that ACLs hide from Convoy's Kafka user, and that a migration would therefore miss.
  *
- * <p>Kafka leaves a topic out of every listing, without an error, if the login may not describe it. Its log directories
- * are still reported. Describing the topic by name distinguishes it from a deleted topic, which fails with a different
- * error.
+ * <p>Kafka silently leaves a topic out of every listing if the user may not describe it, but still reports its
+ * partitions in the brokers' log directories. Describing such a topic by name fails with an authorization error, which
+ * distinguishes it from a deleted topic.
  *
  * @param brokers the log directories of the brokers that were asked
- * @param hidden topics that were found in a log directory and that the login may not describe
+ * @param hidden topics that were found in a log directory and that the user may not describe
  * @param deniedPatterns names under which a topic would be hidden, whether or not one exists; a prefix ends with {@code
  *     *}
  */
@@ -46,7 +46,10 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
         }
     }
 
-    /** Returns a data-loss objection for each hidden topic. */
+    /**
+     * Returns a possible data loss, which blocks the step, for each topic that ACLs hide from Convoy's Kafka user. Such
+     * a topic has been neither moved nor checked.
+     */
     public List<StepObjection> listHiddenTopics() {
         return hidden.stream()
                 .map(topic -> StepObjection.loss(
@@ -58,8 +61,9 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
     }
 
     /**
-     * Returns a data-loss objection for each hidden topic. If a broker could not be read, each denied pattern gets one
-     * too, because an empty listing then proves nothing.
+     * Returns a possible data loss, which blocks the step, for each topic that ACLs hide from Convoy's Kafka user. If
+     * not all brokers' log directories could be read, further hidden topics may exist, so one is also returned for each
+     * topic name pattern that the user may not describe.
      */
     public List<StepObjection> listLosses(int expectedBrokers) {
         List<StepObjection> losses = new ArrayList<>(listHiddenTopics());
@@ -86,7 +90,10 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
         return bytes;
     }
 
-    /** States the result in one sentence for a step's evidence. */
+    /**
+     * Returns one sentence for the run's report, which names the hidden topics and the brokers whose log directories
+     * were and were not read.
+     */
     public String describe() {
         List<Integer> unread = listUnreadBrokers();
         List<Integer> read = brokers.stream()

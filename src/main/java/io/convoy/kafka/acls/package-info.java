@@ -1,5 +1,6 @@
 /**
- * Finds out what a cluster's ACLs hide from Convoy's login or deny to it. The entry point is {@link TopicVisibility}.
+ * Determines which topics a cluster's ACLs hide from Convoy's Kafka user, and which operations they deny to it. The
+ * entry point is {@link TopicVisibility}.
  */
 @NullMarked
 package io.convoy.kafka.acls;

@@ -24,7 +24,10 @@ import java.util.TreeMap;
 @Singleton
 public class AwaitNewClusterHandler implements StatelessHandler<FoundCluster> {
 
-    /** The settings for which plans of earlier releases chose their own values without recording them in this step. */
+    /**
+     * The broker settings that earlier Convoy releases set on a new cluster without storing their values in this step.
+     * For a plan from such a release, the new brokers' actual values are accepted as the planned ones.
+     */
     private static final Set<String> KEYS_SET_BY_EARLIER_RELEASES = Set.of(
             "auto.create.topics.enable",
             "default.replication.factor",

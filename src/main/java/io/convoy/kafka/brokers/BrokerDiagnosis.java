@@ -81,7 +81,8 @@ record BrokerDiagnosis(KafkaView view) {
     }
 
     /**
-     * Returns the brokers that have replicas but are not alive. The cluster does not know to which nodes they belong.
+     * Returns the ids of the brokers that have replicas but are not alive. Kafka reports no address for a broker that
+     * is down, so these ids cannot be matched to inventory nodes.
      */
     private Set<BrokerId> findDownReplicaHolders() {
         Set<BrokerId> holders = view.partitions().stream()

@@ -26,12 +26,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Prevents the retirement of a broker that has a replica, or of a controller that is a voter. Replicas that arrived on
- * such brokers after they were drained, for example during the cutover, are moved away as often as needed.
+ * Prevents a step from deleting a broker that still has a replica, or a controller that is still a quorum voter. If new
+ * replicas land on a broker after it was drained, for example because a topic is created, they are moved away again.
  *
- * <p>If the cluster survives the migration, the plan has broker ids for its nodes. Plans of earlier releases do not,
- * and are recognised by having moved partitions. A cluster that is retired as a whole has no ids in the plan and is not
- * checked, because all its data was consumed or copied before.
+ * <p>These checks apply only if the cluster outlives the deleted nodes. That is assumed if the plan has broker ids for
+ * the nodes or, for plans from earlier Convoy releases, if the run has reassigned partitions. A cluster that is deleted
+ * as a whole is not checked, because all its data was consumed or copied to another cluster before.
  */
 @Singleton
 public final class BrokerMembership implements NodeMembershipCheck {
@@ -125,8 +125,9 @@ public final class BrokerMembership implements NodeMembershipCheck {
     }
 
     /**
-     * Explains why a node may still hold replicas: it is down and the plan has no broker id for it, while brokers with
-     * replicas are down too. Returns empty if there is no such node.
+     * Returns a message if one of the nodes to be deleted may still hold replicas; empty otherwise. That is the case if
+     * the node is down and its broker id is unknown, while the cluster has replicas on brokers that are down: the node
+     * may be one of those brokers.
      */
     static Optional<String> describeUnidentifiedNode(
             List<PlannedNode> nodes, LiveBrokers liveBrokers, Map<BrokerId, Long> replicas) {

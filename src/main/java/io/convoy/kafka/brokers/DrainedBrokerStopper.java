@@ -26,8 +26,8 @@ record DrainedBrokerStopper(ProvisionerSelector provisioners) {
     private static final Duration OPERATOR_POLL_DELAY = Duration.ofSeconds(2);
 
     /**
-     * Asks the provisioner to stop the brokers that the cluster still considers alive. Returns the outcome to report,
-     * or empty if there are none.
+     * Asks the provisioner, which manages the brokers' machines, to stop the given running brokers. Returns the step's
+     * outcome for this poll (wait, retry or ask the operator), or empty if no broker is left to stop.
      */
     Optional<Outcome> stopBrokers(Cluster cluster, List<NodeOrder> runningBrokers) {
         List<String> details = new ArrayList<>();

@@ -22,8 +22,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The brokers that may be alive, and the controllers that should vote, at one position in a plan. It is used to detect
- * drift and performs no I/O.
+ * The brokers that may be alive, and the controllers that should be voters, given how far a run has progressed through
+ * its plan. Comparing them with the live cluster reveals changes that the plan does not explain. This class performs no
+ * I/O.
  *
  * <p>The brokers found at planning time are expected in their racks until they are unregistered. The new brokers are
  * expected once provisioning has begun. A missing broker may just be down and is not a difference. Voters are compared
@@ -61,7 +62,10 @@ final class ExpectedBrokers {
                         .toList());
     }
 
-    /** Returns whether the controller's node has been retired, in which case it was removed from the voters first. */
+    /**
+     * Returns whether a completed step has deleted this controller's node. Such a controller is no longer expected to
+     * vote, because that step removes it from the quorum first.
+     */
     private static boolean isDeleted(int voter, Position position) {
         return position.completedSteps(RetireNodes.class)
                 .flatMap(retire -> retire.nodes().stream())

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Detects drift during a shared-cluster migration by comparing the live brokers, voters and replicas with what the plan
- * expects.
+ * Detects unplanned changes to a Kafka cluster that is being migrated by adding new brokers to it and reassigning its
+ * partitions. It compares the live brokers, voters and replicas with what the plan expects at the run's current step.
  */
 @Singleton
 public final class KafkaChangeProbe implements DriftProbe {

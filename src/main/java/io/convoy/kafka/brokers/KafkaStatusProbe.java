@@ -59,8 +59,9 @@ final class KafkaStatusProbe implements StatusProbe {
     }
 
     /**
-     * Reads the cluster in one datacenter, or records the failure and returns empty. In a two-cluster migration, one
-     * side may not exist yet or may already be deleted.
+     * Reads the Kafka cluster in the given datacenter; if it is unreachable, adds the error to {@code failures} and
+     * returns empty. When data is migrated to a separate cluster, the new cluster may not exist yet, or the old one may
+     * already be deleted.
      */
     private Optional<BrokerDiagnosis> tryDiagnose(Cluster cluster, Datacenter datacenter, List<String> failures) {
         try {

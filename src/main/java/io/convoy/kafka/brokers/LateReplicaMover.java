@@ -46,8 +46,8 @@ record LateReplicaMover(MovePartitionsHandler moveHandler) {
     }
 
     /**
-     * Returns the brokers that remain in the cluster. One that is down but has replicas is included: the reassignment
-     * waits for it, and eventually continues without it.
+     * Returns the brokers that stay in the cluster, to which replicas may be moved. A broker that is down but has
+     * replicas is included; the reassignment waits for it to return, and eventually continues without it.
      */
     static List<Integer> listRemainingBrokers(
             Collection<Integer> leavingIds, LiveBrokers liveBrokers, Set<BrokerId> replicaHolders) {

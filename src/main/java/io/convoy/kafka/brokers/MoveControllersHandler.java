@@ -67,8 +67,8 @@ public class MoveControllersHandler implements StatelessHandler<MoveControllers>
         }
         if (surplusVoter.isPresent()) {
             liveCluster.removeVoter(surplusVoter.get());
-            // After the leader is removed, there is briefly none. A broker may then forward a request to the old
-            // leader, which never replies, so wait longer.
+            // Wait longer if the removed voter was the quorum's leader. Until a new leader is elected, a broker may
+            // forward requests to the old one, which never replies.
             return Outcome.waiting(
                     "Controller " + surplusVoter.get().id() + " gives up its vote",
                     surplusVoter.get().id() == quorum.leader() ? SLOW_POLL_DELAY : POLL_DELAY);

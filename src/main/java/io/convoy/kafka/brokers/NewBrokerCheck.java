@@ -31,7 +31,10 @@ record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String
         return brokers.stream().map(broker -> new BrokerId(broker.id())).toList();
     }
 
-    /** Returns a waiting outcome while a broker is not registered. */
+    /**
+     * Returns an outcome that makes the step wait if any new broker has not joined the cluster yet; empty once all
+     * have.
+     */
     Optional<Outcome> awaitRegistration(LiveBrokers liveBrokers) {
         List<PlannedBroker> missing = brokers.stream()
                 .filter(broker -> liveBrokers.findBroker(broker.id()).isEmpty())
@@ -44,7 +47,10 @@ record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String
                         POLL_DELAY));
     }
 
-    /** Compares the new brokers with the old broker that has the lowest id, as the plan did. */
+    /**
+     * Compares the new brokers' settings with the planned ones and with those of the old broker that has the lowest id.
+     * The planner used the same rule to pick the broker whose settings it copied.
+     */
     Outcome compareSettings(
             Cluster cluster,
             String clusterId,

@@ -16,12 +16,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Removes controllers that are about to be deleted from the quorum's voters, one at a time and the active controller
- * last.
+ * Removes controllers that are about to be deleted from the KRaft quorum's voters, one at a time and the active
+ * controller last.
  *
  * <p>Each controller is stopped first, keeping its disk, and is removed afterwards. A running one would rejoin if
- * {@code controller.quorum.auto.join.enable} is set. Also, a combined broker that has given up the leadership no longer
- * finds a controller, so that requests through it hang.
+ * {@code controller.quorum.auto.join.enable} is set. Also, a node that is both broker and controller no longer finds a
+ * controller after it has given up the leadership, so requests sent through it would hang.
  */
 record RetiringVoterRemover(ProvisionerSelector provisioners) {
 
@@ -72,7 +72,10 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
         return Outcome.waiting("Controller " + voter.id() + " loses its vote", POLL_DELAY);
     }
 
-    /** Returns the outcome while the controller still runs; empty once it has stopped. */
+    /**
+     * Converts the provisioner's response to a request to stop a controller into the step's outcome: wait, retry or ask
+     * the operator. Returns empty once the controller has stopped.
+     */
     static Optional<Outcome> awaitStop(int id, ProvisionState state) {
         String summary = "Controller " + id + " stops, before it loses its vote";
         if (state instanceof ProvisionState.ActionRequired action) {

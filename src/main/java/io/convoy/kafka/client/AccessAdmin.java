@@ -43,8 +43,8 @@ public final class AccessAdmin {
     }
 
     /**
-     * Runs the request, or records the feature as unsupported and returns an empty map. Brokers describe quotas from
-     * 2.6 on and SCRAM users from 2.7 on, or from 3.5 on with KRaft.
+     * Runs the request. If the brokers are too old for it, adds {@code featureName} to {@code unsupported} and returns
+     * an empty map. Describing quotas needs Kafka 2.6; describing SCRAM users needs Kafka 2.7, or 3.5 with KRaft.
      */
     static <K, V> Map<K, V> readIfSupported(String featureName, List<String> unsupported, Supplier<Map<K, V>> request) {
         try {

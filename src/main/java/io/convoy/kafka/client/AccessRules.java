@@ -37,7 +37,10 @@ public record AccessRules(
         unsupported = List.copyOf(unsupported);
     }
 
-    /** Creates the rules of a cluster that can describe all of these features. */
+    /**
+     * Creates the rules of a cluster whose Kafka version is new enough to report its quotas and SCRAM users, so that
+     * {@code unsupported} is empty.
+     */
     public AccessRules(
             Optional<Set<AclBinding>> acls, Map<ClientQuotaEntity, Map<String, Double>> quotas, Set<String> users) {
         this(acls, quotas, users, List.of());

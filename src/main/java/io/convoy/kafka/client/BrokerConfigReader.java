@@ -77,15 +77,16 @@ final class BrokerConfigReader {
     }
 
     /**
-     * Returns whether the setting is a throttle or cordon, which belongs to a reassignment rather than to the broker.
+     * Returns whether the setting is a replication throttle or {@code cordoned.log.dirs}. These are set only
+     * temporarily while partitions are moved, and are not part of the broker's lasting configuration.
      */
     private static boolean isTemporary(String key) {
         return key.contains(".throttled.") || key.equals("cordoned.log.dirs");
     }
 
     /**
-     * Derives the broker's release from the default of the protocol version, which does not depend on the version that
-     * the operator has pinned.
+     * Derives the broker's Kafka release from the built-in default of {@code inter.broker.protocol.version}. Unlike the
+     * effective value, which an operator may have pinned to an older version, the default matches the running release.
      */
     private static Optional<String> findRelease(Config config) {
         return Optional.ofNullable(config.get(PROTOCOL_VERSION))
@@ -94,8 +95,9 @@ final class BrokerConfigReader {
     }
 
     /**
-     * Returns the entry's value from the given source. The synonyms decide if there are any, because an entry's own
-     * source is that of its first synonym, which may be another key.
+     * Returns the value that the given source, such as the static configuration, sets for exactly this key. The entry's
+     * synonyms are searched if there are any, because {@code ConfigEntry.source()} is the source of the first synonym,
+     * which may be a different key.
      */
     private static Optional<String> findValue(ConfigEntry entry, ConfigSource source) {
         return entry.synonyms().isEmpty()

@@ -32,7 +32,10 @@ public final class BrokerCordon {
         this.awaiter = awaiter;
     }
 
-    /** Cordons the given brokers, which must be alive, and returns those that are now cordoned. */
+    /**
+     * Sets {@code cordoned.log.dirs} on the given live brokers, so that they get no new partitions. Returns the brokers
+     * on which the setting is now in effect.
+     */
     public List<BrokerId> cordonBrokers(Collection<BrokerId> brokers) {
         List<BrokerId> cordoned = new ArrayList<>();
         readCordonSettings(brokers).forEach((broker, entry) -> {
@@ -45,7 +48,10 @@ public final class BrokerCordon {
         return cordoned.stream().sorted().toList();
     }
 
-    /** Removes the dynamic cordon from the brokers. A cordon in a broker's own configuration file stays. */
+    /**
+     * Deletes the dynamic {@code cordoned.log.dirs} setting of the brokers, so that they can get new partitions again.
+     * A value in a broker's own configuration file stays.
+     */
     public void uncordonBrokers(Collection<BrokerId> brokers) {
         readCordonSettings(brokers).forEach((broker, entry) -> {
             if (entry.source() == ConfigEntry.ConfigSource.DYNAMIC_BROKER_CONFIG) {
@@ -55,8 +61,8 @@ public final class BrokerCordon {
     }
 
     /**
-     * Reads the cordon setting of each broker whose version supports it. Older brokers are omitted, because they would
-     * store the setting and apply it after a later upgrade.
+     * Reads {@code cordoned.log.dirs} from each broker that knows this setting. Older brokers are omitted so that it is
+     * never set on them: they would store it without effect, and apply it unexpectedly after a later upgrade.
      */
     private Map<BrokerId, ConfigEntry> readCordonSettings(Collection<BrokerId> brokers) {
         List<ConfigResource> resources =

@@ -49,8 +49,8 @@ public final class ClusterStateReader {
     private static final String MIN_IN_SYNC = "min.insync.replicas";
 
     /**
-     * The time after which a voter counts as lagging. A healthy controller fetches at least twice a second, because the
-     * active controller writes that often.
+     * The time without catching up after which a KRaft voter counts as lagging. A healthy voter catches up at least
+     * twice a second, because the active controller writes to the metadata log that often.
      */
     private static final long MAX_VOTER_LAG_MILLIS = 10_000;
 
@@ -313,8 +313,9 @@ public final class ClusterStateReader {
     }
 
     /**
-     * Returns the voters that have not caught up recently. The latest caught-up timestamp serves as the current time,
-     * because the active controller always counts as caught up by its own clock.
+     * Returns the KRaft voters that have not caught up with the leader recently. To avoid comparing different clocks,
+     * the newest {@code lastCaughtUpTimestamp} serves as the current time; the leader reports its own clock's time as
+     * that value for itself.
      */
     private static Set<Integer> findLaggingVoters(QuorumInfo info) {
         long now = info.voters().stream()

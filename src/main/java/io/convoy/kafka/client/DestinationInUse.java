@@ -3,8 +3,8 @@ package io.convoy.kafka.client;
 import io.convoy.execution.notes.RunNotes;
 
 /**
- * A run note which records that the target cluster has been operational and may hold data. If the note is absent, a
- * rollback may delete target brokers that cannot be read, because they never formed a cluster.
+ * A marker, stored with a run, which records that the new Kafka cluster has been operational and may hold data. Without
+ * the marker, a rollback may delete new brokers even if it cannot read them, because they never formed a cluster.
  */
 public record DestinationInUse() {
 

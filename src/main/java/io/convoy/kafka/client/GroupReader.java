@@ -32,8 +32,8 @@ public final class GroupReader {
         List<String> names = awaiter.await(listing, "listing groups").stream()
                 .map(GroupListing::groupId)
                 .toList();
-        // A login with Describe on the cluster can list all groups. Awaiting each group separately lets the error name
-        // the one that it may not describe.
+        // Convoy's Kafka user may be able to list a group that it is not authorized to describe. Await each description
+        // separately, so that the error names that group.
         Map<String, ConsumerGroupDescription> descriptions = new TreeMap<>();
         new TreeMap<>(admin.describeConsumerGroups(names).describedGroups())
                 .forEach((name, group) -> descriptions.put(name, awaiter.await(group, "describing group " + name)));

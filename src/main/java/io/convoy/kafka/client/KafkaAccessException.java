@@ -5,7 +5,8 @@ import java.util.Optional;
 
 /**
  * Thrown when Convoy cannot authenticate to a cluster or is not authorized, which only an operator can fix. The message
- * names secret references but never a secret. There is no cause, because its message might contain one.
+ * names secret references but never a secret. The exception has no cause, because the Kafka client's own message might
+ * contain a secret.
  */
 public final class KafkaAccessException extends UnreachableKafkaException implements RequiresOperatorAction {
 

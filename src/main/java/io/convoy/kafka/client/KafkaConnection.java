@@ -29,11 +29,12 @@ public record KafkaConnection(
     private static final String TARGET_ACCESS = "target.access";
 
     /**
-     * Returns the settings with the cluster's old addresses followed by its new ones. Only the new ones respond during
-     * the last steps of a migration.
+     * Returns connection settings whose bootstrap list has the cluster's old addresses followed by those of its planned
+     * new brokers. Both are needed, because only the new brokers respond during the last steps of a migration.
      */
     public static KafkaConnection forCluster(Cluster cluster) {
-        // A cluster that has been migrated no longer has a target.
+        // The inventory entry of a cluster that has already been migrated has no target section, and so no further
+        // addresses.
         Stream<String> targetAddresses =
                 cluster.target().isPresent() ? listTargetAddresses(MigrationNodes.of(cluster)) : Stream.empty();
         Stream<String> addresses = Stream.concat(listContactPoints(cluster.access()), targetAddresses);
@@ -41,15 +42,19 @@ public record KafkaConnection(
                 .requireBootstrap("cluster " + cluster.name() + ": name access.contactPoints in the inventory");
     }
 
-    /** Returns the settings for a cluster of which only the access section is known, as during discovery. */
+    /**
+     * Returns the connection settings for a cluster that has no inventory entry, only an address and a login. That is
+     * the case when Convoy first connects to a cluster in order to describe it.
+     */
     public static KafkaConnection forAccess(Access access) {
         return of(ACCESS, listContactPoints(Optional.of(access)), Optional.of(access))
                 .requireBootstrap("this cluster");
     }
 
     /**
-     * Returns the settings for one cluster of a two-cluster migration, with only that cluster's addresses. With mixed
-     * addresses, either cluster might respond.
+     * Returns the connection settings for either the old or the new cluster, selected by datacenter, when data is
+     * migrated between two separate clusters. The bootstrap list has only that cluster's addresses, because a mixed
+     * list could connect to either cluster.
      */
     static KafkaConnection forDatacenter(Cluster cluster, String datacenter) {
         return forSide(MigrationNodes.of(cluster), datacenter)

@@ -30,14 +30,14 @@ public final class KafkaConnections {
     private static final Duration API_TIMEOUT = Duration.ofSeconds(15);
 
     /**
-     * The timeout for one request, after which another broker is tried. A broker whose controller has just left the
-     * quorum may not know the new leader and never replies.
+     * The timeout for one admin request, after which the client tries another broker. It is short because a broker may
+     * never reply if the active controller has just left the KRaft quorum and the broker does not know the new one.
      */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(4);
 
     /**
-     * The fetch size per broker. It is small because all responses in flight share one memory limit (see {@code
-     * docs/decisions}, decision 16).
+     * The maximum size of one fetch response from a broker. It is small because Convoy limits the total memory of a
+     * client's unread responses, and closes a connection that needs more (see {@code docs/decisions}, decision 16).
      */
     private static final int MAX_FETCH_BYTES = 1 << 20;
 
@@ -75,8 +75,8 @@ public final class KafkaConnections {
     }
 
     /**
-     * Returns the topic and group operations for one side of a two-cluster migration, using only the addresses of that
-     * datacenter.
+     * Returns the topic and group operations for either the old or the new cluster, when data is migrated between two
+     * separate clusters. The client uses only the addresses of the given datacenter.
      */
     public TopicAndGroupAdmin getTopicAdminForSide(Cluster cluster, String datacenter) {
         return toTopicAdmin(

@@ -12,7 +12,10 @@ import org.apache.kafka.common.TopicPartition;
 public final class MirrorStateReader {
 
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
-    /** The number of consecutive polls without progress after which reading stops. */
+    /**
+     * The number of consecutive consumer polls that do not advance the position, after which reading a topic stops even
+     * though its end has not been reached.
+     */
     private static final int MAX_IDLE_POLLS = 20;
 
     private final TopicAndGroupAdmin.ConsumerFactory consumerFactory;

@@ -55,8 +55,8 @@ public record Quorum(
     }
 
     /**
-     * Chooses the leaving voter to remove next. A lagging one comes first, because it only weakens the majority, and
-     * the active controller comes last.
+     * Chooses which of the voters that are to leave the quorum is removed next. A lagging voter comes first, because it
+     * raises the size of the majority without contributing to it. The active controller comes last.
      */
     public Optional<QuorumReplica> findNextVoterToRemove(Predicate<Integer> isLeaving) {
         return voters.stream()

@@ -21,8 +21,9 @@ public final class RoundTripProbe {
     private RoundTripProbe() {}
 
     /**
-     * Estimates the round-trip time between the old and new brokers as the sum of Convoy's times to both. That is an
-     * upper bound, and accurate if Convoy is close to one side. Returns empty if a side does not respond.
+     * Estimates the round-trip time between the old and new brokers by adding Convoy's own round-trip times to one old
+     * and one new broker. The sum is an upper bound, and is accurate if Convoy runs close to either of them. Returns
+     * empty if one of the two does not respond.
      */
     public static Optional<Duration> estimateBetweenSides(MigrationNodes nodes) {
         return measureToFirstNode(nodes.sourceNodes(), nodes.clientPort())

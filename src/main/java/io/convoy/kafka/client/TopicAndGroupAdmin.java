@@ -161,7 +161,8 @@ public final class TopicAndGroupAdmin implements LogReader {
         Map<TopicPartition, ListOffsetsResultInfo> starts = listOffsets(partitions, OffsetSpec.earliest());
         Map<TopicPartition, ListOffsetsResultInfo> ends = listOffsets(partitions, OffsetSpec.latest());
         Map<PartitionId, LogSpan> logs = new HashMap<>();
-        // Retention may delete records between the two requests.
+        // Start and end offsets come from separate requests, between which retention may delete records. Never let the
+        // end be lower than the start.
         ends.forEach((partition, end) -> {
             ListOffsetsResultInfo start = starts.getOrDefault(partition, end);
             logs.put(toPartitionId(partition), new LogSpan(start.offset(), Math.max(start.offset(), end.offset())));

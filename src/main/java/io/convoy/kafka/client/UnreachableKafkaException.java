@@ -14,8 +14,8 @@ public class UnreachableKafkaException extends RuntimeException {
     }
 
     /**
-     * Describes the failure for a plan that is made without reading the cluster: the message for the operator if there
-     * is one, or else the exception's message.
+     * Returns the reason to show in a plan that had to be made without reading the cluster: the result of {@code
+     * findOperatorMessage()} if there is one, or else the exception's message.
      */
     public Optional<String> describeFailure() {
         return findOperatorMessage().or(() -> Optional.ofNullable(getMessage()));

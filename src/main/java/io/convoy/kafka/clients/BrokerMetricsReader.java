@@ -41,15 +41,19 @@ public final class BrokerMetricsReader {
     private static final long TIMEOUT_SECONDS = 5;
 
     /**
-     * Matches one MBean for each client that has sent a request within the last hour, provided that any client id has a
-     * quota. The MBean has no client id if the client sets none, or if its user has a request quota.
+     * Matches the broker's request quota MBeans, one for each client that has sent a request within the last hour. The
+     * broker creates them only if a quota is configured for at least one client id. An MBean's name lacks the client id
+     * if the client sets none, or if its user has a request quota.
      */
     private static final String REQUEST_MBEANS = "kafka.server:type=Request,*";
 
     /** Matches one MBean for each client library, version, listener and network thread, from Kafka 2.4 on. */
     private static final String CONNECTION_MBEANS = "kafka.server:type=socket-server-metrics,clientSoftwareName=*,*";
 
-    /** The attribute with the client's share of a thread's time over the last ten seconds. */
+    /**
+     * The attribute of a request quota MBean that gives the share of a broker thread's time that the client has used
+     * over the last ten seconds.
+     */
     private static final String REQUEST_TIME_ATTRIBUTE = "request-time";
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -63,12 +67,18 @@ public final class BrokerMetricsReader {
         T run(MBeanServerConnection server) throws IOException, JMException;
     }
 
-    /** Returns each client that has a request counter, and whether it sent a request in the last ten seconds. */
+    /**
+     * Reads the broker's request quota metrics. The result maps the name of each client in them to whether it sent a
+     * request in the last ten seconds.
+     */
     Map<String, Boolean> readRequestCounters(String address, Jmx jmx) {
         return queryWithTimeout("clients", address, jmx, BrokerMetricsReader::readRequestCounters);
     }
 
-    /** Returns the libraries of the open connections, including those of other brokers and of Convoy. */
+    /**
+     * Returns the name and version of each Kafka client library that has an open connection to the broker. This
+     * includes the connections of other brokers and of Convoy.
+     */
     Set<ClientSoftware> readSoftware(String address, Jmx jmx) {
         return queryWithTimeout("software", address, jmx, BrokerMetricsReader::readSoftware);
     }

@@ -13,10 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds a plan's findings about a cluster's clients. It omits hosts and counts, which change with every deployment,
- * and performs no I/O.
+ * Builds the notes and warnings that a plan shows about a Kafka cluster's clients. It omits the clients' hosts and
+ * counts, which change with every deployment, and performs no I/O.
  *
- * @param movesLeaders true for a shared cluster; false if clients move to a second cluster
+ * @param movesLeaders true if partitions are reassigned to new brokers within the same cluster; false if clients move
+ *     to a second cluster
  */
 record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
 

@@ -11,7 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The clients that can be identified without changing anything in the cluster.
+ * The clients of a Kafka cluster that Convoy can identify with read-only requests: consumer group members,
+ * transactional producers and client libraries.
  *
  * @param topicsByGroup the topics assigned to the members of each group
  * @param failures descriptions of what could not be read
@@ -23,7 +24,7 @@ record ClientInventory(
         Set<ClientSoftware> software,
         List<String> failures) {
 
-    /** Describes each client in one line, with its hosts. */
+    /** Returns one line for each consumer group, with its members' hosts, and one for each transactional producer. */
     List<String> describe() {
         Map<String, List<GroupMember>> byGroup =
                 members.stream().collect(Collectors.groupingBy(GroupMember::group, TreeMap::new, Collectors.toList()));

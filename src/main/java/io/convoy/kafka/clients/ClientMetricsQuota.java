@@ -21,8 +21,8 @@ public final class ClientMetricsQuota {
     private static final String QUOTA_KEY = "request_percentage";
 
     /**
-     * A quota that even a broker with a thousand threads cannot reach. Convoy also recognises its own quota by this
-     * value.
+     * A {@code request_percentage} quota so high that it never throttles, even on a broker with a thousand threads.
+     * Convoy also uses this exact value to tell its own quota from one that an administrator has set.
      */
     private static final double UNREACHABLE_LIMIT = 1_000_000;
 
@@ -38,8 +38,9 @@ public final class ClientMetricsQuota {
     }
 
     /**
-     * Sets or removes Convoy's quota. A quota that an administrator has set for Convoy's client id serves the same
-     * purpose and is left unchanged.
+     * Turns the brokers' per-client request metrics on or off by setting or removing a dummy quota on Convoy's client
+     * id. If an administrator has already set a quota for that client id, it enables the metrics just as well and is
+     * left unchanged.
      */
     void setEnabled(boolean enabled) {
         Optional<Double> currentQuota = readCurrentQuota();

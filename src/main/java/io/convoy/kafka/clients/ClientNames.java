@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Builds the names by which Convoy reports Kafka's clients. An operator waives a client as {@code client:NAME}. */
+/**
+ * Builds the names under which Convoy reports a Kafka cluster's clients. An operator uses such a name, in the form
+ * {@code client:NAME}, to exempt a client from the checks that would otherwise make the migration wait for it.
+ */
 public final class ClientNames {
 
     public static final String TYPE = "client";
@@ -22,8 +25,8 @@ public final class ClientNames {
     }
 
     /**
-     * Returns the name for all clients of a user with a request quota. Brokers count them together, without their
-     * client ids.
+     * Returns the one name under which all clients of a Kafka user are reported if that user has a request quota.
+     * Brokers then count those clients' requests together, without their client ids.
      */
     static String ofUser(String user) {
         return USER_PREFIX + user;
@@ -48,7 +51,10 @@ public final class ClientNames {
         return name.startsWith(USER_PREFIX);
     }
 
-    /** Lists the clients that the inventory or an operator has waived. */
+    /**
+     * Returns the names of the Kafka clients that the migration need not wait for, because they were exempted in the
+     * inventory's {@code target.waivers} or by an operator during the run.
+     */
     public static Set<String> listWaived(StepContext context) {
         String prefix = TYPE + ":";
         Stream<String> byInventory =

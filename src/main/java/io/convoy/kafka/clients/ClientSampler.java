@@ -8,14 +8,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads a cluster's clients for the cutover step and for the check before the retirement. */
+/**
+ * Reads which clients use a Kafka cluster. It is called while clients are being switched to the new brokers, and again
+ * just before the old brokers are shut down.
+ */
 public interface ClientSampler {
 
     ClientSample sampleClients(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers);
 
     Set<Integer> listLiveBrokers(Cluster cluster);
 
-    /** Finds the topics of producers without idempotence, whose restart leaves no trace. */
+    /**
+     * Finds the topics that producers without idempotence write to. Such producers have no producer id, so Convoy
+     * cannot tell whether they have been restarted with the new bootstrap servers.
+     */
     NonIdempotentWrites findNonIdempotentWrites(Cluster cluster, Instant now);
 
     static ClientSampler of(KafkaConnections connections, BrokerMetricsReader metricsReader) {

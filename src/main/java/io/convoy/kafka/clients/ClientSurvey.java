@@ -40,9 +40,10 @@ public final class ClientSurvey {
     }
 
     /**
-     * Lists the clients and their risks for a plan.
+     * Returns the notes and warnings about a cluster's clients that are shown in its migration plan.
      *
-     * @param movesLeaders whether the plan moves the leaders of the partitions, as a shared cluster does
+     * @param movesLeaders true if partitions, and so their leaders, are reassigned to new brokers within the same
+     *     cluster; false if clients move to a second cluster
      */
     public List<Finding> listFindings(Cluster cluster, boolean movesLeaders) {
         try {

@@ -17,8 +17,8 @@ public record NonIdempotentWrites(List<String> topics, Optional<String> failure)
     }
 
     /**
-     * Returns a copy without Convoy's canary topic, to which Convoy writes with {@code acks=all} but without
-     * idempotence.
+     * Returns a copy without the cluster's {@code canaryTopic}, to which Convoy itself writes probe records to measure
+     * latency. Those writes are not idempotent, but are no risk because they use {@code acks=all}.
      */
     public NonIdempotentWrites withoutCanaryOf(Cluster cluster) {
         Optional<String> canary = cluster.target().flatMap(target -> target.canaryTopic());

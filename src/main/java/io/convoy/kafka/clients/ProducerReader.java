@@ -28,7 +28,10 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
  */
 public final class ProducerReader {
 
-    /** The start of the description of a producer for which Kafka knows only the producer id. */
+    /**
+     * The text that precedes the numeric id in the description of a non-transactional producer, for which Kafka knows
+     * no name. Callers search for it to recognise such descriptions.
+     */
     public static final String PRODUCER_ID_PREFIX = "producer id ";
 
     private static final int PARTITIONS_PER_REQUEST = 5_000;
@@ -66,8 +69,9 @@ public final class ProducerReader {
     }
 
     /**
-     * Finds partitions with records of the last hour that no idempotent producer has written to in that time. Idempotence requires
-     * {@code acks=all}, and brokers record nothing else about the acks of a producer.
+     * Finds the topics whose producers may be using {@code acks=1} or {@code acks=0}. These topics have a partition
+     * that received records in the last hour, but none from an idempotent producer. Brokers do not record a producer's
+     * {@code acks} setting; only idempotence proves that it is {@code acks=all}.
      */
     NonIdempotentWrites findNonIdempotentWrites(Instant now) {
         long sinceMillis = now.minus(RECENT_WRITE_WINDOW).toEpochMilli();
@@ -144,9 +148,10 @@ public final class ProducerReader {
     }
 
     /**
-     * Combines a producer's states on all partitions into one trace. A transactional producer keeps its id and gets a
-     * new epoch when it restarts. An idempotent producer gets a new id, and raises its epoch after some errors without
-     * restarting.
+     * Combines one producer's states on all partitions into a {@code ProducerTrace}, whose identity changes exactly
+     * when the producer restarts. For a transactional producer the identity includes the producer epoch, because a
+     * restart keeps the id and raises the epoch. For an idempotent producer it is the id alone, because a restart
+     * assigns a new id, while some errors raise the epoch without a restart.
      */
     static ProducerTrace toTrace(long id, Map<TopicPartition, ProducerState> states, Optional<String> transactionalId) {
         boolean isTransactional = transactionalId.isPresent()

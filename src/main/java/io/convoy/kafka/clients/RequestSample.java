@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The request counters of the old brokers at one poll.
+ * The per-client request metrics that one poll read over JMX from the brokers that are to be retired.
  *
- * @param counters for each broker, the clients that have a counter there, each mapped to whether it sent a request in
- *     the last ten seconds
- * @param failures the reasons why the counters may be incomplete
+ * @param counters for each broker, the clients that have a request metric there, each mapped to whether it sent a
+ *     request in the last ten seconds
+ * @param failures the reasons why clients may be missing from {@code counters}
  */
 public record RequestSample(Map<String, Map<String, Boolean>> counters, List<String> failures) {
 

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 /** Reads the JMX metrics of the old brokers to find the clients that still send them requests. */
 final class RetiringBrokerUsage {
 
-    /** The client ids that brokers and controllers use for requests to each other, besides their bare node ids. */
+    /**
+     * Matches the client ids that brokers and controllers use for requests to each other, which must not be reported as
+     * applications. They also use their plain node ids as client ids; those are filtered separately.
+     */
     private static final Pattern BROKER_CLIENT = Pattern.compile(
             "(AddPartitionsManager|Persister|raft)-client-\\d+|broker-\\d+-(fetcher-\\d+|txn-marker-sender)");
 
@@ -54,7 +57,8 @@ final class RetiringBrokerUsage {
                 .forEach(broker -> {
                     try {
                         Map<String, Boolean> clients = readCounters(broker, liveBrokerHosts, jmx.get());
-                        // Convoy has just sent a request. A broker that does not show it may not show others either.
+                        // Convoy has just sent this broker a request as a test. If the metrics do not show that
+                        // request, they may be missing other clients too.
                         if (!Boolean.TRUE.equals(clients.remove(KafkaConnections.CLIENT_ID))) {
                             failures.add(broker.node() + " does not count requests per client id");
                         }

@@ -49,8 +49,8 @@ public final class BrokerComparison {
                     node, "its configuration", Optional.of("readable"), Optional.of("not reported"), true);
             return;
         }
-        // Kafka treats an empty string as a rack name, and then refuses to create topics while other brokers have no
-        // rack.
+        // Read the raw value, because an empty broker.rack is not the same as none. Kafka treats it as a rack name, and
+        // refuses to create topics if only some brokers have a rack.
         result.compareSetting(
                 node,
                 "broker.rack",
@@ -122,7 +122,8 @@ public final class BrokerComparison {
             boolean isCritical = SettingKeys.AUTHORIZER_KEYS.contains(key)
                     ? expectedConfiguration.find(SettingKeys.AUTHORIZER).isPresent()
                     : SettingKeys.isCritical(key);
-            // The suffix shows that no value is compared, which allows the keys of secrets to be reported too.
+            // Only whether the key is set is compared. The "(value hidden)" suffix says so, and keeps compareSetting
+            // from skipping the key because its name looks like that of a secret.
             result.compareSetting(
                     node, key + " (value hidden)", describePresence(isExpected), describePresence(isSet), isCritical);
         }
@@ -133,8 +134,8 @@ public final class BrokerComparison {
     }
 
     /**
-     * Compares the listeners. A missing listener cuts its clients off from the broker's partitions, and an additional
-     * listener opens unplanned access.
+     * Compares a new broker's listeners with the expected ones. If a listener is missing, the clients that use it
+     * cannot reach the partitions on this broker; an additional listener opens access that was not planned.
      */
     private void compareListeners(String node, BrokerConfiguration actual) {
         Map<String, String> expectedListeners = expectedConfiguration.listeners();

@@ -25,7 +25,10 @@ public final class BrokerSettingsFindings {
 
     private static final String SUBJECT = "target.settings";
 
-    /** Keys that Convoy sets for each node, or that would give every node the same host. */
+    /**
+     * The keys that the operator may not put in {@code target.settings}, because Convoy sets them for each node or
+     * because one value would give every node the same host.
+     */
     private static final Set<String> RESERVED_KEYS = Set.of(
             "advertised.host.name",
             "advertised.port",
@@ -53,7 +56,10 @@ public final class BrokerSettingsFindings {
         this.newBroker = template.brokerConfiguration();
     }
 
-    /** Returns the findings that hold for every strategy. */
+    /**
+     * Returns the warnings and blocking errors about the new brokers' settings that apply regardless of the migration
+     * strategy.
+     */
     public static List<Finding> of(BrokerTemplate template, MigrationNodes nodes) {
         BrokerSettingsFindings collector = new BrokerSettingsFindings(template, nodes);
         template.targetSettings().forEach(collector::checkTargetSetting);

@@ -58,8 +58,8 @@ public record BrokerTemplate(
     }
 
     /**
-     * Builds the step that provisions the brokers. A broker among the voters is also a controller, and each broker gets
-     * its rack if the cluster uses racks.
+     * Builds the plan step that creates the new brokers. Brokers that are listed in {@code voters} are also configured
+     * as KRaft controllers, and each broker gets a {@code broker.rack} if {@code hasRacks} is set.
      */
     public ProvisionNodes provisionBrokers(
             String datacenter, String version, List<PlannedNode> nodes, List<PlannedNode> voters, boolean hasRacks) {
@@ -83,16 +83,16 @@ public record BrokerTemplate(
     }
 
     /**
-     * Builds the step that provisions dedicated controllers. They need the brokers' settings, which govern topic
-     * creation and leader election.
+     * Builds the plan step that creates dedicated KRaft controllers. They get the brokers' settings too, because it is
+     * the controller that applies the settings for topic creation and leader election.
      */
     public ProvisionNodes provisionControllers(String datacenter, String version, List<PlannedNode> nodes) {
         return new ProvisionNodes(datacenter, SOFTWARE, version, nodes, buildSettings(Role.CONTROLLER));
     }
 
     /**
-     * Returns the new brokers' settings that differ from the source's. The check of the new brokers expects these
-     * values.
+     * Returns the settings in which the new brokers are meant to differ from the old ones. When the new brokers are
+     * later compared with an old one, these values are expected instead of being reported as differences.
      */
     public Map<String, String> plannedDifferences() {
         Map<String, String> differences = buildSettings(Role.BROKER);
@@ -113,7 +113,8 @@ public record BrokerTemplate(
     }
 
     /**
-     * Returns the sorted keys of {@code target.settings} that a different cluster-wide dynamic default would override.
+     * Returns the sorted keys of {@code target.settings} that would have no effect, because the cluster has a dynamic
+     * cluster-wide default with a different value, which takes precedence over a broker's file.
      */
     public List<String> findOverriddenTargetKeys() {
         EffectiveSettings clusterWide = new EffectiveSettings(source.runtime().clusterWide());
@@ -132,7 +133,8 @@ public record BrokerTemplate(
 
     private Map<String, String> buildSettings(Role role) {
         Map<String, String> settings = EffectiveSettings.applyOverrides(derivedSettings, targetSettings);
-        // The operator sets an empty value to drop a key whose value Convoy could not read.
+        // Kafka hides the values of secret settings, so Convoy cannot copy them. An operator omits such a key from the
+        // new nodes by giving it an empty value in target.settings.
         source.secrets().forEach(key -> settings.remove(key, ""));
         List<Listener> bound = new ArrayList<>();
         List<Listener> advertised = new ArrayList<>();

@@ -47,7 +47,7 @@ final class EffectiveSettings {
 
     private final Map<String, SettingValue> values = new TreeMap<>();
 
-    /** Resolves every key of a broker, defaults included. */
+    /** Normalises a broker's settings. The map should hold the effective value of every key, including defaults. */
     EffectiveSettings(Map<String, String> rawSettings) {
         rawSettings.forEach((key, value) -> values.put(key, toSettingValue(key, value.strip())));
         SYNONYMS.forEach(this::resolveSynonyms);
@@ -55,7 +55,11 @@ final class EffectiveSettings {
         resolveListenerSecurity(new BrokerConfiguration(rawSettings, Set.of()).listeners());
     }
 
-    /** Returns the base with the overrides applied. An override also replaces its synonyms, which might take precedence over it. */
+    /**
+     * Returns the base settings with the overrides applied. Synonyms of an overridden key are removed, because they
+     * might take precedence: {@code log.retention.ms} in the base would defeat an override of {@code
+     * log.retention.hours}.
+     */
     static Map<String, String> applyOverrides(Map<String, String> base, Map<String, String> overrides) {
         Map<String, String> merged = new TreeMap<>(base);
         SYNONYMS.stream()
@@ -110,8 +114,8 @@ final class EffectiveSettings {
     }
 
     /**
-     * Resolves the timestamp limits. Kafka 3.6 split one limit into two; the old limit applies wherever a new one has
-     * its default.
+     * Replaces {@code log.message.timestamp.difference.max.ms} with the separate "before" and "after" limits into which
+     * Kafka 3.6 split it. The old value applies to each new limit that is unset or unlimited.
      */
     private void resolveTimestampLimits() {
         SettingValue difference = values.remove(SettingKeys.TIMESTAMP_DIFFERENCE);
@@ -141,7 +145,8 @@ final class EffectiveSettings {
             if (protocol.equals("SSL")) {
                 find(clientAuth).ifPresent(value -> resolved.put(clientAuth, value));
             } else if (protocol.equals("SASL_SSL")) {
-                // The broker-wide key does not apply to SASL listeners (KIP-684).
+                // A SASL_SSL listener ignores the broker-wide ssl.client.auth; only its listener-specific key counts
+                // (KIP-684).
                 resolved.put(clientAuth, values.getOrDefault(clientAuth, new SettingValue("none", "none")));
             }
         });

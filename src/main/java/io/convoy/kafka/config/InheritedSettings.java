@@ -10,7 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Selects the settings that new nodes inherit from an old broker. A value that Kafka hides becomes a secret reference.
+ * Selects the settings that new Kafka nodes inherit from an old broker. If Kafka does not reveal a value, such as a
+ * password, the new nodes get a placeholder of the form {@code ${env:NAME}} instead.
  */
 public final class InheritedSettings {
 
@@ -50,8 +51,9 @@ public final class InheritedSettings {
     }
 
     /**
-     * Reduces the configuration of a managed service's broker to its data-related settings, because its listeners and
-     * plugins work only in that service.
+     * Builds the configuration that new brokers inherit from a broker of a managed service such as Amazon MSK. Only
+     * settings that affect data, such as retention and message size, are kept, and one plaintext listener is added. The
+     * service's own listeners and plugins would not work elsewhere.
      */
     public static BrokerConfiguration keepDataSettings(BrokerConfiguration source, int port) {
         Map<String, String> settings = new TreeMap<>(source.runtime().effective());
@@ -65,8 +67,9 @@ public final class InheritedSettings {
     }
 
     /**
-     * Returns the sorted access-control keys that {@link #keepDataSettings} drops and that the new listeners do not
-     * replace.
+     * Returns the sorted access-control keys, such as the authorizer, that a managed service's broker sets and that new
+     * brokers lose because {@link #keepDataSettings} does not copy them. Listener-related keys are left out, because
+     * the new brokers get their own listeners.
      */
     public static List<String> listDroppedAccessKeys(BrokerConfiguration source) {
         Set<String> listenerKeys =
@@ -86,8 +89,8 @@ public final class InheritedSettings {
         if (!versions.isChange()) {
             return settings;
         }
-        // Keep the source's effective values: the default message size changed in 2.5, and the default timestamp limit
-        // in 4.0.
+        // Set these keys explicitly to the old brokers' effective values, because their defaults differ between
+        // versions: message.max.bytes changed in Kafka 2.5, and the timestamp limit in Kafka 4.0.
         EffectiveSettings effective = new EffectiveSettings(source.runtime().effective());
         List<String> pinnedKeys = versions.isTargetBefore(4, 0)
                 ? List.of("message.max.bytes")

@@ -30,8 +30,9 @@ public final class RetirementSteps {
     }
 
     /**
-     * Creates the step that deletes a whole second cluster. The step lists its nodes without ids, so that it does not
-     * wait for their replicas to move.
+     * Creates the step that deletes all nodes of a newly built, separate Kafka cluster. The nodes are listed without
+     * broker ids, which tells the step that the whole cluster goes away, so that it does not wait for their replicas to
+     * be moved elsewhere.
      */
     public static RetireNodes ofSecondCluster(ProvisionNodes step, List<PlannedNode> nodesWithoutIds) {
         return new RetireNodes(
@@ -43,8 +44,9 @@ public final class RetirementSteps {
     }
 
     /**
-     * Creates the step that deletes the old brokers. If the brokers use different ports, the step lists none and the
-     * inventory's contact points supply them.
+     * Creates the step that deletes the old brokers, with the ports that are probed to see whether a broker still runs.
+     * If the brokers do not all use the same port, the step lists no ports, and those of the inventory's contact points
+     * are probed instead.
      */
     public static RetireNodes ofOldBrokers(
             MigrationNodes migrationNodes,
@@ -58,7 +60,8 @@ public final class RetirementSteps {
                 .count();
         Map<String, Integer> ports = distinctPorts == 1 ? toPortsByName(source.boundListeners()) : new TreeMap<>();
         if (!ports.isEmpty() && !ports.containsValue(migrationNodes.clientPort())) {
-            // Convoy reaches the brokers through a mapped port.
+            // The client port in the inventory is none of the brokers' own listener ports, so it must be forwarded to
+            // one. Probe that port too.
             ports.put(NodePorts.CLIENT, migrationNodes.clientPort());
         }
         return ofOldNodes(migrationNodes, nodes, ports);

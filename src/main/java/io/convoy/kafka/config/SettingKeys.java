@@ -16,7 +16,10 @@ final class SettingKeys {
     static final String TIMESTAMP_BEFORE = "log.message.timestamp.before.max.ms";
     static final String TIMESTAMP_AFTER = "log.message.timestamp.after.max.ms";
 
-    /** Keys of the authorizer. The broker does not define them, so it hides their values. */
+    /**
+     * The keys that the authorizer plugin reads. They are not part of the broker's own configuration definition, so
+     * {@code describeConfigs} treats them as sensitive and hides their values.
+     */
     static final Set<String> AUTHORIZER_KEYS = Set.of("super.users", "allow.everyone.if.no.acl.found");
 
     /**
@@ -116,7 +119,10 @@ final class SettingKeys {
 
     private SettingKeys() {}
 
-    /** Returns whether a difference in this key stops a run. */
+    /**
+     * Returns whether the run must stop if a new broker's value for this key differs from the expected one. This
+     * applies to keys that affect data safety or access control.
+     */
     static boolean isCritical(String key) {
         String baseKey = withoutListener(key);
         return isDataSetting(baseKey) || ACCESS_KEYS.contains(baseKey) || AUTHORIZER_KEYS.contains(baseKey);

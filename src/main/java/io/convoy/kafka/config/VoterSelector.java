@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 /** Chooses the nodes that vote in a KRaft quorum. */
 public final class VoterSelector {
 
-    /** Five voters tolerate two failures. More voters only slow down every metadata change. */
+    /**
+     * The maximum size of a new KRaft quorum. Five voters tolerate two failures, and more would slow down every
+     * metadata change.
+     */
     public static final int MAX_VOTERS = 5;
 
     private VoterSelector() {}

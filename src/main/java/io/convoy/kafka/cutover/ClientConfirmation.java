@@ -6,10 +6,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The clients that an operator accepted by answering the cutover step. The check before the old brokers are retired
- * does not object to them again.
+ * The clients that might still have been using the old brokers when an operator manually confirmed that the switch to
+ * the new brokers was complete. The later check before the old brokers are shut down does not report these clients
+ * again.
  *
- * @param includesUnobserved whether Convoy was unable to observe all clients at that time
+ * @param includesUnobserved whether Convoy was unable to observe all clients at the time of the confirmation
  */
 record ClientConfirmation(Set<String> clients, boolean includesUnobserved) {
 

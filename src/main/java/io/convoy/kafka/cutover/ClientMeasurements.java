@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Converts a {@link ClientWatch} into a table for the run's evidence. */
+/**
+ * Converts a {@link ClientWatch}, which tracks the clients that may still use the old brokers, into a table for the
+ * run's report.
+ */
 final class ClientMeasurements {
 
     private static final List<String> BLIND_SPOTS = List.of(

@@ -31,8 +31,9 @@ record ClientObservation(String name, Kind kind, String description) {
     }
 
     /**
-     * Returns one objection per client, up to {@link #MAX_OBJECTIONS}. Further clients are reported once these have
-     * left or been waived.
+     * Converts the observations into reasons to hold back the step, one per client and at most {@link #MAX_OBJECTIONS}.
+     * Clients beyond the limit are reported once the first ones have left the old brokers or an operator has exempted
+     * them.
      */
     static List<StepObjection> toObjections(List<ClientObservation> observations) {
         return groupByClient(observations).entrySet().stream()

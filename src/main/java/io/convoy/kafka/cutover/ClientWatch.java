@@ -21,10 +21,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Tracks which clients may still have the old brokers in their bootstrap list, from the cutover until the brokers stop.
+ * Tracks which Kafka clients may still have the old brokers in their bootstrap list, from the time when applications
+ * are asked to switch (the cutover) until those brokers stop.
  *
  * <p>A client cannot change its list while it runs, so a client that has not restarted still has its old list. A client
- * that restarts with the old list has to send a request to an old broker.
+ * that restarts with the old list has to send a request to an old broker. The <em>quiet time</em> is the time for which
+ * neither kind of client has been seen.
  *
  * @param untraceableTopics the topics that had non-idempotent producers at the first poll; Convoy cannot see such
  *     producers restart
@@ -39,21 +41,26 @@ record ClientWatch(
         List<String> requestFailures) {
 
     /**
-     * The time for which a broker's request rate reflects a request. If polls are further apart, a client that already
-     * has a counter can be missed.
+     * The time for which a request remains visible in a broker's per-client request rate metric. If polls are further
+     * apart than this, a request can go unnoticed, unless it is the client's first and so creates the metric.
      */
     private static final Duration RATE_WINDOW = Duration.ofSeconds(10);
 
-    /** After a longer gap between two polls, the earlier observation is out of date and the quiet time restarts. */
+    /**
+     * The longest gap between two polls that still counts as continuous observation. After a longer gap, the time for
+     * which no client has used the old brokers is counted from zero again.
+     */
     private static final Duration MAX_POLL_GAP = Duration.ofMinutes(2);
 
     private static final String NOTE_KEY = "kafka-clients/watch";
 
     /**
-     * The times of the first poll, the start of the quiet time and the latest poll.
+     * The timestamps of the observation of the old brokers' clients.
      *
-     * @param quietSince the time when a client was last seen, moved forward by the time since then that was not
-     *     observed
+     * @param begun the time of the first poll
+     * @param quietSince the time from which the old brokers count as unused: when a client was last seen, moved forward
+     *     by any later gaps in the observation
+     * @param polled the time of the latest poll
      */
     record WatchTimes(Instant begun, Instant quietSince, Instant polled) {}
 
@@ -65,7 +72,10 @@ record ClientWatch(
         notes.put(NOTE_KEY, this);
     }
 
-    /** Starts a watch from the first sample, which must include the producers. */
+    /**
+     * Starts tracking clients from a first sample, which must include the producers. The clients in it are taken to
+     * have the old bootstrap list until they restart.
+     */
     static ClientWatch begin(ClientSample sample, List<String> untraceableTopics, Instant now) {
         return new ClientWatch(
                 new WatchTimes(now, now, now),
@@ -76,7 +86,10 @@ record ClientWatch(
                 sample.requests().failures());
     }
 
-    /** Starts a watch that knows no clients, so that every client counts as new. */
+    /**
+     * Starts tracking without a first sample. Every client seen later then counts as newly started, rather than as
+     * still running with the old bootstrap list.
+     */
     static ClientWatch beginEmpty(Instant now) {
         ProducerSample noProducers = new ProducerSample(List.of(), Optional.empty());
         return begin(
@@ -86,9 +99,10 @@ record ClientWatch(
     }
 
     /**
-     * Returns the watch after another poll.
+     * Returns the tracking state after one more poll.
      *
-     * @param waivedClients the clients that do not restart the quiet time
+     * @param waivedClients the clients that an operator has exempted; seeing one of them does not reset the time for
+     *     which the old brokers count as unused
      */
     ClientWatch update(ClientSample sample, Set<String> waivedClients, Instant now) {
         ClientWatch updated = new ClientWatch(
@@ -185,8 +199,9 @@ record ClientWatch(
     }
 
     /**
-     * Lists the newly started group members and producers that may be the named client. Kafka reports a client id and a
-     * host only for group members.
+     * Lists the consumers and producers that started around the time when the named client sent requests to the old
+     * brokers, to help the operator identify that client. Consumers are matched by client id where possible. Producers
+     * are matched only by time, because Kafka does not report their client ids or hosts.
      */
     private List<String> listStartedDuring(String name, ClientSighting sighting) {
         Stream<String> consumers = members.findNew()

@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides from one poll what the cutover step still waits for, and builds the step's outcome.
+ * Decides from one poll what the step that switches clients to the new brokers still waits for, and builds that step's
+ * outcome.
  *
- * @param remaining the observations of clients that are not waived
+ * @param remaining the signs of clients that may still use the old brokers, except for clients that an operator has
+ *     exempted
  */
 record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservation> remaining) {
 
@@ -98,8 +100,9 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
     }
 
     /**
-     * Explains how to identify a non-transactional producer. Kafka keeps only its producer id, but the client logs that
-     * id when it starts.
+     * Returns a hint that tells the operator how to find the application behind a reported producer id; an empty string
+     * if no such id is reported. Kafka keeps only the id of a non-transactional producer, but the client logs that id
+     * when it starts.
      */
     private String describeProducerSearch() {
         return remaining.stream()

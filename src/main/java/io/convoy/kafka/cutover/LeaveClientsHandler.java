@@ -19,10 +19,18 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Waits until no client is known to have the old brokers in its bootstrap list.
+ * Waits until no Kafka client is known to have the old brokers in its bootstrap list.
  *
- * <p>The step ends without an operator only if every client of the first poll has visibly restarted or stopped for the quiet time,
- * no client was ever seen at an old broker, and no producer without idempotence was found. Waived clients do not count. An answer ends the step at any time.
+ * <p>The step completes by itself only if all of the following hold, ignoring clients that an operator has exempted:
+ *
+ * <ol>
+ * <li>Every client seen at the first poll has restarted or stopped, and has not been seen for the step's configured
+ * quiet period.
+ * <li>No client has been seen to send a request to an old broker.
+ * <li>No producer without idempotence was found, because the restart of such a producer cannot be observed.
+ * </ol>
+ *
+ * <p>An operator can complete the step at any time by confirming it.
  */
 @Singleton
 public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {

@@ -10,10 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Tracks the members of consumer groups from the first poll of the cutover.
+ * Tracks the members of consumer groups while clients are switched to the new brokers, to detect which consumers have
+ * not restarted since the first poll.
  *
  * @param firstIds the member ids at the first poll
- * @param firstOrigins the {@linkplain GroupMember#stableKey stable keys} of the members at the first poll
+ * @param firstOrigins the {@linkplain GroupMember#stableKey group, client id and host} of each member at the first poll
  * @param present the members at the latest poll
  */
 record MemberWatch(Set<String> firstIds, Set<String> firstOrigins, List<TrackedMember> present) {
@@ -48,7 +49,8 @@ record MemberWatch(Set<String> firstIds, Set<String> firstOrigins, List<TrackedM
     }
 
     /**
-     * Finds members that have a new id but a known stable key. They may have rejoined their group without restarting.
+     * Finds members that have a new member id but the same group, client id and host as a member at the first poll.
+     * They may have merely rejoined their group, without restarting.
      */
     Stream<GroupMember> findRejoined() {
         return findNew().map(TrackedMember::member).filter(member -> firstOrigins.contains(member.stableKey()));

@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Tracks idempotent and transactional producers from the first poll of the cutover. Partitions keep a producer's state
- * for a day after it has stopped, so only a producer that writes counts as running.
+ * Tracks idempotent and transactional producers while clients are switched to the new brokers, to detect which have not
+ * restarted since the first poll. Brokers keep a producer's state for a day after it has stopped, so only a producer
+ * that writes counts as running.
  *
  * @param known the producers by {@link ProducerTrace#identity}
  * @param writing the producers that wrote between the last two samples
@@ -22,8 +23,9 @@ record ProducerWatch(
         Instant sampledAt, Map<String, TrackedProducer> known, List<ProducerTrace> writing, Optional<String> failure) {
 
     /**
-     * The last known position of one producer.
+     * What is remembered about one producer between samples.
      *
+     * @param position the sum of its sequence numbers in the latest sample, which changes whenever it writes
      * @param appearance when the producer first wrote; empty if it was already in the first sample
      */
     record TrackedProducer(long position, Optional<Appearance> appearance) {}

@@ -10,30 +10,37 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Records every client that was seen to send a request to an old broker. A client that restarts with the old bootstrap
- * list contacts an old broker only once, so no sighting is ever removed.
+ * Records every client that was seen to send a request to an old broker. Entries are never removed, because a client
+ * that restarts with the old bootstrap list may contact an old broker only once, yet still depends on it.
  *
- * @param counters the latest request counters of each broker
- * @param sightings the sightings by client name
+ * @param counters for each broker, the clients that had a request metric at the latest reading
+ * @param sightings when and where each client's requests were seen, by client name
  */
 record RequestLog(Map<String, BrokerCounters> counters, Map<String, ClientSighting> sightings) {
 
     static final RequestLog EMPTY = new RequestLog(Map.of(), Map.of());
 
-    /** A broker deletes a counter after an hour without requests. It checks for that every 30 seconds. */
+    /**
+     * The longest time for which a broker keeps a client's request metric after its last request. The broker expires
+     * the metric after an hour and checks for that every 30 seconds; the rest is a margin.
+     */
     private static final Duration COUNTER_LIFETIME = Duration.ofMinutes(62);
 
     record BrokerCounters(Instant readAt, Set<String> clients) {
 
         /**
-         * Returns whether a counter that exists now for the client proves that it sent a request after this reading.
+         * Given that the broker now has a request metric for the client, returns whether the client must have sent a
+         * request since {@code readAt}. That is so if the metric did not exist then, or would have expired by now.
          */
         boolean provesNewRequest(String client, Instant now) {
             return !clients.contains(client) || readAt.plus(COUNTER_LIFETIME).isBefore(now);
         }
     }
 
-    /** The first and the last poll that saw requests of one client. */
+    /**
+     * The old brokers at which one client's requests were seen, with the times of the first and the last poll that saw
+     * them.
+     */
     record ClientSighting(List<String> brokers, Instant first, Instant last) {
 
         ClientSighting merge(ClientSighting later) {

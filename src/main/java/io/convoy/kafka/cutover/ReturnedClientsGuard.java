@@ -29,22 +29,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Repeats the cutover's check before the old brokers of a shared cluster stop, which may be days later. It protects clients, not
- * stored records, so each of its objections can be waived.
+ * Checks once more, just before the old brokers are stopped, that no client still uses them to bootstrap. Days may have
+ * passed since the clients were switched to the new brokers of the same cluster. No stored records are at risk here, so
+ * an operator may exempt any client that this check reports.
  */
 @Singleton
 public class ReturnedClientsGuard implements DeletionGuard {
 
     /**
-     * How long a successful check is reused. A check reads every partition, and the step is polled often while brokers
-     * stop.
+     * How long a check that found no client of the old brokers is reused before it is repeated. A check reads every
+     * partition, and the step is polled often while brokers stop.
      */
     private static final Duration CLEARANCE_VALIDITY = Duration.ofSeconds(30);
 
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
     private static final String NOTE_KEY = "kafka-clients/clearance";
 
-    /** The latest check that had no objection, and the old brokers that were running then. */
+    /**
+     * The time of the latest check that found no client depending on the old brokers, and the ids of the old brokers
+     * that were running then.
+     */
     record Clearance(Instant at, Set<Integer> brokers) {}
 
     private final ClientSampler sampler;
@@ -109,7 +113,8 @@ public class ReturnedClientsGuard implements DeletionGuard {
         Optional<ClientConfirmation> confirmation = ClientConfirmation.find(context.notes());
         Set<String> confirmedClients =
                 confirmation.map(ClientConfirmation::clients).orElse(Set.of());
-        // The operator's answer covers every client that was running at that time, including idle ones.
+        // If an operator confirmed the switch to the new brokers, that accepted every client running at the time, even
+        // idle ones. Only actual requests to an old broker count after that.
         List<ClientObservation> remaining = watch.listObservations().stream()
                 .filter(observation ->
                         !waivedClients.contains(observation.name()) && !confirmedClients.contains(observation.name()))
@@ -140,22 +145,24 @@ public class ReturnedClientsGuard implements DeletionGuard {
     }
 
     /**
-     * Samples the clients and updates the stored watch. A run from an earlier release has no stored watch, so its
-     * running clients cannot be distinguished from restarted ones.
+     * Samples the clients and updates the tracking state that the run has stored since clients were switched to the new
+     * brokers. A run that an earlier Convoy release started has no such state, so all its clients are treated as if
+     * they had restarted.
      */
     private ClientWatch pollClients(LeaveClients cutover, StepContext context, Set<String> waivedClients) {
         ClientWatch earlier = ClientWatch.find(context.notes()).orElseGet(() -> ClientWatch.beginEmpty(context.now()));
         ClientSample sample = sampler.sampleClients(context.cluster(), cutover.brokers(), true);
         ClientWatch watch = earlier.update(sample, waivedClients, context.now());
-        // Each check compares producers with the cutover's last sample, so that a producer that wrote only once remains
-        // an objection.
+        // Store the earlier producer state, not the new one. Every check then compares with the last sample from the
+        // switch to the new brokers, so a producer that has written just once since then is still reported.
         watch.withProducers(earlier.producers()).saveTo(context.notes());
         return watch;
     }
 
     /**
-     * Returns whether the quota that makes brokers count requests per client is in place. Plans without JMX never set
-     * it, and plans of earlier releases remove it before this check.
+     * Returns whether the run has set, and not yet removed, the dummy quota that makes brokers keep request metrics per
+     * client. A plan for a cluster without JMX access never sets it, and plans from earlier Convoy releases remove it
+     * before the old brokers are stopped.
      */
     private static boolean isCountingRequests(Position position) {
         return position.completedSteps(NameClients.class)

@@ -1,6 +1,6 @@
 /**
- * Tracks the clients of a shared cluster from the cutover until the old brokers stop. The central type is {@link
- * ClientWatch}.
+ * Tracks which Kafka clients may still bootstrap from the old brokers after new brokers have joined their cluster,
+ * until the old brokers stop. The central type is {@link ClientWatch}.
  */
 @NullMarked
 package io.convoy.kafka.cutover;

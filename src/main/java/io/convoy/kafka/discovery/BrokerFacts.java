@@ -69,7 +69,11 @@ record BrokerFacts(
                 liveCluster.withAdmin(GroupReader::describeConsumerGroups).size());
     }
 
-    /** Takes the version from the newest metadata level that the broker supports, or else from its defaults. */
+    /**
+     * Builds the facts from a broker's configuration. The Kafka version is derived from the highest {@code
+     * metadata.version} level that the broker supports or, failing that, from {@code inter.broker.protocol.version}:
+     * its built-in default if known, otherwise its effective value.
+     */
     static BrokerFacts of(BrokerConfiguration configuration, Optional<Short> newestMetadataLevel, int groupCount) {
         Optional<String> release = newestMetadataLevel
                 .map(VERSION_BY_METADATA_LEVEL::floorEntry)

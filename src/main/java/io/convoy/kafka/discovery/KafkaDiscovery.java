@@ -33,7 +33,7 @@ final class KafkaDiscovery implements ClusterDiscovery {
         } catch (UnreachableKafkaException e) {
             throw unreadableCluster(access, String.valueOf(e.getMessage()));
         } catch (IllegalArgumentException e) {
-            // For example, a rack may have a name that the inventory does not allow.
+            // A name that the cluster reports, such as that of a rack, is not valid in Convoy's inventory.
             throw unreadableCluster(access, "its names are not valid in an inventory: " + e.getMessage());
         }
     }

@@ -28,7 +28,8 @@ import java.util.TreeMap;
 /** Converts the state of a running Kafka cluster into an inventory entry. */
 final class KafkaToInventoryMapper {
 
-    // A cluster does not know its own location. The operator fills it in when editing the inventory.
+    // The placeholder for the datacenter, provider, region and a missing rack, which Kafka does not report. The
+    // operator replaces it when editing the inventory.
     private static final String UNKNOWN = "unknown";
     private static final int MAX_CONTACT_POINTS = 6;
     private static final int MAX_NAME_LENGTH = 63;

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The reads that deletion guards make on one Kafka cluster. A failed read always throws an exception. */
+/**
+ * Read access to one Kafka cluster for the safety checks that run just before brokers or topics are deleted. A failed
+ * read always throws an exception, so that it cannot be mistaken for an empty cluster.
+ */
 interface ClusterContents extends LogReader {
 
     LiveBrokers readBrokers();
@@ -39,10 +42,10 @@ interface ClusterContents extends LogReader {
      */
     Set<String> listTopicsWithOtherProducers(Set<PartitionId> partitions, String source);
 
-    /** Opens the clusters of a run. */
+    /** Creates the {@code ClusterContents} for the Kafka clusters that take part in a migration. */
     interface Factory {
 
-        /** Opens the one cluster to which old and new brokers belong. */
+        /** Opens the cluster of a migration in which the new brokers join the same cluster as the old ones. */
         ClusterContents openShared(Cluster cluster);
 
         /** Opens the source or the destination of a two-cluster migration. */

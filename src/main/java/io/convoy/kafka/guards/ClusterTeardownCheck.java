@@ -17,14 +17,15 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Repeats a deletion guard's safety check, called its proof, while all brokers of a cluster are deleted, which
- * eventually makes the cluster unreadable.
+ * Keeps verifying that no data would be lost while all brokers of a cluster are being deleted. The caller supplies this
+ * safety check, called the <em>proof</em>. The difficulty is that the cluster becomes unreadable as its brokers stop,
+ * so at some point the proof can no longer be run.
  *
  * <ol>
  * <li>The first successful proof is stored together with the running nodes, one poll before the step may act.
- * <li>Every later poll repeats the proof, also while an operator stops the nodes by hand. An objection discards the
- * stored proof.
- * <li>A failed read is tolerated only if a proof is stored and a node that was running then has since stopped.
+ * <li>Every later poll repeats the proof, also while an operator stops the nodes by hand. A proof that finds a problem
+ * discards the stored one.
+ * <li>An unreadable cluster is tolerated only if a proof is stored and a node that was running then has since stopped.
  * </ol>
  */
 record ClusterTeardownCheck(ProvisionerSelector provisioners) {
@@ -32,20 +33,23 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
     private static final Duration IMMEDIATE_RECHECK = Duration.ofMillis(100);
 
     /**
-     * How long an unused proof stays valid; long enough for another instance to take over after a crash. A run that was
-     * paused for longer has not begun to stop nodes.
+     * How long a passed data-loss check stays valid if the step has not yet been allowed to stop any node. It is long
+     * enough for another Convoy instance to take over after a crash. After a longer pause, a stopped node is not
+     * attributed to this step, and the check must pass again.
      */
     private static final Duration UNUSED_PROOF_LIFETIME = Duration.ofMinutes(10);
 
     /**
-     * The latest successful proof.
+     * A record of the latest passed check that deleting the cluster loses no data.
      *
-     * @param wasUsed whether the step has been allowed to act on it
+     * @param runningNodes the nodes that were running before the step began to stop them
+     * @param wasUsed whether the step has since been allowed to stop nodes
      */
     record StoredProof(List<String> runningNodes, Instant at, boolean wasUsed) {}
 
     /**
-     * Runs the proof, and returns the outcome that holds the step back, or empty if the step may act.
+     * Runs the given data-loss check ({@code proof}) for a step that deletes a whole cluster. Returns the outcome that
+     * holds the step back, or empty if the step may stop and delete nodes.
      *
      * @param mayHoldData false if the brokers were never seen to form a cluster; they are then deleted even if they
      *     cannot be read

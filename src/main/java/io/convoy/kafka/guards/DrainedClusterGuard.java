@@ -28,8 +28,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Lets a drain-out delete a cluster or its topics only when every record has been read and nothing has been written for the quiet
- * time. It protects the source at retirement, and the destination in a rollback.
+ * Guards deletions in a drain-out migration, in which producers move to a new cluster and consumers read the old one to
+ * its end. A cluster or its topics may be deleted only when every record has been consumed and nothing has been written
+ * for the plan's quiet period. This protects the old cluster at the end of the migration, and the new one in a
+ * rollback.
  */
 @Singleton
 public final class DrainedClusterGuard implements DeletionGuard {
@@ -82,7 +84,8 @@ public final class DrainedClusterGuard implements DeletionGuard {
         if (hiddenTopicsOutcome.isPresent()) {
             return hiddenTopicsOutcome;
         }
-        // The logs are read last, so that as little time as possible passes before the deletion.
+        // Read the partitions' end offsets last, to minimise the time in which a new write could go unnoticed before
+        // the deletion.
         List<GroupState> groups = contents.readGroups();
         Map<PartitionId, LogSpan> logs = new HashMap<>(contents.readLogs());
         logs.keySet().removeIf(partition -> losses.isAccepted(partition.topic()));

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Allows the znodes of other applications to be deleted from a forked ensemble only while the old ensemble still has
- * the same paths.
+ * Guards the cleanup of a new ZooKeeper ensemble that began as a copy of a shared one, and so also holds other
+ * applications' znodes. Those copies may be deleted only while the old ensemble still has the same paths.
  */
 @Singleton
 public final class ExternalZnodesGuard implements DeletionGuard {

@@ -12,14 +12,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The topics that a run has found to be hidden from Convoy by ACLs. They are stored because their log directories
- * cannot be read once their brokers stop.
+ * The topics that a run has found in the brokers' log directories but that ACLs hide from Convoy's Kafka user. They are
+ * stored with the run, because the log directories can no longer be read once the brokers stop.
  */
 record HiddenTopics(List<String> names) {
 
     static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
-    /** Reads the log directories of these brokers, and stores the result for later polls and for the evidence. */
+    /**
+     * Searches the log directories of these brokers for topics that ACLs hide from Convoy, and stores the result for
+     * later polls and for the run's report.
+     */
     static TopicVisibility readVisibility(
             ClusterContents contents, Collection<Integer> brokers, String datacenter, StepContext context) {
         String key = "kafka/hidden-topics/" + datacenter;
@@ -29,8 +32,8 @@ record HiddenTopics(List<String> names) {
                 .orElse(List.of());
         TopicVisibility visibility = contents.readVisibility(brokers, Set.copyOf(knownTopics));
         context.notes().put(key, new HiddenTopics(List.copyOf(visibility.hidden())));
-        // Partial readings, taken while brokers stop, use their own key so that the last complete reading stays in the
-        // evidence.
+        // While brokers are stopping, only some log directories can be read. Store such a result under a separate key,
+        // so that it does not overwrite the last complete one in the run's report.
         boolean isComplete = visibility.isComplete(1);
         context.notes()
                 .putMeasurement(

@@ -25,11 +25,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Prevents a broker of a shared cluster from being stopped, unregistered or deleted while it may hold a topic that
- * Convoy cannot see.
+ * Prevents a broker from being stopped, unregistered or deleted while it may hold a topic that ACLs hide from Convoy.
+ * It applies when old and new brokers belong to the same cluster.
  *
- * <p>The steps themselves check the replicas in the cluster's metadata. This guard proves that the metadata is
- * complete: from the log directories of a running broker, and from the ACLs if a broker is down.
+ * <p>The steps themselves check only the replicas in the cluster's metadata, which omits hidden topics. This guard
+ * verifies that nothing is omitted: by reading the log directories of a running broker, or by examining the ACLs if a
+ * broker is down.
  */
 @Singleton
 public final class HiddenTopicsGuard implements DeletionGuard {
@@ -75,8 +76,8 @@ public final class HiddenTopicsGuard implements DeletionGuard {
     }
 
     /**
-     * Returns whether the step deletes brokers of a shared cluster. Dedicated controllers hold no topics, and
-     * two-cluster plans have other guards.
+     * Returns whether the step deletes brokers that the plan adds to, or removes from, a running cluster. This excludes
+     * dedicated controllers, which hold no topics, and migrations to a separate cluster, which have their own checks.
      */
     private static boolean hasBrokers(RetireNodes retire, ChangePlan plan) {
         Set<String> names = retire.nodes().stream().map(PlannedNode::name).collect(Collectors.toSet());
@@ -97,7 +98,8 @@ public final class HiddenTopicsGuard implements DeletionGuard {
         if (!(step instanceof RetireNodes retire)) {
             return listBrokers(step).map(PlannedBroker::id).collect(Collectors.toSet());
         }
-        // A node that was recreated may run under another id than the plan's.
+        // Collect the planned broker ids and also the ids now running at the nodes' addresses, because a recreated node
+        // may have a different id.
         Set<Integer> leavingBrokers = new TreeSet<>();
         Set<String> hosts = new HashSet<>();
         for (PlannedNode node : retire.nodes()) {

@@ -88,8 +88,9 @@ record LiveClusterContents(TopicAndGroupAdmin admin) implements ClusterContents 
     }
 
     /**
-     * Returns whether the producer is not MirrorMaker, which writes only in transactions. A transactional producer that
-     * no longer has a transactional id may be an earlier MirrorMaker producer, so it does not count.
+     * Returns whether the producer is certainly not MirrorMaker. MirrorMaker writes only in transactions, with
+     * transactional ids that start with {@code <source>-mm2-}. A transactional producer whose transactional id is no
+     * longer listed may be an earlier MirrorMaker producer, so the result for it is false.
      */
     private static boolean isOtherProducer(ProducerState producer, Map<Long, String> transactionalIds, String source) {
         String id = transactionalIds.get(producer.producerId());

@@ -85,8 +85,8 @@ public final class MirrorRollbackGuard implements DeletionGuard {
         Baseline baseline = getOrCreateBaseline(logs, context);
         if (!logs.isEmpty()) {
             addUnmirroredRecords(run, destination, logs, baseline, losses);
-            // This fails unless every partition of the source has a leader. Until then the copies may be all that is
-            // left.
+            // This read only verifies that the source is intact: it throws unless every source partition has a leader.
+            // If one has none, the copies in the destination may be the only remaining data and must not be deleted.
             clusters.openSide(context.cluster(), run.source()).readLogs();
         }
         context.notes()

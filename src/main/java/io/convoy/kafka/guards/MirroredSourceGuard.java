@@ -29,8 +29,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Lets a mirrored source be deleted only when its last record is in the destination and nothing has been written for the quiet time.
- * Plans of earlier releases stop MirrorMaker first; there the same proof also precedes that step.
+ * Allows the source cluster of a MirrorMaker migration to be deleted only when its last record has been copied to the
+ * destination and nothing has been written for the plan's quiet period. Plans from earlier Convoy releases stop
+ * MirrorMaker before they delete the source; in those plans the same check also runs before MirrorMaker is stopped.
  */
 @Singleton
 public final class MirroredSourceGuard implements DeletionGuard {
@@ -86,7 +87,8 @@ public final class MirroredSourceGuard implements DeletionGuard {
         ClusterContents destination = clusters.openSide(context.cluster(), run.destination());
         Function<PartitionId, Optional<Long>> copiedOffsets = destination.readCopiedOffsets(run.source());
         ConsumptionSnapshot copies = new ConsumptionSnapshot(destination.readLogs(), List.of());
-        // The source is read last, so that as little time as possible passes before the deletion.
+        // Read the source's end offsets last, to minimise the time in which a new write could go unnoticed before the
+        // deletion.
         Map<PartitionId, LogSpan> logs = new HashMap<>(source.readLogs());
         logs.keySet().removeIf(partition -> losses.isAccepted(partition.topic()));
 

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Collects, by topic, the data that deleting one side of a two-cluster migration would lose. An override accepts each
- * loss as {@code topic:NAME}.
+ * Collects, by topic, the data that would be lost by deleting the old or the new cluster of a migration between two
+ * clusters. Each loss blocks the deletion until it is resolved, or until an operator accepts it by overriding the step
+ * with the name {@code topic:NAME}.
  */
 final class TopicLosses {
 
@@ -36,14 +37,18 @@ final class TopicLosses {
         this.context = context;
     }
 
-    /** Describes the loss of a cluster that cannot be read. */
+    /**
+     * Returns the possible loss of all data in a datacenter's cluster. An operator must accept it in order to delete
+     * the cluster if it cannot be read and checked topic by topic.
+     */
     static StepObjection ofWholeCluster(String datacenter, String detail) {
         return StepObjection.loss("cluster", datacenter, detail);
     }
 
     /**
-     * Compares the log directories with the topics that the strategy handles. Returns an outcome that holds the step
-     * back if topics are hidden from Convoy.
+     * Searches the brokers' log directories for topics that the migration has skipped. A non-empty topic that may have
+     * been mistaken for an internal one is added as a loss. Returns an outcome that holds the step back if ACLs hide
+     * topics from Convoy; empty otherwise.
      */
     Optional<Outcome> checkLogDirectories(ClusterContents contents) {
         TopicVisibility visibility =
@@ -65,7 +70,10 @@ final class TopicLosses {
         detailsByTopic.putIfAbsent(topic, detail);
     }
 
-    /** Adds the topics that have changed within the quiet time: their producers may write again. */
+    /**
+     * Adds a possible loss for each topic that was written to or created within the last {@code quietTime}, because its
+     * producers may still be active.
+     */
     void addRecentWrites(EndOffsets ends, Duration quietTime) {
         ends.listChangedWithin(quietTime, context.now())
                 .forEach(topic -> add(
@@ -80,8 +88,8 @@ final class TopicLosses {
     }
 
     /**
-     * Returns an outcome that holds the step back for the losses that no override has accepted and for the other
-     * objections; empty if there are none.
+     * Returns an outcome that holds the deletion back while there is a collected loss, or an entry of {@code
+     * otherObjections}, that no operator has accepted. Returns empty if the deletion may proceed.
      */
     Optional<Outcome> raiseObjections(String remedy, List<StepObjection> otherObjections) {
         List<StepObjection> objections = new ArrayList<>(otherObjections);
@@ -90,7 +98,10 @@ final class TopicLosses {
                 context, "Nothing in " + datacenter + " is deleted yet. " + remedy, objections, RECHECK_INTERVAL);
     }
 
-    /** Returns a waiting outcome until the cluster has been observed for the whole quiet time. */
+    /**
+     * Returns an outcome that makes the step wait until Convoy has watched the cluster for writes for at least {@code
+     * quietTime} since {@code firstRead}; empty after that.
+     */
     Optional<Outcome> awaitQuiet(Instant firstRead, Duration quietTime) {
         Duration observedTime = Duration.between(firstRead, context.now());
         return observedTime.compareTo(quietTime) >= 0

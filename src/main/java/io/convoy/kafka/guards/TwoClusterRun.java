@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The parameters of a two-cluster migration that the guards extract from its plan.
+ * The parameters of a migration between two Kafka clusters, extracted from its plan for the checks that precede
+ * deletions.
  *
  * @param quiet the time without writes that must pass before a cluster is deleted
- * @param mirrorPrefix the topic prefix of MirrorMaker's copies, which may be the empty string; absent in a drain-out
+ * @param mirrorPrefix the topic prefix of MirrorMaker's copies, which may be the empty string; absent if nothing is
+ *     copied because consumers read the old cluster to its end instead
  */
 record TwoClusterRun(String source, String destination, Duration quiet, Optional<String> mirrorPrefix) {
 
@@ -34,8 +36,9 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
     }
 
     /**
-     * Returns whether the destination may have been used. A plan without measurement steps comes from a release that
-     * did not record this, so its destination always counts as used.
+     * Returns whether the new cluster may hold data, which the run records once it has seen that cluster working. Older
+     * Convoy releases did not record this, so the result is always true for their plans, which are recognised by having
+     * no {@code MeasureOffsets} step.
      */
     static boolean mayDestinationHoldData(ChangePlan plan, RunNotes notes) {
         return DestinationInUse.isRecordedIn(notes)

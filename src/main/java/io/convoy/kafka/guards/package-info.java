@@ -1,6 +1,6 @@
 /**
- * Guards that repeat their safety checks immediately before Kafka brokers or topics are deleted. Each guard reads
- * through {@link ClusterContents}.
+ * Safety checks, called guards, that verify immediately before Kafka brokers or topics are deleted that no data would
+ * be lost. Each guard reads the cluster through {@link ClusterContents}.
  */
 @NullMarked
 package io.convoy.kafka.guards;

@@ -32,8 +32,9 @@ public enum ManagedService {
     }
 
     /**
-     * Detects the service that runs a cluster. The inventory's label takes precedence over observation, because brokers
-     * may have custom host names.
+     * Detects the managed service or Kubernetes operator that runs a cluster's brokers. A {@code brokers-run-by} label
+     * in the inventory takes precedence over host names and other observed signs, because brokers may have custom host
+     * names.
      */
     public static Optional<ManagedService> detect(ServiceIndicators indicators) {
         return findFirst(service -> indicators
@@ -52,7 +53,10 @@ public enum ManagedService {
         return indicators -> indicators.hasHost(hostPattern);
     }
 
-    /** Returns the name used in the inventory's label, for example {@code confluent-cloud}. */
+    /**
+     * Returns this service's value for the inventory's {@code brokers-run-by} label, for example {@code
+     * confluent-cloud}.
+     */
     public String labelValue() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

@@ -5,7 +5,10 @@ import io.convoy.plan.model.Finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Produces plan findings for a cluster whose brokers are run by a managed service or by Strimzi. */
+/**
+ * Produces the warnings and blocking errors that a migration plan shows for a cluster whose brokers are run by a
+ * managed service or by Strimzi.
+ */
 public final class ManagedServiceFindings {
 
     private ManagedServiceFindings() {}

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Produces plan findings about the changes that Strimzi's operators would revert. They reconcile a cluster with its
- * resources every two minutes: see {@code KafkaReconciler}, {@code KafkaConfigurationDiff} and {@code NodeIdAssignor}
- * in Strimzi's sources.
+ * Produces a plan's warnings and blocking errors about migration steps that Strimzi's operators would prevent or undo.
+ * The operators reconcile a cluster with its custom resources every two minutes: see {@code KafkaReconciler}, {@code
+ * KafkaConfigurationDiff} and {@code NodeIdAssignor} in Strimzi's sources.
  */
 final class StrimziFindings {
 

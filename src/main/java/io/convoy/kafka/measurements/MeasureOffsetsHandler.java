@@ -14,7 +14,10 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Adds offsets and in-sync replicas to the evidence. It reports what it finds and never stops a run because of it. */
+/**
+ * Records the offsets and in-sync replicas of a Kafka cluster for the run's report, before or after the migration. The
+ * step only reports: no measured value ever stops the run.
+ */
 @Singleton
 public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
 

@@ -6,9 +6,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Builds the plan steps that measure offsets, for all strategies.
+ * Builds the plan steps that record a Kafka cluster's offsets before and after its migration. All migration strategies
+ * use them.
  *
- * @param datacenters the source and the destination of a two-cluster migration; empty for a shared cluster
+ * @param datacenters the source and the destination if data moves between two clusters; empty if old and new brokers
+ *     form one cluster
  */
 public record MeasurementSteps(List<String> datacenters) {
 
@@ -23,8 +25,8 @@ public record MeasurementSteps(List<String> datacenters) {
     }
 
     /**
-     * Builds the step that records the baseline. Its undo step measures only the source, because a broken destination
-     * may be the reason for the rollback.
+     * Builds the step that records the offsets before the migration. In a rollback, the corresponding step measures
+     * again, but only the source cluster, because a broken destination may be the reason for the rollback.
      */
     public StepDraft measureBefore(String phase) {
         return StepDraft.of(

@@ -19,16 +19,20 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Compares two offset snapshots of one cluster and builds the evidence tables, changed rows first.
+ * Compares a cluster's offsets before and after a migration, and builds the tables for the run's report with changed
+ * rows first.
  *
  * @param cluster the cluster's name in titles and sentences
- * @param before the baseline; empty if the first measurement was skipped
+ * @param before the offsets before the migration; empty if that measurement was skipped
  */
 record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetSnapshot after) {
 
     static final String ABSENT = "–";
 
-    /** Describes the first snapshot, which is all the evidence has if the run ends before the second. */
+    /**
+     * Builds a report table from the offsets before the migration alone. It remains in the run's report if the run ends
+     * before the offsets are measured again.
+     */
     static Measurement describeBaseline(String cluster, OffsetSnapshot snapshot) {
         return new Measurement(
                 "Topics of " + cluster + " before the move",
@@ -46,9 +50,9 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
     }
 
     /**
-     * Builds the evidence table of the topics.
+     * Builds the report table that compares each topic's offsets before and after the migration.
      *
-     * @param blindSpots the strategy-specific facts that the measurement cannot show
+     * @param blindSpots sentences that state what this measurement cannot detect under the migration's strategy
      */
     Measurement measureTopics(List<String> blindSpots) {
         List<String> unobserved = new ArrayList<>(blindSpots);
@@ -93,7 +97,10 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
                 unobserved);
     }
 
-    /** Summarises both tables for the step's evidence, and names every kind of change that occurred. */
+    /**
+     * Summarises the comparisons of topics and of consumer groups in a few lines for the step's result, naming every
+     * kind of change that occurred.
+     */
     List<String> summarize() {
         List<String> lines = new ArrayList<>(List.of(describeSize(cluster, after)));
         Map<Change, List<String>> topicsByChange = new EnumMap<>(Change.class);

@@ -69,7 +69,7 @@ final class OffsetReader {
     private Map<String, TopicOffsets> readTopics(List<String> names) {
         Map<String, TopicDescription> descriptions =
                 awaiter.await(admin.describeTopics(names).allTopicNames(), "describing topics");
-        // The admin client retries a partition without a leader until its timeout.
+        // Skip partitions without a leader, because the admin client would keep retrying them until it times out.
         List<TopicPartition> partitionsWithLeader = descriptions.values().stream()
                 .flatMap(topic -> topic.partitions().stream()
                         .filter(partition -> partition.leader() != null

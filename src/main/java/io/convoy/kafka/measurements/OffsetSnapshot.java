@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The offsets of one cluster at one moment. It is stored in the run's notes, with two numbers for each partition and
- * one entry for each topic of a group.
+ * The offsets of one cluster at one moment. The snapshot is stored with the run and is therefore kept small: a start
+ * and an end offset for each partition, and one summed entry for each pair of consumer group and topic.
  *
  * @param topics the offsets by topic name
  * @param groups the committed offsets by group and then by topic

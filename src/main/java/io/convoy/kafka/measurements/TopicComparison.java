@@ -40,7 +40,7 @@ record TopicComparison(String name, Optional<TopicOffsets> before, Optional<Topi
         }
     }
 
-    /** Returns the details of each change. */
+    /** Returns each kind of change that this topic has undergone, with a description for the report. */
     Map<Change, String> findChanges() {
         Map<Change, String> changes = new EnumMap<>(Change.class);
         if (after.isEmpty()) {

@@ -1,5 +1,5 @@
 /**
- * Records offsets and in-sync replicas before and after a migration, for the evidence. The entry point is {@link
+ * Records offsets and in-sync replicas before and after a migration, for the run's report. The entry point is {@link
  * MeasureOffsetsHandler}.
  */
 @NullMarked

@@ -31,7 +31,10 @@ public record BrokerConfiguration(
     public static final String INTER_BROKER_SECURITY = "security.inter.broker.protocol";
     public static final String PLAINTEXT = "PLAINTEXT";
 
-    /** Keys whose values belong to one host or one role. The four host and port keys were valid until Kafka 2.8. */
+    /**
+     * The keys whose values are specific to one host or one role, and so are not copied to other brokers. {@code
+     * host.name}, {@code port} and their {@code advertised.} variants exist only up to Kafka 2.8.
+     */
     private static final Set<String> PER_NODE_KEYS = Set.of(
             ADVERTISED_LISTENERS,
             LISTENERS,
@@ -83,7 +86,10 @@ public record BrokerConfiguration(
         this(settings, secrets, List.of(), new RuntimeSettings(settings, Map.of(), Optional.empty()));
     }
 
-    /** Returns the configuration of the broker with the lowest id, with the common settings in which the others differ. */
+    /**
+     * Returns the configuration of the broker with the lowest id, as the representative of all. Its {@code
+     * differingSettings} lists the keys that could be the same on every broker but are not.
+     */
     public static BrokerConfiguration ofFirstBroker(Map<BrokerId, BrokerConfiguration> configurations) {
         Map<String, Map<String, String>> values = new TreeMap<>();
         new TreeMap<>(configurations).forEach((broker, configuration) -> configuration
@@ -110,18 +116,22 @@ public record BrokerConfiguration(
 
     /** Returns whether all brokers of a cluster, old and new, can have the same value for this key. */
     public static boolean isCommon(String key) {
-        // Configuration providers resolve variables in the old file, and Kafka reports only the results.
+        // Exclude config.providers keys as well: Kafka reports values with their variables already resolved, so a new
+        // broker does not need the providers.
         return !PER_NODE_KEYS.contains(key)
                 && !METADATA_LOCATION_KEYS.contains(key)
                 && !key.startsWith("config.providers");
     }
 
-    /** Returns the readable settings that a new broker shares with this one. */
+    /**
+     * Returns the explicitly set keys and values that can be copied from this broker to a new one. Node-specific keys
+     * and secrets, whose values Kafka hides, are excluded.
+     */
     public Map<String, String> commonSettings() {
         Map<String, String> common = new TreeMap<>(settings);
         common.keySet().removeIf(key -> !isCommon(key));
-        // The default is spelled out so that a broker without this listener fails to start instead of breaking the
-        // controller.
+        // Make the default inter-broker listener, PLAINTEXT, explicit. A new broker that lacks this listener then fails
+        // at startup, instead of joining the cluster and breaking the controller.
         if (!settings.isEmpty()
                 && !common.containsKey(INTER_BROKER_LISTENER)
                 && !common.containsKey(INTER_BROKER_SECURITY)) {
@@ -130,7 +140,10 @@ public record BrokerConfiguration(
         return common;
     }
 
-    /** Returns the hidden keys that a new broker shares with this one, sorted. */
+    /**
+     * Returns the sorted keys that a new broker needs just as this one does, but whose values Kafka does not reveal,
+     * such as passwords.
+     */
     public List<String> commonSecrets() {
         return secrets.stream().filter(BrokerConfiguration::isCommon).sorted().toList();
     }
@@ -154,13 +167,19 @@ public record BrokerConfiguration(
         return listeners;
     }
 
-    /** Returns every listener that the process binds. Without {@code listeners}, {@code host.name} and {@code port} define it. */
+    /**
+     * Returns every listener that the broker binds. If {@code listeners} is not set, there is one plaintext listener,
+     * defined by the legacy keys {@code host.name} and {@code port}.
+     */
     public List<Listener> boundListeners() {
         return Listener.parseAll(
                 find(LISTENERS).orElseGet(() -> formatPlaintextListener(find("host.name"), find("port"))));
     }
 
-    /** Returns the listeners that the broker advertises, by the precedence of Kafka 2.8 where the old keys are set. */
+    /**
+     * Returns the listeners that the broker advertises. As in Kafka 2.8, {@code advertised.listeners} takes precedence,
+     * then the legacy keys {@code advertised.host.name} and {@code advertised.port}, and then the bound listeners.
+     */
     public List<Listener> advertisedListeners() {
         Optional<String> host = find("advertised.host.name");
         Optional<String> port = find("advertised.port");

@@ -21,14 +21,18 @@ public record Disk(
     /** The fraction of a volume that is kept free, because segments grow before older ones are deleted. */
     private static final double RESERVED_FRACTION = 0.15;
 
-    /** With less free space, a copy at full speed could fill the disk before the next poll. */
+    /**
+     * The free space below which a disk counts as full, because replica copying at full speed could fill it before
+     * Convoy's next poll. On a small disk the lower {@code MIN_FREE_FRACTION} of its size applies instead.
+     */
     private static final long MIN_FREE_BYTES = 2L << 30;
 
     private static final double MIN_FREE_FRACTION = 0.03;
 
     /**
-     * Returns the maximum bytes of replicas for this disk, including those that it already holds. On a nearly full
-     * disk, half of the free space is usable.
+     * Returns how many bytes of replicas this disk can hold, including those that it already has; empty if the broker
+     * does not report the disk's size. 15 % of the volume is kept free, but never more than half of the space that is
+     * free now.
      */
     Optional<Long> capacity() {
         return usable.flatMap(freeBytes -> total.map(

@@ -90,8 +90,9 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
     }
 
     /**
-     * Replaces the wildcard address by which a server names itself in its own configuration. With several wildcards it is unknown
-     * which one is the server's own, and none is replaced.
+     * Replaces the wildcard address ({@code 0.0.0.0}) that a ZooKeeper server often uses for its own entry with that
+     * server's real address. If several entries have a wildcard, it is unknown which is the server's own, and none is
+     * replaced.
      *
      * @param reporter the server that reported this configuration
      */

@@ -10,8 +10,9 @@ import java.util.Set;
  * A snapshot of a ZooKeeper ensemble.
  *
  * @param states the states of the servers that the inventory names
- * @param settings one server's response to {@code conf}; empty if no server allows that command
- * @param registrations the Kafka cluster that each serving server holds under the cluster's chroot
+ * @param settings one server's response to the four-letter command {@code conf}; empty if no server allows that command
+ * @param registrations for each server that serves requests, the Kafka cluster id and brokers that it has under the
+ *     Kafka cluster's chroot
  */
 public record EnsembleView(
         EnsembleConfig config,

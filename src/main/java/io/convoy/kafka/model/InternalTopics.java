@@ -6,12 +6,16 @@ import java.util.regex.Pattern;
 /** Recognises the topics that belong to Kafka itself or to its tools. They are never migrated to another cluster. */
 public final class InternalTopics {
 
-    /** Strimzi's brokers write Cruise Control metrics continuously, so a wait for writes to stop would never end. */
+    /**
+     * Matches the Cruise Control topics of a Strimzi cluster. They must count as internal because the brokers write
+     * metrics to them continuously, so a step that waits for all writes to stop would never end.
+     */
     private static final String CRUISE_CONTROL_PATTERN = "strimzi\\.cruisecontrol\\..*";
 
     /**
-     * The regular expression for internal topics, also passed to MirrorMaker. MirrorMaker never copies most of them
-     * under their own names, however it is configured.
+     * The regular expression for the names of internal topics, which Convoy also gives to MirrorMaker as the topics to
+     * exclude. Most of them could not be migrated anyway, because MirrorMaker never copies them under their own names,
+     * however it is configured.
      */
     public static final String PATTERN =
             "__.*|\\..*|heartbeats|mm2.*\\.internal|.*\\.checkpoints\\.internal|" + CRUISE_CONTROL_PATTERN;

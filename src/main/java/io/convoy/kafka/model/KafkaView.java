@@ -86,8 +86,9 @@ public record KafkaView(String clusterId, List<LiveBroker> brokers, List<Partiti
     }
 
     /**
-     * Returns the maximum size of the replicas on a broker; empty if Kafka does not report it. Kafka puts the same
-     * number of partitions on each disk regardless of its size, so the smallest disk sets the limit.
+     * Returns how many bytes of replicas a broker can hold; empty if Kafka does not report its disk sizes. The result
+     * is the smallest disk's capacity times the number of disks, because Kafka spreads partitions evenly over the disks
+     * regardless of their size.
      */
     Optional<ByteSize> capacityOf(BrokerId broker) {
         List<Optional<Long>> capacities = disks.stream()

@@ -6,10 +6,10 @@ import java.util.Set;
 /**
  * A snapshot of one partition.
  *
+ * @param replicas the replicas, without those on brokers that Convoy has given up on because they stayed down too long
  * @param size the size of one replica
  * @param minInSync the topic's {@code min.insync.replicas}
- * @param reportedReplicas the replicas as the cluster reports them; unlike {@code replicas}, they include those on
- *     permanently lost brokers
+ * @param reportedReplicas the replicas as the cluster reports them, including those on such lost brokers
  */
 public record PartitionState(
         PartitionId id, Replicas replicas, ByteSize size, int minInSync, Replicas reportedReplicas) {
@@ -35,7 +35,8 @@ public record PartitionState(
 
     /**
      * Returns the number of in-sync replicas that the partition must keep: {@code min.insync.replicas}, capped at the
-     * replication factor as in KIP-966. With a higher setting, no write with {@code acks=all} ever succeeded.
+     * replication factor as in KIP-966. The cap is safe: without it, a setting above the replication factor would
+     * already have made every write with {@code acks=all} fail.
      */
     public int effectiveMinInSync(int replicationFactor) {
         return Math.min(minInSync, replicationFactor);

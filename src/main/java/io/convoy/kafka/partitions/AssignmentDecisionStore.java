@@ -7,7 +7,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.UUID;
 
-/** Stores the assignment decision of each run in PostgreSQL. Each call runs in its own transaction. */
+/**
+ * Stores in PostgreSQL, for each run, the original and the target replica assignment of the partitions that it moves.
+ * Each call runs in its own transaction.
+ */
 @ApplicationScoped
 class AssignmentDecisionStore implements PanacheRepositoryBase<AssignmentDecisionRow, UUID>, AssignmentDecisions {
 

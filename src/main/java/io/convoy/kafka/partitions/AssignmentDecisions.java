@@ -4,12 +4,15 @@ import io.convoy.base.RunId;
 import io.convoy.kafka.placement.AssignmentDecision;
 
 /**
- * Stores the original and the target replicas of each partition of a run. The decision is made once, so that another
- * instance can continue the run and a rollback can reverse it.
+ * Stores the original and the target replicas of each partition that a run moves. The targets are chosen once and
+ * stored, so that another Convoy instance can continue the same reassignment and a rollback can reverse it.
  */
 public interface AssignmentDecisions {
 
-    /** Returns the stored decision of a run, or {@link AssignmentDecision#NONE} if there is none. */
+    /**
+     * Returns the original and target replica assignments stored for a run, or {@link AssignmentDecision#NONE} if there
+     * are none.
+     */
     AssignmentDecision load(RunId run);
 
     void save(RunId run, AssignmentDecision decision);

@@ -20,9 +20,11 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.jboss.logging.Logger;
 
 /**
- * A producer that continuously writes to every partition of a topic, one record at a time per partition, and measures
- * how long it waits for acknowledgements. It stops when its latency is no longer read, and when its login is rejected;
- * its replacement reads the secrets again.
+ * A probe producer that measures how a partition reassignment affects write latency. It continuously writes to every
+ * partition of a topic, one record at a time per partition, and times the acknowledgements.
+ *
+ * <p>It stops itself if {@code readLatency()} has not been called for a minute, or if the brokers reject its
+ * credentials. A new instance is then created on demand, which reads the credentials again.
  */
 final class Canary implements AutoCloseable {
 
@@ -30,7 +32,10 @@ final class Canary implements AutoCloseable {
     private static final Duration SEND_INTERVAL = Duration.ofMillis(50);
     private static final long NEVER = 0;
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
-    /** The delay before a rejected login is retried, because some systems count failed logins. */
+    /**
+     * The delay before a new producer is started after the brokers have rejected the credentials. Retries are spaced
+     * out because some authentication systems count failed logins.
+     */
     private static final Duration LOGIN_RETRY_DELAY = Duration.ofSeconds(15);
 
     private static final byte[] EMPTY_RECORD = {};
@@ -58,7 +63,7 @@ final class Canary implements AutoCloseable {
                 this::sendToIdlePartitions, 0, SEND_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** The cluster and the topic to which a canary writes. */
+    /** The cluster and the topic to which the latency probe writes its records. */
     record CanaryTarget(@JsonProperty("way") KafkaConnection connection, String topic) {}
 
     private static Thread newDaemonThread(Runnable task) {
@@ -71,7 +76,10 @@ final class Canary implements AutoCloseable {
         return target;
     }
 
-    /** Returns whether this canary has stopped and a new one may be started. */
+    /**
+     * Returns whether this probe producer has stopped and a new one may be started. After the brokers have rejected its
+     * credentials, that is allowed only once {@code LOGIN_RETRY_DELAY} has passed.
+     */
     boolean isReplaceable() {
         return executor.isShutdown()
                 && (!isLoginRejected() || hasElapsed(loginRejectedAtNanos.get(), LOGIN_RETRY_DELAY));
@@ -86,8 +94,9 @@ final class Canary implements AutoCloseable {
     }
 
     /**
-     * Returns the longest wait since the previous call. There is no measurement until a record has been acknowledged,
-     * because an unwritable topic reveals nothing about the reassignment.
+     * Returns the longest time that a probe record has waited for its acknowledgement since the previous call. Until a
+     * first record has been acknowledged the result is a failed reading, because a topic that cannot be written at all
+     * says nothing about the load caused by the partition reassignment.
      */
     ProducerLatency.LatencyReading readLatency() {
         long now = System.nanoTime();
@@ -139,8 +148,9 @@ final class Canary implements AutoCloseable {
     }
 
     /**
-     * Records a failed write. A retriable failure counts as a wait. After any other failure the partition is no longer
-     * measured, so that an immediate rejection is not mistaken for low latency.
+     * Records a failed probe write. After a retriable failure the partition is still measured, and the time until the
+     * failure counts as latency. After any other failure it is no longer measured, so that an immediate rejection is
+     * not mistaken for low latency.
      */
     private void recordFailure(int partition, Exception exception) {
         recordFailure(exception);

@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Manages Convoy's canary producers: one for each migrating cluster that names a canary topic. A canary starts when its
- * latency is first read.
+ * Manages the canaries, which are producers that write probe records to measure latency while partitions are
+ * reassigned. There is one for each migrating cluster whose inventory entry sets {@code target.canaryTopic}. A canary
+ * starts when its latency is first read.
  */
 @Singleton
 @Typed(CanaryRegistry.class)
@@ -33,8 +34,8 @@ public final class CanaryRegistry implements ProducerLatency {
         canaries.values().removeIf(Canary::isReplaceable);
         Optional<String> topic = cluster.target().flatMap(target -> target.canaryTopic());
         if (topic.isPresent() && !view.hasTopic(topic.get())) {
-            // Stop the canary, because its metadata requests would create the topic on brokers that create topics
-            // automatically.
+            // The probe topic does not exist. Stop the probe producer, because its metadata requests would create the
+            // topic if the brokers have auto.create.topics.enable set.
             stopMeasuring(cluster);
             return LatencyReading.failed("there is no topic " + topic.get());
         }

@@ -12,12 +12,15 @@ import java.util.Optional;
  */
 record CopySpeed(Instant since, long left) {
 
-    /** A shorter measurement is not representative, because the largest partitions are copied first. */
+    /**
+     * The minimum time over which the copy speed is measured before it is used for an estimate. A shorter measurement
+     * is not representative, because the largest partitions are copied first.
+     */
     private static final Duration MIN_WINDOW = Duration.ofMinutes(2);
 
     /**
-     * The speed varies during the day with the load of clients and of other tenants, so older measurements are
-     * discarded.
+     * The time after which the measurement of the copy speed starts afresh, because the speed varies during the day
+     * with the load from clients and other tenants.
      */
     private static final Duration MAX_WINDOW = Duration.ofHours(1);
 

@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Reports producer latency from two sources: Convoy's canary, and the brokers' JMX metrics for all other producers,
- * which are sampled once a minute.
+ * Reports producer latency from two sources: Convoy's own producer of probe records, and the brokers' JMX metrics,
+ * which cover all other producers and are sampled once a minute.
  */
 @Singleton
 final class MeasuredProducerLatency implements ProducerLatency {
@@ -42,8 +42,9 @@ final class MeasuredProducerLatency implements ProducerLatency {
     }
 
     /**
-     * Returns whether a recent p99 latency exceeds the tolerated wait and is more than twice the first sample's.
-     * Slowing the migration does not help a cluster that was already this slow.
+     * Returns whether the migration appears to have slowed producers down: the latest p99 produce latency is recent,
+     * exceeds {@code MAX_TOLERATED_WAIT}, and is more than twice that of the run's first sample. The last condition is
+     * needed because slowing the migration does not help a cluster that was this slow from the start.
      */
     static boolean hasRisen(LatencySample first, LatencySample latest, Instant now) {
         Duration p99 = latest.latency().p99();

@@ -28,8 +28,9 @@ import java.util.stream.Stream;
 record MissingBrokerTracker(Duration gracePeriod, Map<RunId, Map<BrokerId, Instant>> missingSince) {
 
     /**
-     * A broker may spend minutes recovering its logs after a crash. Copying its replicas elsewhere during that time
-     * would be wasted.
+     * How long the migration waits for a broker that is down before it continues without that broker. A broker may
+     * spend minutes recovering its logs after a crash, and copying its replicas elsewhere during that time would be
+     * wasted.
      */
     private static final Duration DEFAULT_GRACE_PERIOD = Duration.ofMinutes(15);
 
@@ -77,31 +78,46 @@ record MissingBrokerTracker(Duration gracePeriod, Map<RunId, Map<BrokerId, Insta
             missingSince = new TreeMap<>(missingSince);
         }
 
-        /** Returns a status in which these brokers count as lost at once, because they were stopped on purpose. */
+        /**
+         * Returns a status in which the migration continues at once without these brokers, instead of waiting for them
+         * to return, because they were stopped on purpose.
+         */
         MissingBrokerStatus markAsLost(Collection<Integer> stoppedBrokers) {
             Map<BrokerId, Instant> backdated = new HashMap<>(missingSince);
             stoppedBrokers.forEach(id -> backdated.replace(new BrokerId(id), now.minus(gracePeriod)));
             return new MissingBrokerStatus(backdated, idleBrokers, gracePeriod, now);
         }
 
-        /** Returns the lost and the idle brokers, which the reassignment leaves out. */
+        /**
+         * Returns the brokers that the reassignment leaves out: those that have been down for longer than the grace
+         * period, and those that are down but neither hold nor are to receive a replica.
+         */
         Set<BrokerId> excludedBrokers() {
             return Stream.concat(lostBrokers().stream(), idleBrokers.stream()).collect(Collectors.toSet());
         }
 
-        /** Returns the needed brokers whose grace period has expired. The migration continues without them. */
+        /**
+         * Returns the brokers that hold or are to receive replicas, but have been down for the whole grace period. The
+         * migration continues without them.
+         */
         Set<BrokerId> lostBrokers() {
             return missingSince.keySet().stream().filter(this::isLost).collect(Collectors.toSet());
         }
 
-        /** Returns the needed brokers that are still within their grace period. */
+        /**
+         * Returns the brokers that are down and that the migration is still waiting for, because they hold or are to
+         * receive replicas and their grace period has not expired.
+         */
         Set<BrokerId> awaitedBrokers() {
             return missingSince.keySet().stream()
                     .filter(broker -> !isLost(broker))
                     .collect(Collectors.toSet());
         }
 
-        /** Adds the excluded brokers to the evidence of a completed step. */
+        /**
+         * If the step is done, adds a line to its result that names the brokers that were down and were left out of the
+         * reassignment. Any other outcome is returned unchanged.
+         */
         Outcome addEvidence(Outcome outcome) {
             if (!(outcome instanceof Outcome.Done done) || excludedBrokers().isEmpty()) {
                 return outcome;

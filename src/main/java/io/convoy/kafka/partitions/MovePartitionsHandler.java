@@ -39,9 +39,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Moves partitions, with the concurrency that {@link ReassignmentConcurrency} allows. A full scan of the cluster plans
- * again from the current state and the stored assignment decision, so the step resumes correctly after a crash. Between
- * full scans, {@link TrackedReassignment} reads only the moving topics.
+ * Moves partitions from the source brokers to the destination brokers of one cluster, as many at a time as {@link
+ * ReassignmentConcurrency} allows.
+ *
+ * <p>A full scan reads the whole cluster and plans the remaining moves from its state and from the stored target
+ * replicas of each partition, so the step resumes correctly after a crash. Between full scans, {@link
+ * TrackedReassignment} reads only the moving topics.
  */
 @Singleton
 public class MovePartitionsHandler implements StepHandler<MovePartitions, ReassignmentMemory> {
@@ -55,8 +58,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
     private final Map<RunId, TrackedReassignment> trackedReassignments = new ConcurrentHashMap<>();
 
     /**
-     * The in-memory step memory of {@link #moveLatePartitions}, by run. It is needed because the throttle is adapted
-     * from the previous poll's sample.
+     * The state that {@link #moveLatePartitions} keeps between polls, by run; it is not persisted. It is needed because
+     * the replication throttle is adapted from the replica lag that the previous poll measured.
      */
     private final Map<RunId, ReassignmentMemory> latePartitionMemories = new ConcurrentHashMap<>();
 
@@ -135,17 +138,18 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
     }
 
     /**
-     * Returns whether the run has begun to move partitions. If so, old and new brokers form one cluster that outlives
-     * the retirement of either group.
+     * Returns whether the run has begun to move partitions, which is assumed once their target replicas are stored.
+     * From then on, the old and the new brokers form one cluster, which continues to exist when either group is
+     * retired.
      */
     public boolean hasMoved(RunId run) {
         return !decisions.load(run).equals(AssignmentDecision.NONE);
     }
 
     /**
-     * Runs one poll that moves partitions that were placed on brokers after those had been emptied. These brokers are
-     * uncordoned too, because Kafka after 4.3.1 refuses to add a replica to a partition that has one on a cordoned
-     * broker.
+     * Runs one poll that moves late partitions: those that were placed on the step's source brokers after these had
+     * been emptied. The source brokers are uncordoned too ({@code cordoned.log.dirs}), because Kafka after 4.3.1
+     * refuses to add a replica to a partition that has a replica on a cordoned broker.
      */
     public Outcome moveLatePartitions(MovePartitions step, StepContext context) {
         StepMemory<ReassignmentMemory> memory = new StepMemory<>(
@@ -159,7 +163,10 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
         return outcome;
     }
 
-    /** Adapts the concurrency to the producers' latency, runs the action, and adds the latency to its outcome. */
+    /**
+     * Adapts the number of concurrent partition copies to the measured producer latency, runs the action, and adds the
+     * latency to the action's outcome.
+     */
     private Outcome runWithLatencyFeedback(
             MovePartitions step,
             StepContext context,
@@ -250,8 +257,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
     }
 
     /**
-     * Stores the decision before any partition moves, so that an instance that takes over does not choose different
-     * targets.
+     * Stores the chosen target replicas before any partition moves, so that a Convoy instance that takes over the run
+     * does not choose different ones.
      */
     private void saveDecision(AssignmentDecision decision, OrientedDecision orientedDecision, StepContext context) {
         if (!decision.equals(orientedDecision.decision())) {
@@ -298,8 +305,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
     }
 
     /**
-     * The stored assignment decision in the direction of the current step: reversed for a step that moves partitions
-     * back.
+     * The stored replica assignments from before and after the migration, in the direction of the current step: they
+     * are swapped for a step that moves partitions back.
      */
     private record OrientedDecision(AssignmentDecision decision, boolean isReversed) {
 

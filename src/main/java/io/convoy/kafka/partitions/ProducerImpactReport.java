@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Adds the measured producer latency and the current concurrency to the outcome of a poll.
+ * Adds the measured producer latency and the current number of concurrent copies to the outcome of a poll.
  *
  * @param plannedCopies the number of partitions that the plan lets a broker copy at a time
- * @param canaryFailure the reason why a configured canary has no measurement
+ * @param canaryFailure the reason why the canary, Convoy's test producer that measures the latency, has no measurement
+ *     although it is configured
  */
 record ProducerImpactReport(int plannedCopies, ReassignmentConcurrency concurrency, Optional<String> canaryFailure) {
 

@@ -9,7 +9,7 @@ import java.util.Optional;
 /** Measures the latency that producers experience while partitions move. */
 public interface ProducerLatency {
 
-    /** Returns the longest producer wait since the previous call. */
+    /** Returns the longest time that a test record waited for its acknowledgement since the previous call. */
     LatencyReading readLatency(Cluster cluster, KafkaView view);
 
     /** Returns whether the brokers' metrics show that producers wait much longer than when the run began. */
@@ -17,11 +17,11 @@ public interface ProducerLatency {
         return false;
     }
 
-    /** Stops the cluster's canary producer. */
+    /** Stops the producer that writes test records to this cluster to measure the latency. */
     void stopMeasuring(Cluster cluster);
 
     /**
-     * The result of one latency measurement.
+     * The result of one latency measurement by the canary, a producer that writes test records.
      *
      * @param maxWait the longest time that a record waited for its acknowledgement, including records that are still
      *     waiting; empty if there is no measurement
@@ -29,7 +29,7 @@ public interface ProducerLatency {
      */
     record LatencyReading(Optional<Duration> maxWait, Optional<String> failure) {
 
-        /** The reading for a cluster without a canary. */
+        /** The reading for a cluster in which no test producer is configured to measure the latency. */
         static final LatencyReading NONE = new LatencyReading(Optional.empty(), Optional.empty());
 
         public static LatencyReading failed(String reason) {

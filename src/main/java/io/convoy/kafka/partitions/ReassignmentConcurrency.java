@@ -13,10 +13,11 @@ import java.util.stream.Stream;
  *
  * <ol>
  * <li>It starts with the planned number.
- * <li>It halves the number, to a minimum of one, when a producer waited longer than half a second or the cluster is
- * strained. It does not halve again for ten seconds, because further delays have the same cause.
- * <li>After a minute without delays it adds one, up to the planned number, or up to four times that number if a canary
- * measures the latency.
+ * <li>It halves the number, to a minimum of one, when a producer waited longer than half a second, replicas that are
+ * not being moved lag, or the brokers report slow requests. It does not halve again for ten seconds, because further
+ * delays have the same cause.
+ * <li>After a minute without delays it adds one, up to the planned number, or up to four times that number if a test
+ * producer (the canary) measures the latency.
  * </ol>
  *
  * @param copies the number of partitions that a broker sends, and receives, at a time
@@ -70,8 +71,8 @@ public record ReassignmentConcurrency(
     }
 
     /**
-     * Returns the limits for copies and leader elections. Each broker changes one leader at a time, and more only if
-     * the concurrency is at least twice the planned one.
+     * Returns how many copies and leader elections each broker may run at a time. The election limit is the current
+     * number of copies divided by the planned number, rounded down, and at least one.
      */
     Limits toLimits(int plannedCopies) {
         return new Limits(copies, Math.max(1, copies / plannedCopies));

@@ -16,12 +16,18 @@ import java.util.List;
  */
 record ReassignmentCordons(MovePartitions step, LiveCluster liveCluster, KafkaView view) {
 
-    /** Uncordons brokers. This must happen before partitions move to brokers that an earlier step has emptied. */
+    /**
+     * Allows Kafka to place replicas on these brokers again. A step cordons the brokers that it has emptied, so this
+     * must be called before partitions move back to them.
+     */
     void uncordon(List<BrokerId> brokers) {
         liveCluster.withAdmin(BrokerCordon::new).uncordonBrokers(brokers);
     }
 
-    /** Cordons the live source brokers once they are empty, and adds that to the evidence. */
+    /**
+     * Cordons the live source brokers once they are empty, so that Kafka places no new partition on them. Returns the
+     * outcome with an evidence line that names the cordoned brokers.
+     */
     Outcome.Done cordonSourceBrokers(Outcome.Done done) {
         List<BrokerId> cordoned = liveCluster.withAdmin(BrokerCordon::new).cordonBrokers(filterLive(step.source()));
         if (cordoned.isEmpty()) {

@@ -5,10 +5,10 @@ import io.convoy.kafka.throttle.ReplicaLagSample;
 import java.util.Optional;
 
 /**
- * The step memory of a partition reassignment. The target assignment is stored separately, in {@link
- * AssignmentDecisions}, before any partition moves.
+ * The state that a partition reassignment step stores between its polls. The target assignment is stored separately, in
+ * {@link AssignmentDecisions}, before any partition moves.
  *
- * @param concurrency the current concurrency limit; empty before the first poll
+ * @param concurrency the current limit on concurrent partition copies; empty before the first poll
  * @param lagSample the latest sample of replica lag; empty if no throttled copy is running
  * @param speed the measured copy speed; empty before any partition has moved
  */

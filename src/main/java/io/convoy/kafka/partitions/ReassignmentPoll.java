@@ -131,8 +131,10 @@ record ReassignmentPoll(
     }
 
     /**
-     * Sets the throttle and starts the copies. Returns the reason if they cannot start yet. Only copies between source
-     * and destination are throttled; the later copies within the destination are in no throttle list.
+     * Sets the replication throttle and starts copying to the added replicas. Only copies from source to destination
+     * brokers are throttled; later copies between destination brokers are not listed as throttled replicas.
+     *
+     * @return the reason why the copies cannot start yet; empty if they were started
      */
     private Optional<String> addReplicas(ReassignmentOperation.Add add) {
         ThrottleLists lists = ThrottleLists.of(add.replicas(), view.partitions());

@@ -40,17 +40,17 @@ final class TrackedReassignment {
     private final Map<String, List<PartitionState>> partitionsByTopic = new HashMap<>();
 
     /**
-     * The topics that affect the concurrency even when they do not move: the canary topic, and one topic that had a
-     * lagging replica.
+     * The topics that stay in the snapshot even when they do not move, because the concurrency limit depends on them:
+     * the topic to which Convoy writes test records to measure latency, and one topic that had a lagging replica.
      */
     private final Set<String> alwaysIncludedTopics = new HashSet<>();
 
     private final KafkaView view;
 
     /**
-     * Starts tracking a plan.
+     * Starts tracking a reassignment plan.
      *
-     * @param fullScanTime the time that the full scan and the planning took
+     * @param fullScanTime the time that it took to read the whole cluster and compute the plan
      */
     TrackedReassignment(
             MovePartitions step,
@@ -70,7 +70,7 @@ final class TrackedReassignment {
         this.nextFullScanNanos = System.nanoTime() + FULL_SCAN_INTERVAL_FACTOR * fullScanTime.toNanos();
     }
 
-    /** Returns the operations to start now, within the concurrency limit in the step memory. */
+    /** Returns the operations to start now, within the concurrency limit that is stored in {@code memory}. */
     List<ReassignmentOperation> nextOperations(StepMemory<ReassignmentMemory> memory, Instant now) {
         ReassignmentConcurrency concurrency = memory.get()
                 .flatMap(ReassignmentMemory::concurrency)
@@ -90,8 +90,8 @@ final class TrackedReassignment {
     }
 
     /**
-     * Returns a snapshot that contains only the moving topics, including those just started, and the always included
-     * topics.
+     * Returns a snapshot that contains only the moving topics, including those whose moves have just started, and the
+     * topics in {@code alwaysIncludedTopics}.
      */
     KafkaView movingTopicsView() {
         List<PartitionState> includedPartitions = Stream.concat(
@@ -127,7 +127,8 @@ final class TrackedReassignment {
             KafkaView refreshed = liveCluster.refreshState(movingTopicsView(), topics);
             return refreshed.brokers().equals(view.brokers()) && applyIfHealthy(refreshed, topics);
         } catch (UnreachableKafkaException e) {
-            // For example, a topic was deleted. The full scan will find the cause.
+            // The read fails if, for example, a topic was deleted. Returning false makes the caller read the whole
+            // cluster, which reveals the cause.
             return false;
         }
     }

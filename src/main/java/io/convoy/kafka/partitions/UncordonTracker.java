@@ -9,8 +9,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Tracks, in memory, the brokers that this instance has uncordoned for each run. A broker that was down at that time
- * may return with the cordon that an earlier step set, and Kafka would then reject reassignments to it.
+ * Tracks, in memory, the brokers on which this Convoy instance has cleared {@code cordoned.log.dirs} for each run. A
+ * broker that was down at that time may return with the cordon that an earlier step set, and Kafka would then reject
+ * reassignments to it.
  */
 final class UncordonTracker {
 

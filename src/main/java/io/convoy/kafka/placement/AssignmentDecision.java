@@ -23,7 +23,8 @@ public record AssignmentDecision(Assignment from, Assignment to) {
     }
 
     /**
-     * Returns the decision without these brokers, so that reassignments that were started without them still match it.
+     * Returns a copy in which these lost brokers are removed from all replica lists. A reassignment that was started
+     * without the lost brokers is then still recognised as following this decision.
      */
     public AssignmentDecision withoutBrokers(Set<BrokerId> lostBrokers) {
         return lostBrokers.isEmpty()

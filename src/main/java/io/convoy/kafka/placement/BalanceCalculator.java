@@ -49,7 +49,10 @@ final class BalanceCalculator {
                 describeRackImbalance());
     }
 
-    /** Describes the broker whose share is raised most by the small size of its rack; empty if the effect is small. */
+    /**
+     * Describes the broker that must hold the most extra data because its rack has fewer brokers than other racks;
+     * empty if it holds less than 1.2 times what it would with racks of equal size.
+     */
     private Optional<String> describeRackImbalance() {
         int broker = findWorstBroker(this::rackLoadFactor);
         double factor = rackLoadFactor(broker);

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Numbers the destination's brokers and racks from 0 for the placement search. Brokers without a rack all count as one
- * rack.
+ * Numbers the destination brokers and their racks from 0, so that the search for a balanced replica placement can use
+ * arrays. Brokers without a rack all count as one rack.
  */
 final class BrokerIndex {
 

@@ -3,7 +3,7 @@ package io.convoy.kafka.placement;
 import java.util.Optional;
 
 /**
- * The largest deviation of any broker from its even share.
+ * The largest deviation of any broker from its share, the amount that it would hold in a perfectly even placement.
  *
  * @param percent the deviation as a percentage of the share; rounding to whole replicas does not count
  * @param explanation the cause of the deviation; present only above {@link #TARGET_PERCENT}

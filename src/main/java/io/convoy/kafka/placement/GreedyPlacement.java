@@ -5,21 +5,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes the initial placement by choosing a broker for each unassigned replica, largest partition first.
+ * Makes the initial placement by choosing a destination broker for each unassigned replica, largest partition first.
  *
  * <ol>
  * <li>Only brokers in the racks with the fewest replicas of the partition are eligible.
  * <li>The eligible broker that leaves the lowest imbalance wins. A broker that already holds replicas of the topic gets
  * a small penalty.
- * <li>A broker in the rack that is paired with the replaced broker's rack is preferred if it is nearly as good.
+ * <li>Each source rack is paired with one destination rack (see {@code RackPairing}). A broker in the rack that is
+ * paired with the replica's source rack is preferred if it is nearly as good.
  * </ol>
  */
 final class GreedyPlacement {
 
-    // A broker in the paired rack may be fuller by this fraction of its share. More would create imbalance that the
-    // later search must repair.
+    // A replica prefers the destination rack that corresponds to its source rack, even if the broker there is fuller
+    // than the best broker by this fraction of an even share. More would create imbalance that {@code
+    // ReplicaLoadBalancer} must repair.
     private static final double PAIRED_RACK_TOLERANCE = 0.01;
-    // For each replica of the same topic, a broker counts as fuller by this fraction of its share.
+    // To spread each topic, a broker counts as fuller by this fraction of its even share for each replica of that topic
+    // that it already holds.
     private static final double SAME_TOPIC_PENALTY = 0.005;
 
     private final WorkingPlacement placement;

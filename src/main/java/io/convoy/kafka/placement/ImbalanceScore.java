@@ -1,8 +1,8 @@
 package io.convoy.kafka.placement;
 
 /**
- * Scores how far the brokers are from their even shares. The score is a sum of squares, so one large deviation weighs
- * more than many small ones.
+ * Scores how far the brokers are from their shares, the bytes and replicas that each would hold in a perfectly even
+ * placement. The score is a sum of squares, so one large deviation weighs more than many small ones.
  */
 record ImbalanceScore(WorkingPlacement placement, EvenShares shares) {
 
@@ -40,8 +40,8 @@ record ImbalanceScore(WorkingPlacement placement, EvenShares shares) {
     }
 
     /**
-     * Returns, to first order, how much larger {@link #scoreIncrease} would be if the broker were fuller by one whole
-     * share.
+     * Returns a linear estimate of how much larger {@link #scoreIncrease} would be if the broker additionally held 100
+     * % of its even share. Callers multiply it by a fraction to treat a broker as slightly fuller than it is.
      */
     double marginalCost(int broker, long bytes, int replicas) {
         return 2

@@ -16,10 +16,10 @@ import java.util.stream.IntStream;
  * Chooses the leader of each partition so that the brokers' leader counts are as even as possible.
  *
  * <ol>
- * <li>Each partition takes the candidate that leads the fewest partitions so far; ties are broken by the count within
- * the topic.
- * <li>While a chain of leadership transfers leads from one broker to another with at least two fewer leaders, the
- * transfers are made. When no such chain remains, the counts are optimal.
+ * <li>Each partition takes the eligible broker that leads the fewest partitions so far; ties are broken by the count
+ * within the topic.
+ * <li>Leaderships are passed along chains: broker A hands one partition to B, B hands another to C, and so on, ending
+ * at a broker that leads at least two fewer partitions than A. When no such chain remains, the counts are optimal.
  * <li>{@link LeaderTrafficBalancer} then evens out the leaders' incoming and outgoing bytes.
  * </ol>
  */
@@ -74,8 +74,9 @@ final class LeaderSelector {
     }
 
     /**
-     * Returns the partition's holders except lagging ones. A new replica copies from a leader that stays in the
-     * destination, so making it the leader causes no extra traffic between source and destination.
+     * Returns the brokers chosen for the partition's replicas, except those with an existing replica that is out of
+     * sync. New replicas may lead too: the current leader is already a destination broker, so they copy from it and
+     * cause no extra traffic between source and destination.
      */
     private static int[] findNonLaggingHolders(WorkingPlacement placement, int partition) {
         Set<Integer> lagging = Arrays.stream(placement
@@ -89,7 +90,8 @@ final class LeaderSelector {
     }
 
     private void assignGreedily() {
-        // Partitions with the fewest candidates go first, because the others can adapt to them.
+        // Partitions with the fewest eligible leaders are assigned first, because partitions with more choice can then
+        // even out the counts.
         IntStream.range(0, leaders.length)
                 .boxed()
                 .sorted(Comparator.comparingInt(partition -> candidates[partition].length))
@@ -124,8 +126,9 @@ final class LeaderSelector {
     }
 
     /**
-     * Searches breadth-first for the shortest chain from a broker to one that leads at least two fewer partitions, and
-     * transfers the leaders along it.
+     * Searches breadth-first for the shortest chain of leadership transfers (A hands a partition to B, B hands another
+     * to C, and so on) from this broker to one that leads at least two fewer partitions. Makes the transfers and
+     * returns true if there is such a chain.
      */
     private boolean tryTransferFrom(int startBroker) {
         int[] partitionToReach = new int[partitionsByLeader.size()];
@@ -149,8 +152,8 @@ final class LeaderSelector {
                 }
             }
         }
-        // A visited broker that leads no more partitions than the start cannot find a chain either, until a transfer is
-        // made.
+        // The search reached no broker with at least two fewer leaders. It would also fail from any visited broker that
+        // leads no more partitions than the start broker, so those are skipped until a leadership is transferred.
         visited.stream()
                 .filter(broker -> partitionsByLeader.get(broker).size()
                         <= partitionsByLeader.get(startBroker).size())

@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The placement requirements of one partition, before any broker is chosen.
+ * The placement requirements of one partition, before any broker is chosen. The target is the replica list that the
+ * partition will have after the move.
  *
  * @param keptBrokers the brokers that are certain to be in the target, in the target's order
  * @param replacedBrokers the source brokers whose replicas need a new broker, in order of preference
@@ -27,7 +28,10 @@ public record PartitionDemand(
         replacedBrokers = List.copyOf(replacedBrokers);
     }
 
-    /** Derives the requirements of each partition from its state and from the earlier decision. */
+    /**
+     * Derives the placement requirements of each partition from its current replicas and from the target replicas that
+     * an earlier planning pass chose, if any.
+     */
     public static List<PartitionDemand> forPartitions(
             List<PartitionState> partitions, AssignmentDecision decision, SourceAndDestination sides) {
         Set<BrokerId> destinations = sides.destinationIds();
@@ -53,8 +57,9 @@ public record PartitionDemand(
     }
 
     /**
-     * Returns whether an operator or a tool has given the partition different or additional replicas within the
-     * destination. Moving late topics must not undo that.
+     * Returns whether an operator or a tool has given the partition destination brokers other than, or in addition to,
+     * those that Convoy chose. Convoy must not undo that change when it plans again to move topics that were created
+     * later.
      */
     private static boolean wasReassignedExternally(
             Replicas replicas, List<BrokerId> target, Set<BrokerId> destinations) {
@@ -91,21 +96,22 @@ public record PartitionDemand(
     }
 
     /**
-     * Returns the kept brokers that are in sync and can therefore lead without a copy from the source. If there are
-     * none, any broker of the target may be the first leader.
+     * Returns the brokers that are certain to be in the target replica list and are in sync, so that they can lead
+     * without first copying from a source broker. If there are none, any broker of the target list may be the first
+     * leader.
      */
     List<BrokerId> eligibleLeaders() {
         return keptBrokers.stream().filter(state.replicas().inSync()::contains).toList();
     }
 
-    /** Returns the kept brokers that are not in sync yet. */
+    /** Returns the brokers that are certain to be in the target replica list but are not in sync yet. */
     List<BrokerId> laggingBrokers() {
         return keptBrokers.stream()
                 .filter(broker -> !state.replicas().inSync().contains(broker))
                 .toList();
     }
 
-    /** Returns whether the current leader is certain to be in the target. */
+    /** Returns whether the current leader is certain to be in the partition's target replica list. */
     boolean keepsItsLeader() {
         return state.replicas().leader().filter(keptBrokers::contains).isPresent();
     }

@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
  */
 final class ReplicaLoadBalancer {
 
-    // This is a quarter of the 2 % deviation that the placement aims for.
+    // A broker within this fraction of its even share needs no further balancing. It is a quarter of the 2 % deviation
+    // that the placement aims for.
     private static final double TOLERANCE = 0.005;
     private static final int MAX_PARTNERS = 16;
     private static final int STEPS_PER_BROKER = 60;
@@ -46,7 +47,12 @@ final class ReplicaLoadBalancer {
         }
     }
 
-    /** Makes swaps until every broker is near its share or stuck. Returns the number of steps that remain. */
+    /**
+     * Swaps replicas until every broker is near its even share or has no swap that improves the balance.
+     *
+     * @param steps the maximum number of swap searches
+     * @return the number of searches that were not used
+     */
     private int runPass(int steps) {
         int remainingSteps = steps;
         Optional<Integer> worstBroker = findMostDeviatingBroker();

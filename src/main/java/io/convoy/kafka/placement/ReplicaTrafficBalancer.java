@@ -14,8 +14,8 @@ import java.util.function.IntPredicate;
  * <ol>
  * <li>It takes the two brokers of a rack that receive the most and the least, and then the two that would send the most
  * and the least if they led all their partitions.
- * <li>It makes the swap that brings the pair closest in both directions. It stops when no swap helps or the brokers are
- * even.
+ * <li>For each pair, it makes the swap that best evens out inbound and outbound traffic together. It stops when no swap
+ * helps or the brokers are even.
  * </ol>
  */
 final class ReplicaTrafficBalancer {
@@ -101,8 +101,8 @@ final class ReplicaTrafficBalancer {
     }
 
     /**
-     * Finds the best swap for a partition among its neighbours by index. Partitions are ordered by size, so neighbours
-     * have nearly the same size.
+     * Finds the best replica on the quietest broker to exchange for this partition's replica on the busiest broker.
+     * Only partitions with a nearby index are tried: indexes are ordered by size, so these have nearly the same size.
      */
     private Optional<ReplicaSwap> findBestSwapFor(int partition, int busiestBroker, int quietestBroker) {
         Optional<ReplicaSwap> best = Optional.empty();

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 public record SourceAndDestination(
         List<Broker> sources, List<Broker> destinations, Set<BrokerId> lostBrokers, boolean isRelaxed) {
 
-    /** Creates both sides without lost brokers and without relaxed requirements. */
+    /**
+     * Creates an instance in which no broker is lost and the replication factor, rack and disk requirements apply in
+     * full.
+     */
     public SourceAndDestination(List<Broker> sources, List<Broker> destinations) {
         this(sources, destinations, Set.of(), false);
     }
@@ -53,8 +56,8 @@ public record SourceAndDestination(
     }
 
     /**
-     * Returns a partition's replication factor in the destination. If the requirements are relaxed, it is capped at the
-     * number of brokers.
+     * Returns a partition's replication factor after the move. It stays the same, except in a rollback ({@code
+     * isRelaxed}), where it is capped at the number of destination brokers.
      */
     int targetReplicationFactor(int currentFactor) {
         return isRelaxed ? Math.min(currentFactor, destinations.size()) : currentFactor;

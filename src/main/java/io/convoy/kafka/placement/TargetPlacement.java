@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The target replica assignment of a reassignment, with its balance. Replicas that are already in the destination or
- * were decided earlier stay in place, so every moved replica is copied exactly once.
+ * The replicas that each partition will have after a reassignment, and how evenly they load the brokers. Replicas that
+ * are already on a destination broker, or whose broker an earlier planning pass chose, stay in place, so every moved
+ * replica is copied exactly once.
  *
  * @see GreedyPlacement
  * @see ReplicaLoadBalancer

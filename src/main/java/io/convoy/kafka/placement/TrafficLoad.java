@@ -3,7 +3,10 @@ package io.convoy.kafka.placement;
 import java.util.Arrays;
 import java.util.function.IntFunction;
 
-/** The brokers' traffic in one direction, relative to the average broker. Partitions and brokers are given by index. */
+/**
+ * The inbound or the outbound traffic of each broker, relative to the average broker. Partitions and brokers are given
+ * by index.
+ */
 final class TrafficLoad {
 
     /** A broker whose load is within this fraction of the average counts as even. */
@@ -46,8 +49,9 @@ final class TrafficLoad {
     }
 
     /**
-     * Returns half of the reduction in the two brokers' squared relative loads if {@code from} gives one partition to
-     * {@code to} and takes another in return.
+     * Returns how much the traffic balance improves if broker {@code from} gives one partition to broker {@code to} and
+     * takes another in return. The value is half the reduction in the sum of their squared loads, with each load
+     * measured relative to the average broker.
      */
     double computeGain(int from, int to, int givenPartition, int takenPartition) {
         double netRate = rates[givenPartition] - rates[takenPartition];

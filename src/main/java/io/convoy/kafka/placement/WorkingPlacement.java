@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * The mutable replica placement on which the search works. Brokers and partitions are given by index, and partitions
- * are ordered from largest to smallest.
+ * The mutable assignment of replicas to destination brokers, which the balancing algorithms fill and improve. Brokers
+ * and partitions are given by index, and partitions are ordered from largest to smallest.
  */
 final class WorkingPlacement {
 
@@ -23,7 +23,10 @@ final class WorkingPlacement {
     private final long[] capacities;
     private final List<NavigableSet<Integer>> movableByBroker;
 
-    /** Creates a placement that contains only the replicas on the kept brokers. */
+    /**
+     * Creates a placement that contains only the replicas whose broker is already fixed, because they are on a
+     * destination broker or an earlier planning pass chose one.
+     */
     WorkingPlacement(BrokerIndex brokerIndex, List<PartitionDemand> largestFirst) {
         this.brokerIndex = brokerIndex;
         partitions = List.copyOf(largestFirst);
@@ -72,7 +75,10 @@ final class WorkingPlacement {
         return replicaCounts[broker];
     }
 
-    /** Returns the partitions whose replica on this broker was placed by this search and may therefore be moved. */
+    /**
+     * Returns the partitions whose replica on this broker was assigned in the current planning pass. Only these
+     * replicas may be moved to improve the balance.
+     */
     NavigableSet<Integer> movablePartitionsOn(int broker) {
         return movableByBroker.get(broker);
     }

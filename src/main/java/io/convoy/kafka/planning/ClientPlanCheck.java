@@ -12,8 +12,8 @@ import jakarta.inject.Singleton;
 import java.util.List;
 
 /**
- * Adds the clients of a Kafka cluster to its plan, for every strategy. They are reported as findings, so a change of
- * clients never makes a plan stale.
+ * Lists the clients of a Kafka cluster in its plan, for every strategy. They are added as findings (notes and warnings
+ * for the reviewer) and not as facts that the plan depends on, so a change of clients never invalidates the plan.
  */
 @Singleton
 final class ClientPlanCheck implements PlanCheck {

@@ -66,7 +66,10 @@ record KafkaPlanningSnapshot(
                 ManagedService.detect(new ServiceIndicators(cluster().labels(), view(), listeners))));
     }
 
-    /** Adds findings about the share groups and streams groups, which no step of the plan tracks. */
+    /**
+     * Adds findings that tell the reviewer how the migration affects share groups and streams groups, because the
+     * plan's steps track only consumer groups.
+     */
     ChangePlan addNonConsumerGroupFindings(ChangePlan plan) {
         return plan.withFindings(NonConsumerGroupFindings.of(plan.strategy(), nonConsumerGroups, migration.nodes()));
     }
@@ -80,8 +83,9 @@ record KafkaPlanningSnapshot(
     }
 
     /**
-     * Adds the costs and alternatives of a strategy that the inventory names. For a proposed strategy, {@link
-     * ProposingPlanner} adds them instead.
+     * If the operator chose the plan's strategy in the inventory, adds findings about its drawbacks and about the
+     * strategy that Convoy would propose. If Convoy chose the strategy, {@link ProposingPlanner} adds the explanation
+     * instead.
      */
     ChangePlan addStrategyAdvice(ChangePlan plan) {
         boolean isExplicit = cluster().target().map(MigrationTarget::strategy).equals(Optional.of(plan.strategy()));

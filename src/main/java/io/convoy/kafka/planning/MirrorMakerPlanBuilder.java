@@ -123,8 +123,9 @@ public final class MirrorMakerPlanBuilder {
     }
 
     /**
-     * Creates the step that creates or aligns the topics. Prefixed topics receive only copies, so they always preserve
-     * the original timestamps.
+     * Builds the step that creates the topics in the new cluster or updates their settings. If MirrorMaker prefixes
+     * topic names, the prefixed topics receive only mirrored records; they then ignore {@code settingOverrides} and
+     * always get the settings that preserve the original timestamps.
      */
     private MakeTopics makeTopicsStep(Map<String, String> settingOverrides) {
         return mirror.prefix().isEmpty()

@@ -88,8 +88,8 @@ final class NewClusterConfiguration {
     }
 
     /**
-     * Returns the new brokers' settings that differ from the source's. The listeners are always included, because a
-     * managed source's listeners are replaced.
+     * Returns the new brokers' settings that differ from the source's. The listeners are always included, because the
+     * new brokers do not inherit them if the source is a managed Kafka service.
      */
     static Map<String, String> plannedDifferences(TwoClusterMigration migration) {
         BrokerTemplate template = buildTemplate(migration);
@@ -102,7 +102,7 @@ final class NewClusterConfiguration {
         return differences;
     }
 
-    /** Returns the managed service that runs the source's brokers. */
+    /** Returns the managed Kafka service that runs the source's brokers; empty if none is detected. */
     static Optional<ManagedService> findManagedService(TwoClusterMigration migration) {
         return ManagedService.detect(new ServiceIndicators(
                 migration.nodes().cluster().labels(),

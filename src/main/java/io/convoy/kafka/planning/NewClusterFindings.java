@@ -85,8 +85,9 @@ final class NewClusterFindings {
     }
 
     /**
-     * Blocks a plain-text controller listener next to secured brokers, because it would bypass their authentication. A
-     * ZooKeeper cluster has no controller listener to copy.
+     * Returns a blocking finding if the brokers secure their inter-broker listener but the new controller listener
+     * would default to plain text, which would bypass their authentication. This can happen when the source uses
+     * ZooKeeper and so has no controller listener whose security could be copied.
      */
     private static Optional<Finding> checkControllerSecurity(BrokerTemplate template, BrokerConfiguration newBroker) {
         String name = template.quorumListeners().get(0).name();

@@ -28,15 +28,16 @@ record PlanningSnapshotReader(Function<Cluster, TopicAndGroupAdmin> adminProvide
     private static final Logger LOG = Logger.getLogger(PlanningSnapshotReader.class);
 
     /**
-     * Creates a reader that uses the old and the new addresses, so that the new brokers answer once the old ones are
-     * gone.
+     * Creates a reader for a migration in which new brokers join the existing cluster. It uses the old and the new
+     * brokers' addresses, so that it still reaches the cluster once the old brokers are gone.
      */
     static PlanningSnapshotReader forSharedCluster(KafkaConnections connections) {
         return new PlanningSnapshotReader(connections::getTopicAdmin);
     }
 
     /**
-     * Creates a reader that uses only the source's addresses, because a different cluster may answer at the new ones.
+     * Creates a reader for a migration to a separate cluster. It uses only the source's addresses, because the new
+     * cluster may already answer at the target's addresses.
      */
     static PlanningSnapshotReader forTwoClusters(KafkaConnections connections) {
         return new PlanningSnapshotReader(cluster -> connections.getTopicAdminForSide(
@@ -57,7 +58,10 @@ record PlanningSnapshotReader(Function<Cluster, TopicAndGroupAdmin> adminProvide
         }
     }
 
-    /** Reads a snapshot without topic settings and consumer groups. No fact of a plan depends on them. */
+    /**
+     * Reads a snapshot without topic settings and consumer groups. That is enough to check whether a plan is still
+     * valid, because the facts that a plan records about its cluster include neither.
+     */
     KafkaPlanningSnapshot readBrokersOnly(Cluster cluster) {
         return readWithFallback(cluster, PlanningSnapshotReader::readBrokerState);
     }

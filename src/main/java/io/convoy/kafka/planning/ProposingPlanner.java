@@ -57,8 +57,9 @@ final class ProposingPlanner implements Planner {
     }
 
     /**
-     * Reads an unreachable source again with the planner's own reader. The shared-cluster planner can still reach a
-     * cluster of which only new brokers remain.
+     * Returns the snapshot or, if the old brokers were unreachable, reads it again with the chosen planner's reader.
+     * When new brokers join the existing cluster, that reader also tries their addresses, so it succeeds even if the
+     * old brokers are gone.
      */
     private static KafkaPlanningSnapshot readAgainIfUnobserved(
             KafkaPlanningSnapshot snapshot, SnapshotPlanner planner) {

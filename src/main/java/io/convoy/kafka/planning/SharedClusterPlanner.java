@@ -55,9 +55,11 @@ final class SharedClusterPlanner implements SnapshotPlanner {
     }
 
     /**
-     * Builds the migration from the snapshot, or from the inventory alone if the cluster is unreachable.
+     * Builds the description of the migration from the snapshot, or from the inventory alone if the cluster is
+     * unreachable.
      *
-     * @param readDetails reads the additional state that only this strategy's steps need
+     * @param readDetails reads further cluster state that is not in the snapshot and is needed to build the plan's
+     *     steps
      */
     private static SharedClusterMigration toMigration(
             KafkaPlanningSnapshot snapshot, UnaryOperator<SharedClusterMigration> readDetails) {

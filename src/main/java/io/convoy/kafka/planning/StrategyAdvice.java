@@ -30,7 +30,10 @@ final class StrategyAdvice {
         this.choice = choice;
     }
 
-    /** Adds the explanation to a plan whose strategy Convoy proposed. */
+    /**
+     * Adds findings to a plan whose strategy Convoy chose: why it was chosen, what it costs, and why each alternative
+     * was not.
+     */
     ChangePlan explainProposed(ChangePlan plan) {
         List<Finding> findings = new ArrayList<>();
         choice.blockingReason()
@@ -54,7 +57,10 @@ final class StrategyAdvice {
         return copyPlanWith(plan, plan.summary() + " Proposed by Convoy: " + choice.rationale() + ".", findings, facts);
     }
 
-    /** Adds the explanation to a plan whose strategy the inventory names. */
+    /**
+     * Adds a finding to a plan whose strategy the operator chose in the inventory: what it costs, and which strategy
+     * Convoy would propose.
+     */
     ChangePlan explainExplicit(ChangePlan plan) {
         List<String> drawbacks = choice.drawbacksOf(plan.strategy());
         Finding finding = new Finding(
@@ -68,7 +74,10 @@ final class StrategyAdvice {
         return copyPlanWith(plan, plan.summary(), List.of(finding), plan.facts());
     }
 
-    /** Returns the binding fact that makes a plan stale when Convoy would propose a different strategy. */
+    /**
+     * Returns the proposed strategy as a fact that the plan depends on, so that the plan becomes outdated if Convoy
+     * would later propose a different strategy.
+     */
     Fact strategyFact() {
         return new Fact("strategy", choice.proposedStrategy(), Fact.Weight.BINDING);
     }

@@ -15,9 +15,9 @@ import java.util.Optional;
  * is:
  *
  * <ol>
- * <li>Drain-out, if the inventory says that record order may be given up and that consumers can read two clusters. It
- * copies nothing.
- * <li>The shared cluster, which alone preserves order and offsets.
+ * <li>Drain-out, in which producers switch to a new cluster and consumers read the old one to its end. It copies
+ * nothing, but the inventory must say that record order may be given up and that consumers can read two clusters.
+ * <li>Shared cluster, in which new brokers join the existing cluster. It alone preserves order and offsets.
  * <li>MirrorMaker, if a shared cluster is impossible and order may be given up.
  * </ol>
  *
@@ -65,8 +65,8 @@ record StrategyChoice(
     }
 
     /**
-     * Proposes the shared cluster when no strategy fits, because it preserves order and its obstacles can usually be
-     * removed.
+     * Returns the choice for the case that no strategy fits, with a blocking reason. It proposes that new brokers join
+     * the existing cluster, because that preserves record order and its obstacles can usually be removed.
      */
     private static StrategyChoice noSuitableStrategy(Map<String, List<String>> drawbacks) {
         return new StrategyChoice(

@@ -29,7 +29,10 @@ final class TwoClusterFindings {
         this.migration = migration;
     }
 
-    /** Returns the findings that apply whether or not records are copied. */
+    /**
+     * Returns the findings that apply to every migration to a separate cluster, whether or not MirrorMaker copies the
+     * records.
+     */
     static List<Finding> forAllStrategies(TwoClusterMigration migration) {
         TwoClusterFindings collector = new TwoClusterFindings(migration);
         NewClusterConfiguration.findBlocker(migration)
@@ -42,7 +45,10 @@ final class TwoClusterFindings {
         return collector.findings;
     }
 
-    /** Returns the findings about the data that stays behind when no records are copied. */
+    /**
+     * Returns warnings about the data that stays in the old cluster under the drain-out strategy, which copies no
+     * records and only lets consumers read the old cluster to its end.
+     */
     static List<Finding> forDrainOut(TwoClusterMigration migration) {
         TwoClusterFindings collector = new TwoClusterFindings(migration);
         collector.checkCompactedTopics();

@@ -27,7 +27,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the steps and the plan structure that the drain-out and MirrorMaker strategies share. */
+/**
+ * Builds the steps and the plan structure that both migrations to a separate Kafka cluster share: drain-out, which
+ * copies no records, and MirrorMaker.
+ */
 record TwoClusterSteps(TwoClusterMigration migration) {
 
     static final Duration CHECK_DURATION = Duration.ofSeconds(10);
@@ -147,8 +150,8 @@ record TwoClusterSteps(TwoClusterMigration migration) {
     }
 
     /**
-     * Returns the step that switches the producers: a webhook if the inventory names one for the cutover, and otherwise
-     * a gate for the operator.
+     * Returns the step that switches the producers to another cluster: a webhook call if the inventory names one for
+     * the cutover, and otherwise a question that the operator must confirm.
      */
     Step producerSwitchAction(String from, String to) {
         return migration

@@ -5,8 +5,9 @@ import io.convoy.kafka.placement.PartitionDemand;
 import java.util.List;
 
 /**
- * The amount of data that the rest of a reassignment copies. It excludes what clients write in the meantime; while the
- * destination leads and source replicas still follow, those writes cross the link back once per source replica.
+ * The amount of data that the rest of a reassignment copies. It excludes what clients write in the meantime: while a
+ * destination broker leads and source replicas still follow, those writes are sent back to the source once per source
+ * replica.
  *
  * @param data the size of one replica of every partition that needs a copy
  * @param replicas the number of replicas to copy

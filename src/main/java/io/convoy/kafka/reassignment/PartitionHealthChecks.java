@@ -59,7 +59,10 @@ public record PartitionHealthChecks(ReassignmentRequest request, Set<BrokerId> k
         return blockers;
     }
 
-    /** Returns the partitions below {@code min.insync.replicas}. No operation starts until they have recovered. */
+    /**
+     * Returns the partitions below {@code min.insync.replicas}. The caller starts no further partition move until they
+     * have recovered.
+     */
     public List<PartitionId> findUnderMinInSync() {
         return request.partitions().stream()
                 .filter(this::isUnderMinInSync)

@@ -11,7 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The remaining work to bring one partition from its current replicas to its target. */
+/**
+ * The remaining work to bring one partition from its current replicas to its target replicas. A move has three phases:
+ * {@code ADD} copies the partition to the first destination replicas, {@code ELECT} changes the leader, and {@code
+ * FINISH} copies any remaining replicas and drops the old ones.
+ *
+ * @param target the final replica list, with the leader first
+ */
 record PartitionTransition(PartitionState current, List<BrokerId> target, CrossSiteCopyMode copyMode) {
 
     PartitionTransition {
@@ -32,14 +38,17 @@ record PartitionTransition(PartitionState current, List<BrokerId> target, CrossS
     }
 
     /**
-     * Returns the phase that the partition needs next, whether or not it has started; empty if the partition has
-     * reached its target.
+     * Returns the first phase of the move (add replicas, elect the leader, finish) that is not complete, whether or not
+     * it has started; empty if the partition has reached its target.
      */
     Optional<ReassignmentOperation.Phase> nextPhase() {
         return remainingPhases().stream().findFirst();
     }
 
-    /** Returns whether the cluster is already executing the next phase. */
+    /**
+     * Returns whether Kafka is still running a reassignment for this partition, so that the phase returned by {@code
+     * nextPhase()} must not be submitted now.
+     */
     boolean isInProgress() {
         return !current.waitsForLostBroker()
                 && nextPhase()
@@ -104,8 +113,8 @@ record PartitionTransition(PartitionState current, List<BrokerId> target, CrossS
     }
 
     /**
-     * Returns the number of replicas that copy from the source. The others copy from the future leader within the
-     * destination.
+     * Returns the number of new replicas that copy from a source broker. Any other new replicas copy from the future
+     * leader, which is a destination broker.
      */
     int crossSiteCopyCount() {
         if (replicas().leader().map(target::contains).orElse(false)) {
@@ -116,7 +125,8 @@ record PartitionTransition(PartitionState current, List<BrokerId> target, CrossS
     }
 
     /**
-     * Returns whether the target would have enough in-sync replicas at the moment when the other replicas are dropped.
+     * Returns whether the target replicas would satisfy {@code min.insync.replicas} at the moment when the replicas
+     * outside the target list are dropped.
      */
     boolean keepsMinInSync() {
         Set<BrokerId> inSync = new HashSet<>(missingReplicas());

@@ -69,8 +69,8 @@ record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
     }
 
     /**
-     * Describes the topics with a partition that has no decided target and needs more brokers or racks than are
-     * available, each with the number that it needs.
+     * Lists the topics that need more brokers or racks than are available, each with the number that it needs; empty if
+     * there are none. Partitions whose target replicas an earlier planning pass chose are ignored.
      */
     private static Optional<String> describeTopicsAbove(
             List<PartitionDemand> partitions, ToIntFunction<PartitionDemand> requirement, int available) {

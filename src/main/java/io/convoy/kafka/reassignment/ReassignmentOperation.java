@@ -14,12 +14,12 @@ import java.util.function.Function;
  * source brokers s1 to s3 and destination brokers d1 to d3, the sequence is:
  *
  * <ul>
- * <li>Copying once: Add [d1, s1, s2, s3], Elect d1, Finish [d1, d2, d3].
- * <li>Copying every replica: Add [d1, d2, d3, s1, s2, s3], Elect d1, Finish [d1, d2, d3].
+ * <li>If only d1 copies from the source: Add [d1, s1, s2, s3], Elect d1, Finish [d1, d2, d3].
+ * <li>If every new replica copies from the source: Add [d1, d2, d3, s1, s2, s3], Elect d1, Finish [d1, d2, d3].
  * </ul>
  *
- * <p>The future leader is listed first from the start, because a separate reordering would stall producers for another
- * second.
+ * <p>The future leader is listed first from the start, because a separate reassignment to make it the preferred leader
+ * would stall producers for another second.
  */
 public sealed interface ReassignmentOperation {
 

@@ -62,8 +62,9 @@ public final class ReassignmentPlanner {
     }
 
     /**
-     * Returns the pending partitions with the priority topic first and then by descending size, so that no large
-     * partition is left for the end. The scheduler handles internal topics separately.
+     * Returns the partitions that still have to move: those of the options' priority topic first, and then by
+     * descending size, so that no large partition is left for the end. The scheduler moves internal topics last,
+     * regardless of this order.
      */
     private static List<PartitionTransition> sortPending(
             List<PartitionTransition> transitions, ReassignmentOptions options) {

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A trial plan of the whole reassignment, to brokers that may not exist yet. The same code finds the blockers when the
- * migration is planned and again just before it begins.
+ * A dry run of planning the whole reassignment, to brokers that may not exist yet. It finds the reasons why partitions
+ * cannot be moved, both when the migration is planned and again just before it begins.
  */
 public record ReassignmentPreview(KafkaView view, ReassignmentResult result) {
 
@@ -44,7 +44,10 @@ public record ReassignmentPreview(KafkaView view, ReassignmentResult result) {
                         traffic)));
     }
 
-    /** Returns the work of the busiest brokers; empty if the reassignment is rejected. */
+    /**
+     * Returns the bytes to copy and the leader changes of the busiest brokers, from which the duration is estimated;
+     * empty if the reassignment is impossible.
+     */
     public Optional<CopyWorkload> workload() {
         return result.match(plan -> Optional.of(CopyWorkload.of(plan)), planBlockers -> Optional.empty());
     }

@@ -52,8 +52,8 @@ public record ReassignmentRequest(
     }
 
     /**
-     * Returns the request for a rollback: every decided partition returns to its original brokers, and partitions
-     * created later leave the destination too.
+     * Returns the request for a rollback. Every partition in the stored assignment decision returns to its original
+     * brokers, and partitions that were created after that decision move to the source brokers too.
      */
     ReassignmentRequest reversed() {
         return new ReassignmentRequest(partitions, sides.swapped(), decision.reversed(), options);

@@ -22,8 +22,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Decides which partitions advance next. Each partition passes through its phases independently, as soon as its brokers
- * have a free slot. So a large partition does not delay small ones, and no phase waits for the whole cluster.
+ * Decides which partitions of a reassignment advance next. A partition moves in three phases: add new replicas, elect
+ * the new leader, and finish by dropping the old replicas. It enters each phase as soon as its brokers are below their
+ * concurrency limit (have a free slot). So a large partition does not delay small ones, and no phase waits for the
+ * whole cluster.
  *
  * <ol>
  * <li>Finishing comes first, then elections, then new copies from the source. This keeps the time short in which old
@@ -95,8 +97,8 @@ public final class ReassignmentScheduler {
     }
 
     /**
-     * Returns the partitions that have started to move and have not reached their target. Only these need to be read
-     * again.
+     * Returns the partitions that have started to move and have not reached their target. The caller needs to refresh
+     * only their state from the cluster before it asks for the next operations.
      */
     public Set<PartitionId> startedPartitions() {
         return started.keySet();
@@ -206,7 +208,10 @@ public final class ReassignmentScheduler {
         }
     }
 
-    /** The slots in use on every broker during one poll, and the operations that are started in that poll. */
+    /**
+     * Counts the copies and leader elections of every broker against its concurrency limits during one poll; each takes
+     * one slot. It also collects the operations that are started in that poll.
+     */
     private static final class SlotAllocation {
         private final Limits limits;
         private final Map<Phase, Map<BrokerId, int[]>> usedSlots = new HashMap<>();
@@ -220,7 +225,8 @@ public final class ReassignmentScheduler {
         }
 
         /**
-         * Reserves the slots of a running copy. A copy that was submitted but is not visible yet is submitted again.
+         * Counts a running replica copy against the concurrency limits of its sending and receiving brokers. A copy
+         * that was submitted but is not visible in the cluster's metadata yet is submitted again.
          */
         void reserveIfRunning(PartitionTransition transition) {
             Phase phase = transition.nextPhase().orElseThrow();
@@ -238,7 +244,10 @@ public final class ReassignmentScheduler {
             }
         }
 
-        /** Returns whether the broker has a free slot to send another copy to the destination. */
+        /**
+         * Returns whether the broker is below its limit of concurrent copies, so that it may send another partition to
+         * the destination.
+         */
         boolean canSend(BrokerId broker) {
             return slotCounts(Phase.ADD, broker)[0] < limits.copies();
         }
@@ -272,8 +281,8 @@ public final class ReassignmentScheduler {
         }
 
         /**
-         * Returns the broker's mutable counters for a phase: the slots used for sending at index 0, and for receiving
-         * at index 1.
+         * Returns the broker's mutable counters for a phase of the move: the number of partitions that it sends at
+         * index 0, and the number that it receives at index 1.
          */
         private int[] slotCounts(Phase phase, BrokerId broker) {
             return usedSlots

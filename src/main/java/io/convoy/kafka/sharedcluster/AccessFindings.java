@@ -14,7 +14,7 @@ public final class AccessFindings {
     private AccessFindings() {}
 
     /**
-     * Returns the blocker for a cluster that Convoy could not read.
+     * Returns the finding that blocks the approval of a plan whose cluster Convoy could not read.
      *
      * @param accessFailure the reason, if it is known
      */

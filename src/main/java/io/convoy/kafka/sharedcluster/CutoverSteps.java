@@ -14,8 +14,8 @@ import java.util.Optional;
 final class CutoverSteps {
 
     /**
-     * The default quiet time, which is twice the default time for which clients cache cluster metadata ({@code
-     * metadata.max.age.ms}).
+     * The default time for which the old brokers must see no client before the cutover counts as complete. It is twice
+     * the default time for which clients cache cluster metadata ({@code metadata.max.age.ms}).
      */
     private static final Duration DEFAULT_QUIET_TIME = Duration.ofMinutes(10);
 
@@ -31,8 +31,9 @@ final class CutoverSteps {
     }
 
     /**
-     * Returns the step that removes Convoy's client quota. It runs after the old brokers have stopped, because the
-     * check before that needs their request counters.
+     * Returns the step that removes the client quota that Convoy set to make brokers count requests per client id. It
+     * runs after the old brokers have stopped, because the last check for clients, just before they stop, reads those
+     * counters. Empty without JMX access.
      */
     static Optional<StepDraft> cleanupStep(SharedClusterMigration migration) {
         return hasJmx(migration) ? Optional.of(removeQuotaStep()) : Optional.empty();

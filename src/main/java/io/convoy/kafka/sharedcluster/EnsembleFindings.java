@@ -42,9 +42,10 @@ final class EnsembleFindings {
     }
 
     /**
-     * Checks that the inventory's servers are the brokers' ensemble. It compares their data, not their names, because
-     * brokers may reach the same ensemble by other names or members. A copy left by an earlier migration has the
-     * cluster's id but no broker sessions.
+     * Checks that the ZooKeeper servers in the inventory belong to the ensemble that the brokers use. It compares their
+     * data, not their names, because brokers may reach the same ensemble by other names or members. The brokers'
+     * registrations are compared as well as the cluster id, because a copy of the data left by an earlier migration has
+     * the same id.
      */
     private static Optional<Finding> checkSameEnsemble(SharedClusterMigration migration, ZooKeeperMigration zooKeeper) {
         List<String> mismatches = migration.observed().stream()
@@ -106,8 +107,8 @@ final class EnsembleFindings {
     }
 
     /**
-     * Checks that each new server has its own host, because all of them get the quorum and election ports of the first
-     * old server.
+     * Checks that each new ZooKeeper server has its own host. All new servers get the quorum and election ports of the
+     * first old server, so two on one host would collide.
      */
     private static Optional<Finding> checkSharedHosts(ZooKeeperMigration zooKeeper) {
         Set<String> usedHosts =

@@ -29,7 +29,7 @@ final class JoiningBrokerSettings {
     private static final String SESSION_TIMEOUT_KEY = "zookeeper.session.timeout.ms";
     private static final int DEFAULT_CONTROLLER_PORT = 9093;
 
-    /** Kafka's default ZooKeeper session timeout since 2.5. Earlier versions used a third of it. */
+    /** The default ZooKeeper session timeout since Kafka 2.5. Earlier versions used a third of it. */
     private static final int MIN_SESSION_TIMEOUT_MILLIS = 18_000;
 
     private JoiningBrokerSettings() {}
@@ -80,8 +80,8 @@ final class JoiningBrokerSettings {
     }
 
     /**
-     * Returns a session timeout that is long enough to survive the few seconds without ZooKeeper while the ensemble is
-     * forked.
+     * Returns the source's ZooKeeper session timeout, but at least 18 seconds. Sessions must survive the few seconds of
+     * downtime when the new ZooKeeper servers are split off into an ensemble of their own.
      */
     private static String chooseSessionTimeout(BrokerConfiguration source) {
         return Integer.toString(Math.max(
@@ -116,8 +116,8 @@ final class JoiningBrokerSettings {
     }
 
     /**
-     * Builds {@code controller.quorum.bootstrap.servers} from the old and the new voters. Only the new voters remain
-     * when a node restarts after the migration.
+     * Builds {@code controller.quorum.bootstrap.servers} from the old and the new voters. The old voters are needed to
+     * join the cluster, and the new ones to restart after the migration, when the old ones are gone.
      */
     private static String buildBootstrapControllers(SharedClusterMigration migration, Quorum quorum, int port) {
         MigrationNodes nodes = migration.nodes();

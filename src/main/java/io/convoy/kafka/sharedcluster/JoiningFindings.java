@@ -70,8 +70,8 @@ final class JoiningFindings {
     }
 
     /**
-     * Warns if the inventory's version differs from the running one. Earlier releases of Convoy discovered the pinned
-     * protocol version instead of the software version.
+     * Warns if the Kafka version in the inventory differs from the one that the brokers run. This can happen because
+     * earlier releases of Convoy recorded the brokers' pinned protocol version instead of their software version.
      */
     private static Optional<Finding> checkInventoryVersion(SharedClusterMigration migration) {
         String inventoryVersion = migration.nodes().cluster().version();

@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Builds and reads the facts on which a Kafka plan depends. Topics are not among them, because they change constantly
- * and the migration lists them again at every poll.
+ * Builds and reads the facts of a Kafka plan: named values, such as the cluster id and the brokers, that are recorded
+ * during planning and compared later to detect an outdated plan. Topics are not among them, because they change
+ * constantly and the migration lists them again at every poll.
  */
 public final class KafkaFacts {
 
@@ -96,8 +97,8 @@ public final class KafkaFacts {
     }
 
     /**
-     * Returns the facts of a two-cluster migration: the target nodes, the MirrorMaker workers, and the source's cluster
-     * id and broker count.
+     * Returns the values that are recorded in the plan of a migration to a separate cluster, to detect later changes:
+     * the target nodes, the MirrorMaker workers, and the source's cluster id and broker count.
      */
     public static List<Fact> of(TwoClusterMigration migration) {
         List<Fact> facts = new ArrayList<>();

@@ -14,8 +14,9 @@ final class LeaderFindings {
     private LeaderFindings() {}
 
     /**
-     * Returns a note unless automatic elections are disabled. The active controller's configuration decides, so a value
-     * from another broker, or Kafka's default, is only an estimate.
+     * Returns a note that automatic preferred-leader elections may stall producers during the move, unless they are
+     * disabled. Kafka uses the active controller's setting, but Convoy may have read another broker's value or assumed
+     * the default, so the note can be inaccurate.
      */
     static List<Finding> of(SharedClusterMigration migration) {
         Map<String, String> settings = migration.sourceConfiguration().settings();

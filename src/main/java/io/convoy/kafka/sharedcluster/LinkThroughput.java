@@ -31,7 +31,10 @@ record LinkThroughput(SharedClusterMigration migration) {
     private static final String FETCHERS_KEY = "num.replica.fetchers";
     private static final String FETCH_BYTES_KEY = "replica.fetch.max.bytes";
 
-    /** Returns the rates at which one broker sends or receives all its copies. */
+    /**
+     * Returns the estimated bytes per second at which one broker copies replicas: from old to new brokers, and among
+     * the new brokers.
+     */
     CopyRates rates() {
         return new CopyRates(Math.min(desiredRate(), rateForBuffer(sendBufferBytes())), DEFAULT_RATE);
     }

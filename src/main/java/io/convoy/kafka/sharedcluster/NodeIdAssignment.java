@@ -13,7 +13,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Assigns node ids to the new brokers and controllers of a shared cluster. A node that has already joined keeps its id.
+ * Assigns node ids to the new brokers and controllers that join an existing cluster. A node that has already joined
+ * keeps its id.
  */
 record NodeIdAssignment(SharedClusterMigration migration) {
 

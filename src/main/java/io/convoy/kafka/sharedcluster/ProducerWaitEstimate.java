@@ -34,7 +34,10 @@ record ProducerWaitEstimate(int backoffMillis, int fetchWaitMillis) {
                 && fetchWaitMillis <= JoiningBrokerSettings.FETCH_WAIT_MILLIS;
     }
 
-    /** Returns the phrase about producer waits for the description of the step that moves partitions. */
+    /**
+     * Returns a phrase that states how long producers should expect to wait. It is inserted into the plan's description
+     * of the step that moves partitions.
+     */
     String describeExpectedWait() {
         return isTunedForShortWaits()
                 ? "keep producers' longest wait near half a second"

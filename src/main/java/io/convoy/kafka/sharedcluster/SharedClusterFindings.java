@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Collects all plan findings of the shared-cluster strategy. */
+/** Collects the blockers, warnings and notes for a plan in which new brokers join the existing Kafka cluster. */
 final class SharedClusterFindings {
 
     private SharedClusterFindings() {}
@@ -24,7 +24,8 @@ final class SharedClusterFindings {
         if (migration.observed().isEmpty()) {
             findings.add(AccessFindings.unobservedCluster(migration.nodes(), migration.accessFailure()));
         }
-        // If new brokers cannot join or the cluster cannot be read, the other findings are irrelevant.
+        // A finding at this point means that the cluster is a managed service that new brokers cannot join, or that it
+        // cannot be read. Further checks are then pointless.
         return findings.isEmpty()
                 ? checkSelfManagedCluster(migration, migration.observed().orElseThrow(), preview)
                 : findings;
@@ -117,8 +118,8 @@ final class SharedClusterFindings {
     }
 
     /**
-     * Blocks a throttle that is not above a partition's write rate, because the copy would never finish and the
-     * reassignment would never end.
+     * Returns a blocking finding if the configured replication throttle is not above some partition's write rate,
+     * because that partition's new replica would never catch up.
      */
     private static List<Finding> checkThrottle(SharedClusterMigration migration) {
         List<PartitionId> tooFastPartitions = migration

@@ -85,7 +85,10 @@ public record SharedClusterMigration(
                 Optional.empty());
     }
 
-    /** Creates a migration from the cluster's state, with only as much detail as the plan's facts need. */
+    /**
+     * Creates a migration from the cluster's state, without broker configuration and traffic. That is enough to check
+     * whether an existing plan is outdated; building a plan also needs {@code withDetails}.
+     */
     public static SharedClusterMigration fromSnapshot(MigrationNodes nodes, KafkaView view, Optional<Quorum> quorum) {
         return new SharedClusterMigration(
                 nodes,
@@ -96,7 +99,10 @@ public record SharedClusterMigration(
                 Traffic.UNKNOWN);
     }
 
-    /** Returns a copy with the details that the plan's steps need. This reads the write rate of every partition. */
+    /**
+     * Returns a copy that also has what is needed to build the plan's steps: an old broker's configuration, the
+     * registered broker ids, the round-trip time and the traffic. This reads the write rate of every partition.
+     */
     public SharedClusterMigration withDetails(LiveCluster liveCluster, Instant now) {
         BrokerConfiguration configuration = BrokerConfiguration.ofFirstBroker(liveCluster.readBrokerConfigs(
                 sourceIds().stream().map(BrokerId::new).toList()));

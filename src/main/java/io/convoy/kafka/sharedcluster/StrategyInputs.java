@@ -28,7 +28,7 @@ public record StrategyInputs(
         statefulTopics = List.copyOf(statefulTopics);
     }
 
-    /** Creates the inputs for a self-managed cluster. */
+    /** Creates the inputs for a cluster that is not run by a managed Kafka service. */
     public StrategyInputs(
             ClientConstraints clients,
             MetadataMode metadata,

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds the plan steps that transfer the votes of an unshared ZooKeeper ensemble to the new servers and stop the old
- * servers.
+ * Builds the plan steps that make the new ZooKeeper servers the voting members of the existing ensemble and then stop
+ * the old servers. They apply only if no other cluster uses the ensemble.
  */
 final class ZooKeeperPromotionSteps {
 

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Produces blockers for ZooKeeper TLS and ACLs, which would otherwise stop the migration only after the point of no
- * return.
+ * Produces findings that block a plan if the brokers use TLS to ZooKeeper or ACLs protect its data. Without this check,
+ * the ZooKeeper migration would fail only after the run can no longer be rolled back.
  */
 final class ZooKeeperSecurityFindings {
 

@@ -1,6 +1,6 @@
 /**
- * Builds the steps, facts and findings of the shared-cluster strategy. The entry points are {@link KafkaFacts} and
- * {@link SharedClusterPlanBuilder}.
+ * Builds the plan for a migration in which new brokers join the existing Kafka cluster and take over its partitions.
+ * The entry points are {@link KafkaFacts} and {@link SharedClusterPlanBuilder}.
  */
 @NullMarked
 package io.convoy.kafka.sharedcluster;

@@ -48,8 +48,8 @@ final class ReplicaLagReader {
                 if (replica.isEmpty()) {
                     return OptionalLong.empty();
                 }
-                // The follower's own offsetLag is not usable, because it counts from the high watermark that the
-                // follower knows.
+                // The lag is derived from the log sizes. The follower's own offsetLag is not usable, because it is
+                // relative to the high watermark that the follower knows, not to the end of the leader's log.
                 lags.add(Math.max(0, partition.size().bytes() - replica.get().size()));
             }
         }

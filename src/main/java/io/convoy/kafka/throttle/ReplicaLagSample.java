@@ -14,8 +14,8 @@ import java.util.OptionalLong;
 public record ReplicaLagSample(Instant at, OptionalLong lag) {
 
     /**
-     * The interval is longer than the eleven-second window over which brokers measure a rate, because a copy uses the
-     * window's quota at once and then pauses.
+     * The time between two lag samples. Brokers enforce the throttle over an eleven-second window, and a copy uses up
+     * the window's quota at once and then pauses, so a shorter interval could make it look stalled.
      */
     static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(15);
 

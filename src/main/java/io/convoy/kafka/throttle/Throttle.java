@@ -41,10 +41,10 @@ record Throttle(
     }
 
     /**
-     * Creates the throttle for these lists.
+     * Creates the throttle for the replicas and brokers in {@code lists}.
      *
-     * @param externalSettings the settings that Convoy did not make; a broker that is missing from them is down and is
-     *     left unchanged
+     * @param externalSettings the cluster's throttle settings without Convoy's own changes; a broker that is missing
+     *     from them is down and is left unchanged
      */
     static Throttle of(RunId run, long bytesPerSecond, ThrottleLists lists, ThrottleSettings externalSettings) {
         Map<ThrottleSetting, List<String>> entries = new TreeMap<>();
@@ -84,7 +84,10 @@ record Throttle(
                 entries.stream().filter(entry -> !ownEntries.contains(entry)).toList());
     }
 
-    /** Returns the external settings with this throttle added. */
+    /**
+     * Returns the settings that result from adding this throttle's replica entries and rate to the given settings,
+     * which Convoy did not make.
+     */
     ThrottleSettings applyTo(ThrottleSettings externalSettings) {
         Map<ThrottleSetting, Optional<String>> merged = new TreeMap<>(externalSettings.values());
         entries.forEach((listSetting, ownEntries) ->
@@ -117,8 +120,9 @@ record Throttle(
     }
 
     /**
-     * Returns whether this throttle already covers all replicas and brokers of the lists. A topic list in which Convoy
-     * has no entries counts as covered by external entries.
+     * Returns whether this throttle already covers all replicas and brokers in {@code lists}. If Convoy added no entry
+     * to a topic's throttled-replica list, entries that an operator or another tool made are assumed to cover that
+     * topic.
      */
     boolean covers(ThrottleLists lists) {
         return originalRates.keySet().containsAll(lists.rates())

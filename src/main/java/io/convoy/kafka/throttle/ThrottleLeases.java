@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Treats replication throttles as leases, so that an abandoned throttle is removed. While a step copies partitions,
- * that step maintains the throttle itself.
+ * Lets the background cleanup of temporary settings (leases) remove a replication throttle that its run no longer
+ * needs. While a step copies partitions, that step maintains the throttle itself.
  */
 @Singleton
 public class ThrottleLeases implements LeaseKind<Throttle> {
@@ -47,7 +47,10 @@ public class ThrottleLeases implements LeaseKind<Throttle> {
                 .toList();
     }
 
-    /** Returns whether throttled copies are still running. Kafka continues a reassignment while the run is idle. */
+    /**
+     * Returns whether throttled replica copies are still running. Kafka continues a reassignment even while the run
+     * executes no step, so the throttle must stay until the copies end.
+     */
     @Override
     public boolean isNeededWhileIdle(Cluster cluster) {
         return ledger.findThrottle(cluster.name())
@@ -58,8 +61,10 @@ public class ThrottleLeases implements LeaseKind<Throttle> {
     }
 
     /**
-     * Removes the throttle after checking again under the lock, because the run may have resumed or another run may
-     * have taken the throttle over.
+     * Removes an abandoned throttle. It first checks again, under the cluster's throttle lock, that the throttle is
+     * unused, because its run may have resumed or another run may have taken it over.
+     *
+     * @return the reason why the throttle was not removed completely; empty if it was
      */
     @Override
     public Optional<String> restore(Cluster cluster, Throttle throttle, BooleanSupplier isStillAbandoned) {

@@ -56,7 +56,7 @@ public record ThrottleLists(
         return new ThrottleLists(formatEntries(leaders), formatEntries(followers), rates);
     }
 
-    /** Returns the union of both lists. */
+    /** Returns the throttled replicas and brokers of this and the other instance together, without duplicates. */
     ThrottleLists merge(ThrottleLists otherLists) {
         Set<ThrottleSetting> mergedRates = new TreeSet<>(rates);
         mergedRates.addAll(otherLists.rates);
@@ -79,7 +79,7 @@ public record ThrottleLists(
         return followers.isEmpty();
     }
 
-    /** Returns the list entries by the topic setting to which they belong. */
+    /** Returns the {@code partition:broker} entries for each topic's leader and follower throttled-replica setting. */
     Map<ThrottleSetting, List<String>> entriesBySetting() {
         Map<ThrottleSetting, List<String>> entries = new TreeMap<>();
         leaders.forEach(

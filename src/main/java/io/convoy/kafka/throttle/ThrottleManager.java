@@ -11,15 +11,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Sets replication throttles, adjusts them while their copies run, and removes them.
+ * Sets replication throttles, adjusts them while their replica copies run, and removes them.
  *
  * <ol>
- * <li>The new settings and the original values are recorded in the {@link ThrottleLedger}.
- * <li>The settings are then applied to the cluster. Entries that Convoy did not add are preserved.
+ * <li>The new settings and the original values are stored in the database through {@link ThrottleLedger}.
+ * <li>The settings are then applied to the cluster. Throttled-replica entries that Convoy did not add are preserved.
  * <li>While the copies run, polls restore missing settings and adapt the rate.
- * <li>The lists of topics that no longer move are removed along the way, so that a poll does not get more expensive as
- * the migration proceeds.
- * <li>At the end exactly the recorded settings are removed and read back, and only then is the record deleted.
+ * <li>The throttled-replica lists of topics that no longer move are removed along the way, so that a poll does not get
+ * more expensive as the migration proceeds.
+ * <li>At the end exactly the stored settings are removed and read back, and only then is the database record deleted.
  * </ol>
  *
  * <p>Any Convoy instance may repeat any call, even after a crash in the middle of it.
@@ -58,9 +58,9 @@ public class ThrottleManager {
     }
 
     /**
-     * Adds to the existing throttle without removing anything. The entries of finished copies stay recorded: brokers
-     * report old values for a while, so alternating removals and additions would make Convoy mistake its own entries
-     * for external ones.
+     * Adds replicas to the existing throttle without removing any. The entries of finished copies stay in Convoy's
+     * stored record: brokers still report an entry for a while after its removal, so Convoy could otherwise mistake its
+     * own entry for one that an operator made.
      */
     private ThrottleRate extendThrottle(
             ThrottleContext throttleContext, RunId run, ThrottleLists lists, Throttle existing, ThrottleRate rate) {
@@ -80,7 +80,10 @@ public class ThrottleManager {
         return rate;
     }
 
-    /** Works like {@link #adjustOrRemove}, but keeps an idle throttle because more copies will follow. */
+    /**
+     * Works like {@link #adjustOrRemove}, but keeps the throttle even if none of its replica copies is running, because
+     * more copies will follow.
+     */
     public Optional<ThrottleStatus> adjustWithoutRemoving(
             ThrottleContext throttleContext,
             Optional<Long> plannedRate,
@@ -188,7 +191,8 @@ public class ThrottleManager {
         Set<ThrottleSetting> requiredSettings = lists.settings();
         Throttle obsolete = recorded.orElse(requested)
                 .filter(setting -> setting.isTopicSetting() && !requiredSettings.contains(setting));
-        // Removed entries stay recorded until a later poll sees that they are gone.
+        // Entries that are removed from the cluster stay in Convoy's stored record until a later poll confirms that the
+        // brokers no longer report them.
         Throttle finalRecord = recorded.map(
                         existing -> requested.merge(existing.filter(setting -> !actualSettings.contains(setting))))
                 .orElse(requested)
@@ -232,7 +236,8 @@ public class ThrottleManager {
     private ThrottleRemoval removeAndVerify(ThrottleContext throttleContext, Throttle recorded) {
         ThrottleConfigAdmin configAdmin = throttleContext.liveCluster().withAdmin(ThrottleConfigAdmin::new);
         ThrottleSettings actualSettings = configAdmin.readSettings(recorded.settings(), throttleContext.view());
-        // Also remove recorded settings that a broker does not report yet.
+        // Brokers report configuration changes with a delay, so every setting that Convoy has stored as its own is
+        // removed, even if the broker does not report it yet.
         ThrottleSettings externalSettings = recorded.subtractFrom(actualSettings);
         configAdmin.writeSettings(recorded.filter(actualSettings::contains)
                 .applyTo(externalSettings)

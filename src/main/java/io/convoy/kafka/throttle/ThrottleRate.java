@@ -29,7 +29,10 @@ record ThrottleRate(long planned, long current) {
         }
     }
 
-    /** The condition of a copy, as observed over one sample interval. */
+    /**
+     * The condition of a throttled copy between two lag samples: partitions that are not being moved lag, the copy has
+     * made no progress, or neither.
+     */
     enum CopyCondition {
         OTHERS_LAG,
         COPY_STANDS_STILL,
@@ -37,8 +40,8 @@ record ThrottleRate(long planned, long current) {
     }
 
     /**
-     * Returns the starting rate of the next copy. A lowered rate is kept, but a raised rate returns to the planned
-     * rate.
+     * Returns the throttle rate with which the next replica copy starts. A rate below the planned rate is kept, but a
+     * rate above it returns to the planned rate.
      */
     ThrottleRate forNextCopy() {
         return new ThrottleRate(planned, Math.min(planned, current));

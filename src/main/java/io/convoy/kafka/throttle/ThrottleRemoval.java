@@ -5,11 +5,11 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The progress of removing a throttle.
+ * The progress of removing a replication throttle.
  *
  * @param remainingSettings the settings that were read back and are still set
- * @param downBrokers the brokers that are down and keep their rate setting until they return; it no longer applies to
- *     any replica
+ * @param downBrokers the brokers that are down and keep their throttle rate until they return; that rate has no effect,
+ *     because no replica is listed as throttled any more
  */
 public record ThrottleRemoval(Collection<ThrottleSetting> remainingSettings, List<String> downBrokers) {
 

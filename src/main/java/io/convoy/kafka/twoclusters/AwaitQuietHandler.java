@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Waits until no partition's end offset has changed for the step's quiet time. */
+/**
+ * Waits until producers have stopped writing to a cluster, that is, until no partition's end offset has changed for the
+ * period that the step specifies.
+ */
 @Singleton
 class AwaitQuietHandler implements StatelessHandler<AwaitQuiet> {
 

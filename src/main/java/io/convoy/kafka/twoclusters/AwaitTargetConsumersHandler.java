@@ -57,8 +57,9 @@ class AwaitTargetConsumersHandler implements StatelessHandler<ReadThere> {
     }
 
     /**
-     * Returns the problem of each group that has not fully switched. A group must read the topics that it was seen
-     * reading in the source, or all topics for which it has offsets if it was never seen reading.
+     * Returns, by group name, why each consumer group has not fully switched to the destination cluster. There a group
+     * must read all topics that it was seen reading in the source or, if it was never seen reading, all topics for
+     * which it has offsets in the source.
      */
     static Map<String, String> findGroupProblems(
             ReadThere step,

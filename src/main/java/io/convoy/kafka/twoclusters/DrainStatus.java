@@ -25,8 +25,9 @@ import java.util.stream.Collectors;
 public record DrainStatus(ConsumptionSnapshot consumption, Map<String, Map<PartitionId, Long>> lagByGroup) {
 
     /**
-     * A larger lag is assumed to contain records. A smaller lag is checked, because it may consist of transaction
-     * markers, which consumers never commit.
+     * The largest consumer lag, in offsets, for which the log is read to check whether it contains records. A small lag
+     * may consist only of transaction markers, which consumers never commit. A larger lag is assumed to contain
+     * records.
      */
     static final long MAX_MARKER_OFFSETS = 10_000;
 

@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Waits until every consumer group has read a cluster to the end and nothing has been written for the quiet time. */
+/**
+ * Waits until every consumer group has read a cluster to the end and nothing has been written for the period that the
+ * step specifies.
+ */
 @Singleton
 class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
 

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Deletes the source's topics from the second cluster. A deletion guard first proves that their records have been read. */
+/**
+ * Deletes from the destination cluster the topics that also exist in the source, as part of a rollback. A separate
+ * check, which runs before this handler, verifies that their records have been read.
+ */
 @Singleton
 class DropTopicsHandler implements StatelessHandler<DropTopics> {
 

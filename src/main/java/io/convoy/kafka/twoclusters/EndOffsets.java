@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Records since when each topic of one cluster has not grown. It is stored in the run's notes, so that every later
- * check is compared with the offsets of the first. End offsets only grow, so no write between two polls is missed,
- * however far apart they are.
+ * Records since when each topic of one cluster has not grown. It is stored with the run, so that later steps continue
+ * from the offsets that earlier steps read. End offsets only grow, so no write between two polls is missed, however far
+ * apart they are.
  *
  * @param firstRead the time when the run first read this cluster's end offsets
  */
@@ -31,7 +31,8 @@ public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
      *
      * @param end the sum of its partitions' end offsets
      * @param since the time when this end was first seen
-     * @param wasDrained whether a group was seen at this end; Kafka forgets that when the group's offsets expire
+     * @param wasDrained whether consumer groups were seen to have read the topic up to this end; it is stored because
+     *     their committed offsets may expire
      */
     public record TopicEnd(long end, Instant since, boolean wasDrained) {}
 
@@ -40,7 +41,8 @@ public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
     }
 
     /**
-     * Compares the logs with the run's note, and updates the note. A topic that is not in the note counts as changed.
+     * Compares the partitions' current end offsets with those that are stored for the run, and stores and returns the
+     * updated record. A topic that was not stored before counts as changed now.
      */
     public static EndOffsets observe(
             String datacenter, Map<PartitionId, LogSpan> logs, Set<String> drainedTopics, StepContext context) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Lets an operator leave consumer groups out of the steps that wait for them. */
+/** Lets an operator waive a consumer group, that is, exempt it so that steps no longer wait for that group. */
 public final class GroupWaivers {
 
     private static final String TYPE = "group";
@@ -28,7 +28,8 @@ public final class GroupWaivers {
     }
 
     /**
-     * Returns an outcome that waits for the groups that are not waived; empty if there are none.
+     * Returns an outcome that waits for the consumer groups that have a problem, except those that the operator has
+     * exempted (waived); empty if none remains.
      *
      * @param problemsByGroup the reason for waiting, by group name
      */
@@ -54,7 +55,10 @@ public final class GroupWaivers {
                         .toList());
     }
 
-    /** Completes a step, and names in its evidence the groups that it would still wait for if they were not waived. */
+    /**
+     * Returns the outcome that completes a step. Its evidence also names the consumer groups that the step would still
+     * wait for if the operator had not exempted (waived) them.
+     */
     static Outcome completeStep(List<String> evidence, Map<String, String> waivedGroups) {
         return new Outcome.Done(
                 waivedGroups.isEmpty()

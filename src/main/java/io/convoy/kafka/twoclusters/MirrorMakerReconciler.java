@@ -41,21 +41,29 @@ public class MirrorMakerReconciler {
     private final Duration backoff;
 
     /**
-     * The factor that extends the backoff if the failure predates the last restart. With many topics a start takes
-     * longer, and the old failure stays in the status topic until then.
+     * Multiplies the time between restarts if the reported failure is older than the last restart. With many topics
+     * MirrorMaker starts slowly, and the old failure stays in its status topic until it has started.
      */
     private static final int STALE_FAILURE_BACKOFF_FACTOR = 5;
 
-    /** The restarts are kept in memory only. At worst, an instance that takes over restarts MirrorMaker once more. */
+    /**
+     * The last MirrorMaker restart for each cluster, kept in memory only. At worst, a Convoy instance that takes over
+     * the run restarts MirrorMaker once more.
+     */
     private final Map<ClusterName, LastRestart> lastRestarts = new ConcurrentHashMap<>();
 
-    /** The time of the last restart, with the states that the provisioner returned for it. */
+    /**
+     * The time of the last MirrorMaker restart.
+     *
+     * @param provisionStates the result of the request to stop each failed worker; it may contain an instruction for
+     *     the operator
+     */
     private record LastRestart(Instant at, List<ProvisionState> provisionStates) {}
 
     /**
      * The reason why MirrorMaker is not copying everything.
      *
-     * @param instructions the actions that the operator has to take; empty if the provisioner acts
+     * @param instructions the actions that the operator has to take; empty if Convoy restarts the workers automatically
      */
     record MirrorProblem(String detail, List<String> instructions) {
 
@@ -114,7 +122,8 @@ public class MirrorMakerReconciler {
                     .apply(cluster)
                     .map(failure -> restartIfDue(failure, cluster, findFailedWorkers(failure, workers), now));
         }
-        // The worker has stopped, so the operator must not be asked again to stop it.
+        // A worker is no longer running, so any pending instruction to stop it is discarded. Otherwise the operator
+        // would be asked again.
         lastRestarts.computeIfPresent(
                 cluster.name(), (name, lastRestart) -> new LastRestart(lastRestart.at(), List.of()));
         String detail = stoppedWorkers.entrySet().stream()

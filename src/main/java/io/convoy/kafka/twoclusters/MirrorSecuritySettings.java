@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Builds MirrorMaker's security properties for one cluster. They contain variables that MirrorMaker resolves on its own
- * machine, so that no secret appears in a plan, in the database or in an order to the provisioner.
+ * machine, so that no secret appears in a plan, in the database or in the request to start a worker.
  */
 record MirrorSecuritySettings(KafkaConnection connection) {
 

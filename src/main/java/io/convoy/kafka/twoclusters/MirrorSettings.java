@@ -180,7 +180,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
         // ms.
         properties.put(consumerPrefix + "receive.buffer.bytes", "-1");
         properties.put(producerPrefix + "compression.type", compression());
-        // Brokers accept requests of up to 100 MiB, and each topic enforces its own record size limit.
+        // The limit can be this high because brokers accept requests of up to 100 MiB, and each topic still enforces
+        // its own record size limit.
         properties.put(producerPrefix + "max.request.size", MEBIBYTE * 96 + "");
         properties.put(producerPrefix + "buffer.memory", MEBIBYTE * 128 + "");
         // Records and their source offsets are written in one transaction, so a worker that dies commits nothing twice.
@@ -191,8 +192,9 @@ public record MirrorSettings(TwoClusterMigration migration) {
     }
 
     /**
-     * Chooses the compression, because uncompressed copies would outgrow {@code retention.bytes}. zstd is used only
-     * from Kafka 4 on, where every supported client can read it.
+     * Returns the compression codec for MirrorMaker's producer. Uncompressed copies could be larger than the originals
+     * and exceed {@code retention.bytes}. zstd is used only if the source runs Kafka 4 or later, where every supported
+     * client can read it.
      */
     private String compression() {
         return migration.nodes().cluster().version().matches("[0-3]\\..*") ? "lz4" : "zstd";
@@ -208,7 +210,7 @@ public record MirrorSettings(TwoClusterMigration migration) {
         // A group resumes at the last synchronised offset. With the default of 100, it would read up to that many
         // records twice.
         properties.put("offset.lag.max", "10");
-        // Nothing is written to the source.
+        // The next settings keep MirrorMaker from writing anything to the source cluster.
         properties.put("offset-syncs.topic.location", "target");
         properties.put("emit.heartbeats.enabled", "false");
         properties.put("sync.topic.acls.enabled", "false");

@@ -52,8 +52,8 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
         Map<PartitionId, Long> backlog =
                 MirrorBacklog.findBacklog(logs, copiedOffsets::findCopiedOffset, source, step.behind());
         boolean requiresFullCopy = step.behind() == 0;
-        // Unless everything is copied, MirrorMaker must also be healthy: later steps rely on it to copy the remaining
-        // records.
+        // MirrorMaker's health is ignored only if the step requires zero lag and has reached it. In every other case
+        // MirrorMaker must be healthy, because records remain to be copied.
         Optional<MirrorMakerReconciler.MirrorProblem> problem = backlog.isEmpty() && requiresFullCopy
                 ? Optional.empty()
                 : reconciler.reconcile(context.cluster(), context.now());

@@ -11,7 +11,8 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
 /**
- * The source's access rules that the destination lacks. Rules that exist only in the destination are ignored.
+ * The ACLs, quotas and SCRAM users of the source that the destination lacks. Those that exist only in the destination
+ * are ignored.
  *
  * @param quotas the quotas that are missing or different
  * @param users the SCRAM users that are missing

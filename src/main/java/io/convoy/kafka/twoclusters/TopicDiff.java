@@ -51,8 +51,9 @@ record TopicDiff(
     }
 
     /**
-     * Converts the old timestamp limit into the two keys that Kafka 3.6 introduced. The old key applies while the new
-     * ones are unset, and 4.0 removed it.
+     * Replaces {@code message.timestamp.difference.max.ms}, which Kafka 4.0 removed, with {@code
+     * message.timestamp.before.max.ms} and {@code message.timestamp.after.max.ms}, which Kafka 3.6 introduced. As in
+     * Kafka, the old value applies only where the new key sets no limit.
      */
     private static Map<String, String> translateTimestampLimit(Map<String, String> source) {
         Map<String, String> settings = new TreeMap<>(source);

@@ -55,7 +55,8 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
 
     @Override
     public Outcome advance(TranslateGroups step, StepContext context, StepMemory<OffsetStability> memory) {
-        // Unchanged offsets prove nothing while MirrorMaker is not running.
+        // The step completes when the translated offsets stop changing. They also stand still while MirrorMaker is
+        // down, so its health is checked first.
         Optional<MirrorMakerReconciler.MirrorProblem> problem = reconciler.reconcile(context.cluster(), context.now());
         if (problem.isPresent()) {
             memory.clear();
@@ -95,8 +96,9 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
     }
 
     /**
-     * Waits for missing offsets, and asks the operator after the expected delay. MirrorMaker never translates an offset
-     * that lies before the first record it has copied, for example after compaction.
+     * Waits for consumer groups that have no translated offsets yet, and after {@code EXPECTED_DELAY} asks the operator
+     * about them. The offsets may never arrive: MirrorMaker does not translate an offset that lies before the first
+     * record it has copied, for example after compaction.
      */
     private static Outcome awaitMissingOffsets(
             TranslateGroups step, Map<String, String> missingByGroup, StepContext context) {

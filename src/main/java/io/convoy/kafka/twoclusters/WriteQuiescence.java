@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Tracks how long nothing has been written to a cluster. A step keeps it in its memory between polls.
+ * Tracks how long nothing has been written to a cluster. A step stores it between its polls.
  *
  * @param written the sum of the end offsets of each topic
  * @param since the time when these sums were first seen
@@ -17,7 +17,10 @@ import java.util.Map;
  */
 record WriteQuiescence(Map<String, Long> written, Instant since, Instant now, List<String> grown) {
 
-    /** Compares the snapshot with the previous poll's sample in the step memory, and stores the result there. */
+    /**
+     * Compares the snapshot's end offsets with those that the previous poll stored in {@code memory}, and stores and
+     * returns the result.
+     */
     static WriteQuiescence observe(ConsumptionSnapshot consumption, Instant now, StepMemory<WriteQuiescence> memory) {
         Map<String, Long> endOffsetSums = consumption.endOffsetSums();
         WriteQuiescence updated = memory.get()

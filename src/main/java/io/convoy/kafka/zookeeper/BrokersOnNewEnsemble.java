@@ -22,7 +22,10 @@ record BrokersOnNewEnsemble(List<Integer> brokers, String connectString) {
         brokers = List.copyOf(brokers);
     }
 
-    /** Returns the reason why the new servers cannot be separated from the old ones yet; empty if they can. */
+    /**
+     * Returns the reason why the new ZooKeeper servers cannot be separated from the old ones yet: an unexpected broker
+     * is running, or a broker has a different {@code zookeeper.connect}. Returns empty if they can be separated.
+     */
     Optional<String> findBlocker(LiveCluster liveCluster) {
         List<Integer> otherBrokers = liveCluster.readLiveBrokers().ids().stream()
                 .filter(id -> !brokers.contains(id))

@@ -11,8 +11,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Deletes the data of other clusters from a forked ensemble. Every poll first proves again that writes do not reach the
- * original ensemble.
+ * Deletes the data of other clusters from the new ZooKeeper ensemble, which was split off from the old ensemble with a
+ * copy of all its data. Every poll first verifies that writes no longer reach the old ensemble, where the deletion
+ * would destroy the originals.
  */
 @Singleton
 class CleanMetadataHandler implements StatelessHandler<CleanMetadata> {

@@ -21,12 +21,15 @@ import org.apache.zookeeper.data.Stat;
 final class EnsembleAdmin implements AutoCloseable {
 
     /**
-     * A configuration version that never exists. A request that names it is always rejected, unless an earlier check
-     * rejects it first.
+     * A configuration version that never exists. ZooKeeper always rejects a reconfiguration that names it, so such a
+     * request can test permissions safely: a version error means that the permission checks passed.
      */
     private static final long IMPOSSIBLE_CONFIG_VERSION = Long.MAX_VALUE;
 
-    /** A server id that never exists. */
+    /**
+     * A ZooKeeper server id that no member has. The request that only tests the permission to reconfigure names it as
+     * the server to remove.
+     */
     private static final String IMPOSSIBLE_SERVER_ID = "1000";
 
     private static final int IMPOSSIBLE_ZNODE_VERSION = Integer.MAX_VALUE;
@@ -91,8 +94,8 @@ final class EnsembleAdmin implements AutoCloseable {
     }
 
     /**
-     * Returns the reason why ZooKeeper would reject a reconfiguration by this user, if any. The probes change nothing,
-     * because they name versions that never exist.
+     * Returns the reason why ZooKeeper would reject a reconfiguration by this user, if any. The test requests change
+     * nothing: they name configuration and znode versions that never exist, so they fail even if they are permitted.
      */
     Optional<MigrationBlocker> checkReconfigurationAllowed() {
         return runProbe(() -> client.reconfigure(

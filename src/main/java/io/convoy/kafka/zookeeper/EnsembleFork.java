@@ -7,13 +7,14 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides the next action that turns ZooKeeper observers into a separate ensemble.
+ * Decides the next action of a fork, which turns the new ZooKeeper servers from observers of the old ensemble into a
+ * separate ensemble with the same data.
  *
- * <p>A write that was acknowledged to a broker may have reached one observer but not yet another. So one server, the
- * anchor, serves the brokers until the end and is part of the first quorum:
+ * <p>A write that was acknowledged to a broker may have reached one observer but not yet another. So one server, called
+ * the anchor, serves the brokers until the end and is part of the first quorum:
  *
  * <ol>
- * <li>All other servers stop. The brokers use the anchor.
+ * <li>All other new servers stop. The brokers use the anchor.
  * <li>One server fewer than a majority starts with the new configuration. These servers cannot elect a leader without
  * the anchor.
  * <li>The anchor catches up, stops, and starts with the new configuration. Only this restart leaves the brokers without
@@ -22,7 +23,7 @@ import java.util.function.Predicate;
  * </ol>
  *
  * @param members the new servers, with the anchor first
- * @param restartedIds the ids of the servers that have been ordered to start with the new configuration
+ * @param restartedIds the ids of the servers whose start with the new configuration has been requested
  */
 record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
 
@@ -31,7 +32,10 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         restartedIds = Set.copyOf(restartedIds);
     }
 
-    /** The states of a new server during the fork. */
+    /**
+     * The states of a new ZooKeeper server while it changes from an observer of the old ensemble to a member of a
+     * separate ensemble.
+     */
     enum ForkState {
         STOPPED,
         /** The server is an observer of the old ensemble and is connected to its leader. */
@@ -52,32 +56,38 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         }
     }
 
-    /** The next action of the fork. */
+    /** The next action to take in splitting the new ZooKeeper servers off into a separate ensemble. */
     sealed interface ForkAction {
-        /** Stop a server that is not needed for now. */
+        /** Stops a new ZooKeeper server, so that it can later start with the configuration of the separate ensemble. */
         record Stop(PlannedServer server) implements ForkAction {}
 
-        /** Let the anchor catch up, then stop it. It must be started again at once. */
+        /**
+         * Lets the anchor, the last new server that still serves the brokers, catch up with the old ensemble and then
+         * stops it. It must be started again at once, because the brokers have no ZooKeeper meanwhile.
+         */
         record StopAnchor(PlannedServer server) implements ForkAction {}
 
-        /** Start a server with its new configuration. */
+        /** Starts a server with the configuration of the separate ensemble. */
         record Start(PlannedServer server) implements ForkAction {}
 
-        /** These servers were started with the wrong configuration. Ordering the same start again would not help. */
+        /**
+         * Asks the operator to correct these servers, which were started with the wrong configuration. Requesting the
+         * same start again would not help.
+         */
         record Correct(List<PlannedServer> servers) implements ForkAction {}
 
-        /** These servers run and have no leader yet. */
+        /** Waits for these running servers to elect a leader. */
         record AwaitLeader(List<PlannedServer> servers) implements ForkAction {}
 
-        /** The fork cannot continue safely in the current state. */
+        /** Takes no action, because the servers cannot be split off safely in their current state. */
         record Refuse(String reason) implements ForkAction {}
 
         record Forked() implements ForkAction {}
     }
 
     /**
-     * Returns whether the anchor still observes the old ensemble. While it does, the brokers have a server and the fork
-     * can wait for its preconditions.
+     * Returns whether the anchor, the new server that serves the brokers while the other new servers restart, still
+     * observes the old ensemble. While it does, the brokers have ZooKeeper, so it is safe to pause the split.
      */
     boolean isAnchorObserving() {
         return anchor().hasState(ForkState.OBSERVES);
@@ -118,7 +128,8 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         List<PlannedServer> notYetStopped = selectServers(
                 member -> !member.equals(anchor) && !member.hasState(ForkState.STOPPED) && !isRestarted(member));
         if (!notYetStopped.isEmpty()) {
-            // A restarted anchor had already caught up before it was stopped.
+            // The other servers may stop only if the anchor (the server that is restarted last) has the latest data. It
+            // has if it still observes the old ensemble, or if it was restarted, because it caught up before that.
             return anchor.hasState(ForkState.OBSERVES) || isRestarted(anchor)
                     ? new ForkAction.Stop(notYetStopped.get(notYetStopped.size() - 1))
                     : new ForkAction.Refuse("Server " + anchor.server().endpoint()

@@ -53,8 +53,8 @@ public final class EnsembleReader {
     }
 
     /**
-     * Finds the external paths that ACLs protect. Only the top two levels are checked, because an application that uses
-     * ACLs protects those too.
+     * Finds the znodes of other applications that ACLs protect from deletion. Only the top two levels of each
+     * application's tree are checked, because an application that uses ACLs protects those levels too.
      */
     private static List<String> findProtectedPaths(List<Endpoint> servers, Optional<String> chroot) {
         try (ZnodeClient znodes = ZnodeClient.connect(servers)) {
@@ -64,7 +64,7 @@ public final class EnsembleReader {
                                     .anyMatch(child -> znodes.isDeleteProtected(path + "/" + child)))
                     .toList();
         } catch (UnreachableKafkaException e) {
-            // An unreachable ensemble is reported by another finding.
+            // A separate planning check reports an unreachable ensemble, so the error is ignored here.
             return List.of();
         }
     }
@@ -101,8 +101,9 @@ public final class EnsembleReader {
     }
 
     /**
-     * Reads {@code /zookeeper/config}, which needs no whitelist. Each server stores the member addresses there as they
-     * are written in its own configuration.
+     * Reads the ensemble's members from the znode {@code /zookeeper/config}, which unlike the {@code conf} command
+     * needs no entry in {@code 4lw.commands.whitelist}. Each server stores the member addresses there as they are
+     * written in its own configuration.
      */
     private static EnsembleConfig readStoredMembership(Endpoint server) {
         try (ZnodeClient znodes = ZnodeClient.connect(server)) {

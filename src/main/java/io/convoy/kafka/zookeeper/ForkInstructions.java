@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Builds the operator's instructions for each action of a ZooKeeper fork, in addition to the provisioner's own
- * instruction.
+ * Builds the instructions for an operator who stops and starts the new ZooKeeper servers by hand during a fork, which
+ * splits these servers off from the old ensemble into a separate one.
  */
 record ForkInstructions(ForkMetadata step, StepContext context) {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    /** Asks the operator to stop a server while the anchor serves the brokers. */
+    /**
+     * Asks the operator to stop one new ZooKeeper server and leave it stopped. Another new server keeps serving the
+     * brokers meanwhile.
+     */
     Outcome askToStop(PlannedServer server, String instruction) {
         return askOperator(
                 "Stop " + server.node(),
@@ -34,8 +37,9 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
     }
 
     /**
-     * Asks the operator to stop and start the anchor in one instruction, because waiting for Convoy in between would
-     * lengthen the outage.
+     * Asks the operator to restart the last new ZooKeeper server that still serves the brokers (the anchor). Stop and
+     * start are one instruction, because waiting for Convoy in between would prolong the time in which the brokers have
+     * no ZooKeeper.
      */
     Outcome askToRestartAnchor(PlannedServer server) {
         return askOperator(

@@ -28,22 +28,28 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Executes the {@link EnsembleFork}, one stop or start per poll, once no broker needs the old ensemble any more. */
+/**
+ * Splits the new ZooKeeper servers, which observe the old ensemble, off into a separate ensemble. It begins once no
+ * broker needs the old ensemble, and each poll stops or starts one server as {@link EnsembleFork} decides.
+ */
 @Singleton
 class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandler.ForkProgress> {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
     private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(5);
 
-    /** An election takes about a second, and loading a large snapshot takes longer. */
+    /**
+     * How long the servers may be without a leader before the operator is alerted. An election takes about a second,
+     * but loading a large snapshot takes longer.
+     */
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
 
     /**
-     * The step memory of the fork.
+     * The state that is stored between polls while the new ZooKeeper servers are restarted as a separate ensemble.
      *
-     * @param servers the ids of the servers that have been ordered to start with the new configuration
-     * @param restarting the id of the anchor once the operator has been asked to restart it, which may happen entirely
-     *     between two polls
+     * @param servers the ids of the servers whose start with the new configuration has been requested
+     * @param restarting the id of the last server that still serves the brokers, once the operator has been asked to
+     *     restart it; it is stored because the whole restart may happen between two polls
      * @param electingSince the time since which the running servers have had no leader
      */
     record ForkProgress(Set<Integer> servers, Optional<Integer> restarting, Optional<Instant> electingSince) {
@@ -190,8 +196,9 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
     }
 
     /**
-     * Determines a server's state. A server whose start was ordered counts as stopped until it answers, so that the
-     * anchor is not stopped too early.
+     * Determines a new ZooKeeper server's state. A server whose start was requested counts as stopped until it answers.
+     * Otherwise the last server that still serves the brokers could be restarted before enough servers are ready to
+     * form a quorum with it.
      */
     private static ForkState readForkState(
             ForkMetadata step, PlannedServer server, ProvisionState state, boolean isRestarted) {
@@ -208,8 +215,9 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
     }
 
     /**
-     * Returns whether the server reports members other than the new servers. Returns false if it does not answer {@code
-     * conf}; the next step then refuses to delete anything.
+     * Returns whether the server reports ensemble members other than the new servers. Returns false if it does not
+     * answer the {@code conf} command. That is safe, because the following step, which deletes other clusters' data,
+     * refuses to run without that answer.
      */
     private static boolean hasOtherMembers(ForkMetadata step, PlannedServer server) {
         Set<Integer> members = FourLetterCommands.readMembership(server.parsedEndpoint())

@@ -12,7 +12,10 @@ import jakarta.inject.Singleton;
 import java.util.Map;
 import java.util.Optional;
 
-/** Builds the provisioner orders that give the new ZooKeeper servers their configuration for the fork. */
+/**
+ * Builds the requests (orders) to restart the new ZooKeeper servers with the configuration of a separate ensemble. The
+ * operator or program that manages the nodes carries them out.
+ */
 @Singleton
 class ForkOrders implements OrderSource {
 
@@ -26,7 +29,8 @@ class ForkOrders implements OrderSource {
     }
 
     private static ProvisionNodes toProvisionStep(ForkMetadata step) {
-        // Plans of earlier releases name only the members, which is not enough to start a server or to check it.
+        // In plans from earlier Convoy releases, the step's settings list only the ensemble members. That is not enough
+        // to start or check a server, so the defaults are added first.
         Map<String, String> settings = new ZooKeeperSettings(Map.of(), Map.of(), false).commonSettings();
         settings.putAll(step.settings());
         return new ProvisionNodes(

@@ -42,8 +42,8 @@ final class FourLetterCommands {
     }
 
     /**
-     * Reads the ensemble membership with which the server runs. It has no servers if the server does not answer {@code
-     * conf}.
+     * Reads the ensemble membership with which the server runs. The result lists no members if the server does not
+     * answer the {@code conf} command.
      */
     static EnsembleConfig readMembership(Endpoint server) {
         try {
@@ -94,8 +94,9 @@ final class FourLetterCommands {
     }
 
     /**
-     * Parses the response to {@code cons}. A valid response lists at least the requesting connection, whereas a
-     * rejection is a sentence.
+     * Parses the client addresses from the response to the {@code cons} command; empty if the server rejected the
+     * command. A valid response starts with a slash and an address, because it lists at least the requesting
+     * connection, whereas a rejection is an English sentence.
      */
     static Optional<Set<String>> parseClients(String response) {
         return response.startsWith(" /")

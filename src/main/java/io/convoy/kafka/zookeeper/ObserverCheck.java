@@ -33,8 +33,8 @@ record ObserverCheck(
                 Optional.of("allowing " + String.join(", ", allowedCommands)),
                 true);
         EnsembleConfig members = parseMembers(settings);
-        // In an ensemble that was reconfigured before, a server that the leader does not list follows it without a
-        // vote.
+        // A new server may report itself as a follower and still have no vote. This happens in an ensemble that was
+        // dynamically reconfigured before, if the leader does not list the server.
         boolean isNonVoting = serverMode == ServerMode.OBSERVER
                 || (serverMode == ServerMode.FOLLOWER && !members.voters().contains(server.id()));
         String mode = isNonVoting ? "observer" : serverMode.name().toLowerCase(Locale.ROOT);
@@ -47,7 +47,8 @@ record ObserverCheck(
                 node, "myid", Optional.of(Integer.toString(server.id())), findActualValue("serverId"), true);
         SortedSet<Integer> voters = parseMembers(expectedSettings).voters();
         if (!voters.isEmpty()) {
-            // An observer that does not know a voter loses the ensemble when that voter becomes leader.
+            // The server must list every voter, because it would lose its connection to the ensemble if a voter that it
+            // does not know became the leader.
             comparison.compareSetting(
                     node,
                     "the list of voters",

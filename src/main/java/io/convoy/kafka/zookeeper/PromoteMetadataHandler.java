@@ -25,7 +25,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Executes the {@link VotePromotion}, one reconfiguration per poll, once no broker needs the old servers any more. */
+/**
+ * Moves the votes of a ZooKeeper ensemble from the old servers to the new ones. It begins once no broker needs the old
+ * servers, and each poll makes one dynamic reconfiguration as {@link VotePromotion} decides.
+ */
 @Singleton
 class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
 
@@ -107,8 +110,9 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
     }
 
     /**
-     * Prefers the old servers, because the new ones may not know the superuser. A server that has lost its vote still
-     * forwards requests to the leader.
+     * Returns the ZooKeeper servers to which the reconfiguration request is sent. The old servers are preferred,
+     * because the new ones may not have the superuser configured. An old server that has lost its vote still forwards
+     * requests to the leader.
      */
     private static List<Endpoint> chooseContactServers(VotePromotion promotion) {
         List<Endpoint> oldEndpoints = listServingEndpoints(promotion.oldServers());

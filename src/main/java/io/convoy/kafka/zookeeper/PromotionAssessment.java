@@ -12,10 +12,10 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * States whether a ZooKeeper ensemble's votes can be transferred to the new servers, so that it remains one ensemble.
- * If they cannot, the new servers are forked off instead.
+ * States whether the new ZooKeeper servers can replace the old ones as voters of the same ensemble, by dynamic
+ * reconfiguration. If they cannot, the new servers are split off into a separate ensemble instead.
  *
- * @param oldVoters the current voters; empty if the inventory alone rules out the transfer
+ * @param oldVoters the current voters; empty if the inventory alone rules out the transfer of votes
  * @param blockers the reasons against the transfer
  */
 public record PromotionAssessment(List<PlannedServer> oldVoters, List<MigrationBlocker> blockers) {
@@ -48,8 +48,9 @@ public record PromotionAssessment(List<PlannedServer> oldVoters, List<MigrationB
         }
 
         /**
-         * Returns whether all servers report the same configuration version. An elected leader sends its version to all
-         * servers, but only those with reconfiguration enabled adopt it.
+         * Returns whether all servers report the same configuration version, which indicates that all have {@code
+         * reconfigEnabled=true}: an elected leader sends its version to all servers, but only those with that setting
+         * adopt it.
          */
         boolean hasUniformConfigVersion() {
             return configs.stream().map(EnsembleConfig::version).distinct().count() == 1;
@@ -60,7 +61,10 @@ public record PromotionAssessment(List<PlannedServer> oldVoters, List<MigrationB
         return blockers.isEmpty();
     }
 
-    /** Assesses the transfer from the inventory alone. */
+    /**
+     * Assesses, from the inventory alone, whether the votes can move to the new ZooKeeper servers. That requires
+     * superuser credentials and an ensemble that no other cluster uses.
+     */
     public static PromotionAssessment fromInventory(KafkaMetadata source) {
         List<MigrationBlocker> blockers = new ArrayList<>();
         if (!source.sharedWith().isEmpty()) {
@@ -77,7 +81,10 @@ public record PromotionAssessment(List<PlannedServer> oldVoters, List<MigrationB
         return new PromotionAssessment(List.of(), blockers);
     }
 
-    /** Assesses the transfer from what the servers report. */
+    /**
+     * Assesses whether the votes can move to the new ZooKeeper servers, from the configuration and the data that the
+     * old servers report.
+     */
     static PromotionAssessment fromMembership(EnsembleMembership membership) {
         List<MigrationBlocker> blockers = new ArrayList<>();
         if (!membership.unresponsiveServers().isEmpty()) {

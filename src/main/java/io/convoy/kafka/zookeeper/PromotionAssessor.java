@@ -20,8 +20,8 @@ final class PromotionAssessor {
     private PromotionAssessor() {}
 
     /**
-     * Assesses the ensemble. No server is contacted if the inventory rules out the transfer, or if the ensemble is
-     * unhealthy, which blocks the plan anyway.
+     * Assesses whether the ensemble's votes can move to the new servers by dynamic reconfiguration. No server is
+     * contacted if the inventory already rules that out, or if a server is not voting, which blocks the plan anyway.
      */
     static PromotionAssessment assess(KafkaMetadata source, EnsembleView view) {
         PromotionAssessment inventoryAssessment = PromotionAssessment.fromInventory(source);
@@ -62,7 +62,10 @@ final class PromotionAssessor {
         }
     }
 
-    /** Checks on every server that the superuser may reconfigure, because any of them may receive the real request. */
+    /**
+     * Checks on every server that the superuser may reconfigure the ensemble, because the actual reconfiguration
+     * request may later be sent to any of them.
+     */
     private static List<MigrationBlocker> checkSuperuserAccess(KafkaMetadata source, SecretReference credentials) {
         List<MigrationBlocker> blockers = new ArrayList<>();
         for (Endpoint server : source.servers()) {

@@ -13,15 +13,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The observations that show whether a forked ensemble is fully separate from the original. Until it is, a deletion in
- * one ensemble also happens in the other.
+ * The observations that show whether the new ZooKeeper servers are fully separate from the old ensemble, which they
+ * used to observe. Until they are, a deletion on the new servers also happens on the old ones.
  *
  * @param newServers the servers of the ensemble that should be separate
  * @param memberships the membership that each of them reports; {@code /zookeeper/config} is not used, because on a
  *     leader it may be outdated
  * @param states the states of these servers
  * @param leaderCounters the {@code mntr} counters of their leader
- * @param serversThatSawProbe the servers of either ensemble that saw a znode written to the other
+ * @param serversThatSawProbe the servers of either ensemble that saw a test znode written to the other
  */
 record SeparationEvidence(
         List<PlannedServer> newServers,
@@ -41,7 +41,10 @@ record SeparationEvidence(
         serversThatSawProbe = List.copyOf(serversThatSawProbe);
     }
 
-    /** Returns the reasons to doubt the separation; empty if it is proven. */
+    /**
+     * Returns the reasons to doubt that the new ZooKeeper ensemble is separate from the old one; empty if that is
+     * proven.
+     */
     List<String> findProblems() {
         List<String> problems = new ArrayList<>();
         if (!serversThatSawProbe.isEmpty()) {
@@ -67,7 +70,8 @@ record SeparationEvidence(
         NON_VOTER_COUNTERS.forEach(counter -> findLeaderCounter(counter)
                 .filter(count -> !count.equals("0"))
                 .ifPresent(count -> problems.add("its leader has additional followers: " + counter + "=" + count)));
-        // ZooKeeper 3.5 has neither of those counters; it counts observers among its followers.
+        // ZooKeeper 3.5 reports neither zk_synced_observers nor zk_synced_non_voting_followers. It includes observers
+        // in zk_followers, so that count is checked too.
         findLeaderCounter("zk_followers")
                 .filter(count -> !count.equals(expectedFollowers()))
                 .ifPresent(count ->

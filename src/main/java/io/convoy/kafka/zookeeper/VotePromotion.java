@@ -60,7 +60,7 @@ record VotePromotion(
         }
     }
 
-    /** The next action of the transfer. */
+    /** The next action to take in moving the ensemble's votes from the old ZooKeeper servers to the new ones. */
     sealed interface PromotionAction {
 
         /**
@@ -73,7 +73,7 @@ record VotePromotion(
 
         record Wait(String reason) implements PromotionAction {}
 
-        /** The transfer cannot continue safely in the current state. */
+        /** Takes no action, because no vote can be moved safely in the ensemble's current state. */
         record Refuse(String reason) implements PromotionAction {}
 
         record Promoted() implements PromotionAction {}

@@ -15,13 +15,15 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The old and the new ZooKeeper servers of a Kafka cluster's migration.
+ * The old and the new ZooKeeper servers of a Kafka cluster's migration. The new servers first join the old ensemble as
+ * observers; later they either take over its votes or become a separate ensemble.
  *
  * @param targets the new servers that the inventory names
  * @param ensemble the observed state of the ensemble that holds the metadata
  * @param promotion whether that ensemble's votes can be transferred to the new servers
- * @param protectedPaths the external znodes whose ACLs would keep Convoy from deleting their copies
- * @param targetSettings the keys of {@code zoo.cfg} that {@code target.settings} sets
+ * @param protectedPaths the znodes of other applications whose ACLs would keep Convoy from deleting their copies in a
+ *     separate ensemble
+ * @param targetSettings the keys of {@code zoo.cfg} that the inventory's {@code target.settings} sets
  */
 public record ZooKeeperMigration(
         ClusterName cluster,
@@ -101,7 +103,10 @@ public record ZooKeeperMigration(
                 .toList();
     }
 
-    /** Returns the inputs for the new servers' settings other than the member list. */
+    /**
+     * Returns the object that derives the new servers' {@code zoo.cfg} settings, except for the list of ensemble
+     * members.
+     */
     public ZooKeeperSettings settings() {
         return new ZooKeeperSettings(ensemble.settings(), targetSettings, promotion.isPossible());
     }

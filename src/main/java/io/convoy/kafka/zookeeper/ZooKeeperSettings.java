@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
  * The part of the new ZooKeeper servers' {@code zoo.cfg} that does not depend on the ensemble's members.
  *
  * @param sourceSettings the effective settings of an old server; empty if they cannot be read
- * @param targetSettings the ZooKeeper settings in {@code target.settings}
- * @param takesOverVotes whether the servers get their votes by reconfiguration instead of a fork
+ * @param targetSettings the ZooKeeper settings in the inventory's {@code target.settings}
+ * @param takesOverVotes whether the new servers become voters of the old ensemble by dynamic reconfiguration, instead
+ *     of forming a separate ensemble
  */
 public record ZooKeeperSettings(
         Map<String, String> sourceSettings, Map<String, String> targetSettings, boolean takesOverVotes) {
@@ -53,7 +54,8 @@ public record ZooKeeperSettings(
         // off too.
         settings.put("admin.enableServer", "false");
         settings.putAll(targetSettings);
-        // Otherwise ZooKeeper rejects a configuration with a single voter, or runs it standalone.
+        // Without this setting, ZooKeeper rejects a configuration with a single voter, or runs that voter in standalone
+        // mode.
         settings.put("standaloneEnabled", "false");
         if (takesOverVotes) {
             settings.put("reconfigEnabled", "true");
@@ -62,8 +64,8 @@ public record ZooKeeperSettings(
     }
 
     /**
-     * Lists the limits that are neither read from the source nor set in {@code target.settings}, so that defaults
-     * apply.
+     * Lists the timing and connection settings ({@code LIMIT_KEYS}) that could not be read from an old server and that
+     * the inventory does not set. The new servers get default values for them.
      */
     public List<String> listDefaultedLimits() {
         return LIMIT_KEYS.stream()

@@ -82,9 +82,9 @@ final class ScrapeMetricsHandler implements StepHandler<ScrapeMetrics, ScrapeMet
     }
 
     /**
-     * The step memory.
+     * The results that the step stores between its polls.
      *
-     * @param byPod a line of evidence for each pod that has been scraped
+     * @param byPod a line for the run's report about each pod that has been scraped, by pod name
      */
     record ScrapeResults(Map<String, String> byPod) {}
 }

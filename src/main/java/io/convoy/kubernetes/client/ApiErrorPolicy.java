@@ -13,8 +13,9 @@ public final class ApiErrorPolicy {
     private ApiErrorPolicy() {}
 
     /**
-     * Runs one poll of a step. If the API server is unavailable the step waits, because an outage of several minutes
-     * harms no node. If it rejects a request, the step is blocked until an operator fixes the cause.
+     * Runs one poll of a step and converts a Kubernetes API error into its outcome. If the API server is unavailable,
+     * the step waits and retries, because the Cassandra nodes keep running during such an outage. If the API server
+     * rejects a request, the step is blocked until a user fixes the cause.
      */
     public static Outcome runPoll(Supplier<Outcome> poll) {
         try {

@@ -34,7 +34,10 @@ public final class ApiServerSecretStore implements KubernetesSecretStore {
         return cache.read(namespace, name);
     }
 
-    /** Opens a client for each request, so that a renewed token or kubeconfig is used. Requests are rare. */
+    /**
+     * Reads a Secret's decoded data from the API server. It opens a new client each time, so that a renewed token or
+     * kubeconfig is used; that is affordable because the results are cached.
+     */
     static Map<String, String> fetch(String namespace, String name) {
         String prefix = "The Secret " + namespace + "/" + name + " cannot be read: ";
         Secret secret;
@@ -78,7 +81,7 @@ public final class ApiServerSecretStore implements KubernetesSecretStore {
         try {
             Config config = kubeconfig.map(Config::fromKubeconfig).orElseGet(() -> Config.autoConfigure(null));
             if (kubeconfig.isPresent() && config.getCurrentContext() == null) {
-                // The client would fall back to its default address.
+                // Without a current context, the Kubernetes client would silently use its default API server address.
                 throw new IllegalArgumentException("The kubeconfig has no current context");
             }
             return new KubernetesClientBuilder()
@@ -86,7 +89,8 @@ public final class ApiServerSecretStore implements KubernetesSecretStore {
                             .withConnectionTimeout(TIMEOUT_MILLIS)
                             .withRequestTimeout(TIMEOUT_MILLIS)
                             .withRequestRetryBackoffLimit(1)
-                            // Over HTTP/2 an API server closes the connection before it has sent its 401.
+                            // HTTP/2 is disabled because, over it, an API server that rejects the token closes the
+                            // connection before it has sent its 401.
                             .withHttp2Disable(true)
                             .build())
                     .build();

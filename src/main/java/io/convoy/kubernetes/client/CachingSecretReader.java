@@ -8,8 +8,9 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches Secrets briefly, because they are resolved at every connection. A rotated, deleted or forbidden Secret takes effect when its
- * entry expires. While the API server does not answer, the last value stays in use, as that of a mounted Secret does.
+ * Caches Kubernetes Secrets briefly, because Convoy needs their credentials for every connection to a cluster. The
+ * rotation or deletion of a Secret, or a loss of access to it, takes effect when its cache entry expires. While the API
+ * server does not answer, the last value stays in use, as it would for a Secret that is mounted as a volume.
  */
 final class CachingSecretReader {
 

@@ -83,7 +83,10 @@ final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
                 .map(text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
     }
 
-    /** Runs the query on the old side first, because that side is authoritative until the migration is complete. */
+    /**
+     * Runs the query on the old and then on the new Kubernetes cluster. The old cluster's results come first, because
+     * it is authoritative until the migration is complete.
+     */
     private <T> Stream<T> queryBothSides(Cluster cluster, Function<KubernetesSides.KubernetesSide, Stream<T>> query) {
         Stream<Access> accessSettings =
                 Stream.concat(cluster.access().stream(), cluster.target().flatMap(target -> target.access()).stream());

@@ -34,7 +34,7 @@ public record KubernetesSides(KubernetesSide source, KubernetesSide target) {
         }
 
         /**
-         * Returns this side's K8ssandraCluster.
+         * Returns the K8ssandraCluster that the inventory names in this Kubernetes cluster.
          *
          * @throws KubernetesException if it does not exist
          */
@@ -67,7 +67,10 @@ public record KubernetesSides(KubernetesSide source, KubernetesSide target) {
         }
     }
 
-    /** Opens both sides from the inventory. Rejects a cluster that lacks Kubernetes access settings for either side. */
+    /**
+     * Creates clients for the old and the new Kubernetes cluster from the inventory. Throws if the inventory lacks the
+     * access settings for either.
+     */
     public static KubernetesSides of(Cluster cluster, KubernetesClients kubernetesClients) {
         KubernetesAccess sourceAccess = requireKubernetesAccess(cluster, cluster.access(), "/access/kubernetes");
         KubernetesAccess targetAccess = requireKubernetesAccess(

@@ -52,8 +52,8 @@ public final class PodHttpClient {
      */
     public static PodHttpClient mutualTls(Resource secret) {
         try {
-            // Vert.x reads all three key formats that cert-manager writes. It needs a Vertx instance only to read
-            // files.
+            // Vert.x is used because it parses all three private key formats that cert-manager writes. Passing null for
+            // the Vertx instance is safe, because it is needed only to read keys from files.
             KeyManagerFactory keyManagers = new PemKeyCertOptions()
                     .setCertValue(decodeSecretEntry(secret, "tls.crt"))
                     .setKeyValue(decodeSecretEntry(secret, "tls.key"))
@@ -63,7 +63,8 @@ public final class PodHttpClient {
             context.init(keyManagers.getKeyManagers(), trustManagers.getTrustManagers(), null);
             return new PodHttpClient(Optional.of(context.getSocketFactory()));
         } catch (Exception e) {
-            // The library declares only Exception. Its message is dropped, because it may quote the key.
+            // Vert.x declares plain Exception, so nothing narrower can be caught. Its message is dropped, because it
+            // may quote the private key.
             throw new KubernetesException(
                     "The secret " + secret.name() + " needs ca.crt, tls.crt and tls.key in PEM", true);
         }

@@ -34,7 +34,7 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
 
     private final KubernetesClients kubernetesClients;
 
-    /** The step memory, which records when the manifest was applied. */
+    /** Records, between the step's polls, when the manifest was applied, so that it is not applied again. */
     record AppliedManifest(Instant at) {}
 
     ApplyClusterHandler(KubernetesClients kubernetesClients) {

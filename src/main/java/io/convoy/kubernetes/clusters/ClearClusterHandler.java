@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Waits until the old side's operators have removed the K8ssandraCluster, and then deletes the volumes that an earlier
- * step had protected.
+ * Waits until the Kubernetes operators in the old cluster have removed the K8ssandraCluster, and then deletes its
+ * persistent volume claims. An earlier step had protected these from being deleted automatically.
  */
 @Singleton
 final class ClearClusterHandler implements StatelessHandler<ClearCluster> {

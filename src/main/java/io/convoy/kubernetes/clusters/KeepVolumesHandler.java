@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Annotates the old side's CassandraDatacenters so that their volumes survive an accidental deletion, or removes that
- * annotation again.
+ * Annotates the CassandraDatacenter resources in the old Kubernetes cluster so that their volumes survive an accidental
+ * deletion, or removes that annotation again.
  */
 @Singleton
 final class KeepVolumesHandler implements StatelessHandler<KeepVolumes> {

@@ -16,8 +16,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Marks the old K8ssandraCluster for deletion, provided that all its nodes have left the ring. Its operators are still
- * paused, so they see the deletion first when they resume and do not recreate anything.
+ * Requests the deletion of the old K8ssandraCluster, provided that all its nodes have left the ring. An earlier step
+ * scaled its Kubernetes operators to zero, so when they are started again they see the deletion first and do not
+ * recreate the nodes.
  */
 @Singleton
 final class RetireClusterHandler implements StatelessHandler<RetireCluster> {

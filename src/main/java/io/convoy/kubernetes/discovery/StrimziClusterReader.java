@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 /** Reads the Kafka clusters that Strimzi runs in one Kubernetes cluster. It finds none if Convoy may not list them. */
 final class StrimziClusterReader {
 
-    /** The resource kinds of one version of Strimzi's API. Early releases of the older version had no node pools. */
+    /**
+     * The Kafka and KafkaNodePool kinds of one version of Strimzi's API. Early Strimzi releases that serve v1beta2 have
+     * no node pools, so that kind may be missing.
+     */
     private record StrimziKinds(ResourceKind cluster, ResourceKind pool) {}
 
     private static final List<StrimziKinds> KINDS_NEWEST_FIRST = List.of(

@@ -10,10 +10,11 @@ import java.util.Map;
  * Builds the K8ssandraCluster manifest for the new Kubernetes cluster.
  *
  * <ol>
- * <li>It copies the old specification, so that the nodes of both sides match in version, configuration, storage,
+ * <li>It copies the old specification, so that the old and the new nodes match in version, configuration, storage,
  * encryption, Medusa and Reaper.
  * <li>It replaces the datacenters with the inventory's new ones ({@link DatacenterSpecBuilder}).
- * <li>It names the old datacenters and some of their nodes as seeds, so that the new nodes join the existing ring.
+ * <li>It lists the old datacenters as external datacenters and some of their nodes as seeds, so that the new nodes join
+ * the existing ring.
  * <li>It applies the user's template last, which overrides everything else.
  * </ol>
  *

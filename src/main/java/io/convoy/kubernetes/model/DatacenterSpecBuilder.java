@@ -29,7 +29,8 @@ public record DatacenterSpecBuilder(K8ssandraDatacenter replaced, Datacenter pla
                 new LinkedHashMap<>(replaced.datacenterSpec().tree());
         NOT_INHERITED_KEYS.forEach(datacenter::remove);
         String name = toResourceName(planned.name());
-        // Both sides share one table of roles, so the metadata makes the operator skip the creation of users.
+        // The new datacenter joins a cluster whose roles already exist, so buildMetadata adds the annotation that makes
+        // cass-operator skip the creation of users.
         datacenter.put("metadata", buildMetadata(name));
         if (!name.equals(planned.name())) {
             datacenter.put("datacenterName", planned.name());
@@ -52,8 +53,9 @@ public record DatacenterSpecBuilder(K8ssandraDatacenter replaced, Datacenter pla
     }
 
     /**
-     * Builds the racks. A rack with the name of an old rack keeps that rack's settings. Another rack is pinned to the
-     * zone of its own name, if all old racks were named after their zones.
+     * Builds the new datacenter's racks. A rack with the name of an old rack keeps that rack's settings. Any other rack
+     * is pinned to the availability zone that has the rack's name, provided that every old rack was named after its
+     * zone.
      */
     private List<Map<String, Object>> buildRacks() {
         Map<String, Resource> oldRacks = new LinkedHashMap<>();

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
  *
  * @param software {@code k8ssandra-operator} or {@code cass-operator}
  * @param version the tag of its image; an empty string if there is none
- * @param gitOpsOwner the GitOps tool that would scale it up again after Convoy has paused it
+ * @param gitOpsOwner the GitOps tool that manages the Deployment, and would scale it up again after Convoy has scaled
+ *     it to zero
  */
 public record InstalledOperator(
         Operator operator,

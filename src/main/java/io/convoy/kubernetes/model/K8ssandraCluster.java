@@ -15,7 +15,10 @@ public record K8ssandraCluster(Resource resource) {
     /** The annotation that names the datacenter that the operator is currently rebuilding. */
     public static final String REBUILD_ANNOTATION = "k8ssandra.io/rebuild-dc";
 
-    /** Keys that name a secret directly, in {@code managementApiAuth}. */
+    /**
+     * The keys in {@code managementApiAuth} whose value is a secret's name. All other keys that refer to a secret end
+     * in {@code SecretRef}.
+     */
     private static final List<String> SECRET_KEYS = List.of("clientSecretName", "serverSecretName");
 
     public String name() {
@@ -76,8 +79,8 @@ public record K8ssandraCluster(Resource resource) {
     }
 
     /**
-     * Returns the datacenter that the operator is rebuilding by itself, as it does for every datacenter except the
-     * first.
+     * Returns the datacenter that k8ssandra-operator is currently rebuilding, if any. The operator automatically
+     * rebuilds every datacenter of a K8ssandraCluster except the first.
      */
     public Optional<String> rebuildingDatacenter() {
         return resource.findAnnotation(REBUILD_ANNOTATION);

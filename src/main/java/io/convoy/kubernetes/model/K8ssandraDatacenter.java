@@ -28,8 +28,8 @@ public record K8ssandraDatacenter(Resource datacenterSpec, Resource clusterSpec,
     }
 
     /**
-     * Returns the operator's context name for the Kubernetes cluster that hosts the datacenter, if that is a remote
-     * one.
+     * Returns the datacenter's {@code k8sContext}, which names the Kubernetes cluster that hosts it; empty if it runs
+     * in the same cluster as k8ssandra-operator.
      */
     public Optional<String> context() {
         return datacenterSpec.textAt("k8sContext");
@@ -97,7 +97,10 @@ public record K8ssandraDatacenter(Resource datacenterSpec, Resource clusterSpec,
                 * Math.pow(unit.endsWith("i") ? 1024 : 1000, "KMGT".indexOf(unit.charAt(0)) + 1);
     }
 
-    /** Returns the datacenter's text at this path, or else the cluster's. */
+    /**
+     * Returns the string at this path in the datacenter's specification, or else at the same path in the cluster-wide
+     * {@code spec.cassandra}.
+     */
     public Optional<String> findText(String... path) {
         return datacenterSpec.textAt(path).or(() -> clusterSpec.textAt(path));
     }

@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /**
- * Treats paused Kubernetes operators as leases: an operator is kept scaled down while a run needs that, and is scaled
- * up again when the pause is abandoned.
+ * Lets the background job that maintains temporary settings (leases) manage paused Kubernetes operators. An operator is
+ * kept at zero replicas while a run needs that, and is scaled up again when no run does.
  */
 @Singleton
 class OperatorPauseLeases implements LeaseKind<OperatorPause> {

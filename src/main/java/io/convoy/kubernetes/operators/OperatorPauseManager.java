@@ -30,10 +30,10 @@ public class OperatorPauseManager {
     }
 
     /**
-     * The state of an operator after a call.
+     * The result of a request to scale a Kubernetes operator down or up.
      *
      * @param isComplete whether the operator has reached the requested state
-     * @param description the text for the step's progress or evidence
+     * @param description the text for the step's progress or for the run's report
      */
     public record ScalingStatus(boolean isComplete, String description) {}
 
@@ -80,7 +80,7 @@ public class OperatorPauseManager {
         Optional<Resource> scaledUpDeployment = findDeployment(api, pause.operator())
                 .filter(deployment -> uidOf(deployment).equals(pause.deploymentUid()))
                 .filter(deployment -> desiredReplicas(deployment) != 0);
-        // The run may have ended the pause since it was listed.
+        // The pause is read again under the lock, because the run may have ended it since the caller loaded it.
         if (scaledUpDeployment.isEmpty()
                 || !ledger.findPauses(pause.deploymentUid()).contains(pause)) {
             return Optional.empty();
@@ -90,7 +90,10 @@ public class OperatorPauseManager {
                 + Plurals.format(desiredReplicas(scaledUpDeployment.get()), "replica"));
     }
 
-    /** Ends this run's pause of the operator. The last run to do so scales the operator up. */
+    /**
+     * Records that this run no longer needs the Kubernetes operator scaled to zero. If no other run needs that either,
+     * restores its original replica count.
+     */
     public ScalingStatus resumeOperator(KubernetesApi api, Operator operator, RunId run) {
         Optional<Resource> deployment = findDeployment(api, operator);
         if (deployment.isEmpty()) {

@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
  */
 public interface PauseLedger {
 
-    /** Returns the pauses of one Deployment. */
+    /** Returns one record for each run that needs this operator Deployment scaled to zero. */
     List<OperatorPause> findPauses(String deploymentUid);
 
     List<OperatorPause> listAllPauses();

@@ -17,8 +17,8 @@ import jakarta.inject.Singleton;
 import java.util.List;
 
 /**
- * Reports drift if a Kubernetes operator was scaled up while a run needs it paused, because it would revert the run's
- * changes to its cluster.
+ * Reports an unplanned change (drift) if a Kubernetes operator was scaled up while a run needs it at zero replicas. A
+ * running operator would revert the run's changes to the Cassandra cluster.
  */
 @Singleton
 final class PausedOperatorProbe implements DriftProbe {

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
  */
 final class KubernetesFindings {
 
-    /** The smallest datacenter in which logins work: a quorum of the three {@code system_auth} replicas. */
+    /**
+     * The fewest nodes with which logins work in a datacenter. k8ssandra-operator gives {@code system_auth} three
+     * replicas whatever the datacenter's size, and a login needs a quorum of two.
+     */
     private static final int MIN_NODES = 2;
 
     private static final int AUTH_REPLICAS = 3;

@@ -30,12 +30,12 @@ import java.util.Optional;
  * Builds the Kubernetes steps of a K8ssandra migration plan, without I/O. Three constraints determine their order:
  *
  * <ol>
- * <li>The source's operators are paused before any change that they would revert. They resume after a complete
- * rollback, or once the source cluster is marked for deletion.
- * <li>The new cluster joins the same ring. Its operator never rebuilds the first datacenter of a cluster, so Convoy
- * does that.
- * <li>The source datacenters are removed from the new K8ssandraCluster before they are removed from the keyspaces.
- * Otherwise the new operator would restore their replicas.
+ * <li>The source's Kubernetes operators are scaled to zero before any change that they would revert. They are scaled up
+ * again after a complete rollback, or once the source K8ssandraCluster is marked for deletion.
+ * <li>The new K8ssandraCluster joins the same ring. Its operator never rebuilds the first datacenter of a
+ * K8ssandraCluster, so Convoy does that.
+ * <li>The source datacenters are removed from the new K8ssandraCluster's {@code externalDatacenters} before they are
+ * removed from the keyspaces' replication. Otherwise the new operator would restore their replicas.
  * </ol>
  */
 final class KubernetesPhases {

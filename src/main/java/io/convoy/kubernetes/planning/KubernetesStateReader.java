@@ -61,7 +61,8 @@ final class KubernetesStateReader {
         if (target.location().standardRebuild()) {
             requiredPermissions.addAll(RequiredKubernetesPermissions.forRebuild(namespace));
         }
-        // A template may add Medusa even if the source has none.
+        // The user's template, which overrides parts of the new K8ssandraCluster, may add Medusa even if the source has
+        // none.
         if (target.location().template().isPresent()
                 || source.cluster().filter(K8ssandraCluster::hasMedusa).isPresent()) {
             requiredPermissions.addAll(RequiredKubernetesPermissions.forBackup(namespace));
@@ -70,8 +71,8 @@ final class KubernetesStateReader {
     }
 
     /**
-     * Adds the permissions that are missing for pausing the side's operators. Only the source's operators are ever
-     * paused.
+     * Returns the snapshot with the RBAC permissions added that Convoy lacks for scaling this Kubernetes cluster's
+     * operators to zero. It is called only for the source, because the target's operators keep running.
      */
     private static SideSnapshot checkOperatorPermissions(SideSnapshot side, KubernetesApi api) {
         List<RbacPermission> requiredPermissions = side.operators().stream()

@@ -29,7 +29,8 @@ final class PlainTextSecretFinder {
             } else if (section.textAt(key).isPresent()) {
                 boolean hasSecretKey = SECRET_KEY.matcher(key).matches()
                         && !HARMLESS_KEY.matcher(key).matches();
-                // An environment variable keeps its name in a sibling field of its value.
+                // A container's environment variable has the form {name: ..., value: ...}, so its "name" field, not the
+                // key, shows whether the value is a secret.
                 boolean isSecretVariable = key.equals("value")
                         && section.textAt("name")
                                 .filter(name -> SECRET_KEY.matcher(name).matches())

@@ -14,9 +14,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Plans the rebuild of new datacenters with K8ssandra's own mechanisms, without I/O. The first datacenter is rebuilt
- * through the Management API of its pods, because its operator does not accept an external datacenter as a source. The
- * operator rebuilds every further datacenter from the first.
+ * Plans the rebuild of new datacenters with K8ssandra's own mechanisms, without I/O. The first new datacenter is
+ * rebuilt through the Management API of its pods, because k8ssandra-operator does not accept a source datacenter
+ * outside its own K8ssandraCluster. The operator then rebuilds every further datacenter from the first.
  */
 record StandardRebuild(KubernetesMigration migration) implements PlatformPhases.RebuildPlanner {
 

@@ -11,8 +11,8 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 
 /**
- * Deletes a datacenter's rebuild task. The handler withdraws the rebuild request first, because k8ssandra-operator
- * would otherwise recreate the task.
+ * Deletes the CassandraTask that rebuilds a datacenter. It first removes the annotations on the K8ssandraCluster that
+ * request the rebuild, because k8ssandra-operator would otherwise recreate the task.
  */
 @Singleton
 final class ClearRebuildTaskHandler implements StatelessHandler<ClearRebuildTask> {

@@ -42,8 +42,8 @@ record ManagementApiJobs(PodHttpClient http) {
     }
 
     /**
-     * Starts a rebuild on a pod and returns the job's id. A second rebuild waits for the first and then skips the
-     * ranges that the first has copied.
+     * Starts a rebuild on a pod and returns the job's id. Repeating the call is safe: a second rebuild waits for the
+     * first and then skips the ranges that the first has copied.
      */
     String startRebuild(PodNode pod, String source) {
         PodHttpClient.PodResponse response = send("POST", pod, "/api/v1/ops/node/rebuild?src_dc=", source);

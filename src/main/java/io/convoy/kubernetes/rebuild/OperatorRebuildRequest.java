@@ -23,8 +23,8 @@ record OperatorRebuildRequest(KubernetesSides.KubernetesSide side, K8ssandraData
     }
 
     /**
-     * Returns whether the request is still set. k8ssandra-operator removes it when the task ends, whether or not the
-     * task succeeded.
+     * Returns whether the K8ssandraCluster still has the annotation that requests this datacenter's rebuild.
+     * k8ssandra-operator removes it when the rebuild task ends, whether or not the task succeeded.
      */
     boolean isActive() {
         return side.requireCluster().rebuildingDatacenter().equals(Optional.of(datacenter.resourceName()));

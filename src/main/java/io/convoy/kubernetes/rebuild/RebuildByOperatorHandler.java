@@ -83,6 +83,9 @@ final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, R
         return Outcome.retry("The task " + request.taskName() + " " + failure.get());
     }
 
-    /** The task whose failure has already been reported. */
+    /**
+     * Identifies the CassandraTask whose failure the step has already reported. It is stored between polls, so that the
+     * step's next attempt replaces that task instead of reporting it again.
+     */
     record FailedTask(String uid) {}
 }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Rebuilds the pods of a datacenter one rack at a time. A pod's rebuild is restarted if it failed or if the pod has
- * lost its job.
+ * Rebuilds the pods of a datacenter one rack at a time, with asynchronous jobs of the Management API. A pod's rebuild
+ * is started again if it failed or if the pod no longer knows the job, as happens after a restart.
  */
 @Singleton
 final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHandler.PodJobs> {
@@ -97,7 +97,7 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
     }
 
     /**
-     * The step memory, which tracks the rebuild job of each pod.
+     * The rebuild job of each pod, stored between the step's polls.
      *
      * @param byPod the job id, or {@code COMPLETED}, by pod name
      */

@@ -40,7 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Describes the steps on a Cassandra cluster. */
+/** The texts that describe each kind of Cassandra step to a plan's reviewer. */
 final class CassandraStepDescriptions {
 
     static final List<StepDescription<?>> ALL = List.of(
@@ -298,7 +298,10 @@ final class CassandraStepDescriptions {
         return keyspaces.isEmpty() ? "all keyspaces" : codes(keyspaces);
     }
 
-    /** Returns a clause that names the compared percentage of each keyspace that is only sampled. */
+    /**
+     * Returns the part of a data comparison's description that lists the keyspaces of which only a sample is compared,
+     * each with its percentage.
+     */
     private static String describeSamples(Map<String, Integer> percentByKeyspace) {
         return percentByKeyspace.entrySet().stream()
                 .map(keyspace -> keyspace.getValue() + " % of " + code(keyspace.getKey()))

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes the steps that any kind of cluster can have. */
+/** The texts that describe to a plan's reviewer the steps that are not specific to one kind of cluster. */
 final class GeneralStepDescriptions {
 
     static final List<StepDescription<?>> ALL = List.of(

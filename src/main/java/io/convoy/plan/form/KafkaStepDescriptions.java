@@ -21,7 +21,7 @@ import io.convoy.plan.model.KafkaStep.UpgradeQuorum;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Describes the steps on one Kafka cluster. */
+/** The texts that describe to a plan's reviewer each kind of step within one Kafka cluster. */
 final class KafkaStepDescriptions {
 
     private static final String BOOTSTRAP_OPTION = " --bootstrap-server $BROKERS ";
@@ -140,8 +140,8 @@ final class KafkaStepDescriptions {
     }
 
     /**
-     * Names the brokers by id. The list is empty in a plan that was made from the inventory alone, which does not have
-     * the ids of running brokers.
+     * Names the brokers by id, or as "the current brokers" if the list is empty. It is empty in a plan made without
+     * contacting the cluster, because the inventory does not hold the ids of running brokers.
      */
     private static String describeBrokerIds(List<Integer> brokerIds) {
         return brokerIds.isEmpty() ? "the current brokers" : "brokers " + brokerIds;

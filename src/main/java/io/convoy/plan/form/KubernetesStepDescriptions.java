@@ -29,7 +29,10 @@ import io.convoy.plan.model.KubernetesStep.ScrapeMetrics;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Describes the steps between two Kubernetes clusters. */
+/**
+ * The texts that describe to a plan's reviewer each kind of step that moves a K8ssandra cluster between two Kubernetes
+ * clusters.
+ */
 final class KubernetesStepDescriptions {
 
     private static final String DELETE_VOLUMES_ANNOTATION = "cassandra.datastax.com/delete-pvc";

@@ -38,7 +38,7 @@ public record PlanDocument(
         }
     }
 
-    /** A group of consecutive steps that have the same kind and the same reason. */
+    /** A group of consecutive steps that have the same type and the same justification in the plan. */
     public record StepGroup(List<StepText> steps) {
 
         /** The largest group whose steps are all shown in full. */
@@ -53,7 +53,7 @@ public record PlanDocument(
             return steps.size() <= MAX_DETAILED_STEPS ? steps : steps.subList(0, 1);
         }
 
-        /** Returns the remaining steps, which are shown on one line each. */
+        /** Returns the steps of this group that are not shown in full, but on one line each. */
         public List<StepText> summarisedSteps() {
             return steps.subList(detailedSteps().size(), steps.size());
         }

@@ -48,7 +48,10 @@ final class PlanMapper {
 
     private PlanMapper() {}
 
-    /** A mix-in that writes a step as a mapping whose first key, {@code step}, holds its tag. */
+    /**
+     * A Jackson mix-in that writes a step as a mapping whose first key, {@code step}, holds the name of the step's
+     * type.
+     */
     @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "step")
     private interface TaggedStep {}
 

@@ -7,9 +7,9 @@ import java.util.function.Function;
  * The texts that describe one kind of step to a plan's reviewer. Every part is required, so that none can be omitted by
  * accident.
  *
- * <p>In commands, {@code $BROKERS} stands for the cluster's bootstrap servers, {@code $dc_old} for those of one
- * datacenter where there are two clusters, and {@code $OLD} and {@code $NEW} for {@code --context … --namespace …} of
- * the two Kubernetes clusters.
+ * <p>In commands, {@code $BROKERS} stands for the Kafka cluster's bootstrap servers. In a migration between two Kafka
+ * clusters, a datacenter's name, such as {@code $dc_old}, stands for the bootstrap servers there. {@code $OLD} and
+ * {@code $NEW} stand for {@code --context … --namespace …} of the source and target Kubernetes clusters.
  *
  * @param result the state that the step establishes, as a sentence
  * @param manualCommand the command with which an operator reaches that state without Convoy, or {@link #noCommand()}

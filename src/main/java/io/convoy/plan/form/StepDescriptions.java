@@ -7,7 +7,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Looks up the {@link StepDescription} of a step. A new kind of step needs one entry, in the class of its family. */
+/**
+ * Looks up the {@link StepDescription} of a step. A new kind of step needs one entry in the matching list, for example
+ * in {@code KafkaStepDescriptions} for a Kafka step.
+ */
 final class StepDescriptions {
 
     private static final Map<Class<?>, StepDescription<?>> BY_KIND = Stream.of(

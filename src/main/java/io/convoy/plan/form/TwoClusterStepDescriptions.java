@@ -22,7 +22,7 @@ import io.convoy.plan.model.TwoClusterStep.ReadThere;
 import io.convoy.plan.model.TwoClusterStep.TranslateGroups;
 import java.util.List;
 
-/** Describes the steps between two Kafka clusters. */
+/** The texts that describe to a plan's reviewer each kind of step that migrates from one Kafka cluster to another. */
 final class TwoClusterStepDescriptions {
 
     static final List<StepDescription<?>> ALL = List.of(

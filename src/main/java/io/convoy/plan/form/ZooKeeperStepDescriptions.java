@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Describes the steps that move metadata in ZooKeeper. */
+/**
+ * The texts that describe to a plan's reviewer each kind of step that moves Kafka's metadata to new ZooKeeper servers.
+ */
 final class ZooKeeperStepDescriptions {
 
     static final List<StepDescription<?>> ALL = List.of(

@@ -46,13 +46,13 @@ public sealed interface CassandraStep extends Step {
     }
 
     /**
-     * Checks that no node of the datacenter differs from the source in a setting that could lose data, weaken security
-     * or break clients.
+     * Checks that no node of the new datacenter differs from the source datacenter in a setting that could lose data,
+     * weaken security or break clients.
      *
      * @param planned the values that the plan sets instead of the source's
-     * @param chosen the inventory's {@code target.settings}, which override both
-     * @param beforeRoles whether {@code system_auth} has yet to be copied, in which case a node that requires a login
-     *     is checked by a later step
+     * @param chosen the inventory's {@code target.settings}, which override both the source's and the planned values
+     * @param beforeRoles whether {@code system_auth} has yet to be copied to the new datacenter; Convoy then cannot log
+     *     in to a node that requires a login, so a later step checks that node
      */
     record VerifySettings(
             String datacenter,
@@ -84,7 +84,10 @@ public sealed interface CassandraStep extends Step {
      */
     record ExtendRoles(String source, String datacenter) implements CassandraStep {}
 
-    /** Removes {@code datacenter} from the datacenter list of every role that may use {@code source}. */
+    /**
+     * Revokes access to {@code datacenter} from every role whose {@code ACCESS TO DATACENTERS} list includes {@code
+     * source}.
+     */
     record RestrictRoles(String source, String datacenter) implements CassandraStep {}
 
     /** Checks that every node has a seed that is still in the ring. An operator can accept nodes without one. */
@@ -109,8 +112,8 @@ public sealed interface CassandraStep extends Step {
     }
 
     /**
-     * Starts a schema freeze: no table can be dropped or truncated anywhere in the cluster, and no permit to do so is
-     * open.
+     * Starts a schema freeze, during which no table can be dropped or truncated anywhere in the cluster. The step waits
+     * until no client job still holds a permit, which is Convoy's time-limited permission for such a schema change.
      */
     record FreezeSchema(List<String> datacenters) implements CassandraStep {
         public FreezeSchema {
@@ -118,7 +121,10 @@ public sealed interface CassandraStep extends Step {
         }
     }
 
-    /** Ends this run's schema freeze and restores each node's original settings. */
+    /**
+     * Allows tables to be dropped and truncated again, by ending this run's schema freeze and restoring each node's
+     * original guardrail settings.
+     */
     record ReleaseSchema() implements CassandraStep {}
 
     /**
@@ -156,10 +162,10 @@ public sealed interface CassandraStep extends Step {
      * accept that constantly changing rows are not compared.
      *
      * @param percent the percentage to compare, for each keyspace that is only sampled
-     * @param again whether to compare only the ranges in which a replica may have missed a write since the last
-     *     comparison
-     * @param standstill whether clients are stopped meanwhile; counters and views, which no transaction reads, are then
-     *     left to a later comparison
+     * @param again whether this repeats an earlier comparison, and so covers only the ranges in which a replica may
+     *     have missed a write since then
+     * @param standstill whether clients are stopped during the comparison; counter tables and materialized views, which
+     *     lightweight transactions never read, are then left to a later comparison
      */
     record VerifyDatacenter(
             String datacenter,
@@ -196,12 +202,13 @@ public sealed interface CassandraStep extends Step {
     }
 
     /**
-     * Checks that no client sends requests to the new datacenter, which has no data yet for the keyspaces that are
-     * added next.
+     * Checks that no client sends requests to the new datacenter before keyspaces are replicated to it, because such a
+     * client would read from replicas that have no data yet.
      *
-     * @param followsLoginRepair whether its nodes have refused all logins until now, so that drivers have yet to retry
-     *     them
-     * @param followsComparison whether Convoy itself may have read rows through its nodes
+     * @param followsLoginRepair whether the new nodes could not authenticate any client until just before this step, so
+     *     that drivers may not have reconnected to them yet
+     * @param followsComparison whether an earlier data comparison may have read rows through the new nodes, so that
+     *     their request counters include Convoy's own reads
      */
     record CheckEmptyDatacenter(String datacenter, boolean followsLoginRepair, boolean followsComparison)
             implements CassandraStep {}
@@ -216,7 +223,7 @@ public sealed interface CassandraStep extends Step {
     record ProveNoClients(String datacenter, Duration apart, Optional<Boolean> allowsIdlePools)
             implements CassandraStep {
 
-        /** Creates a step that allows no connections at all. */
+        /** Creates a step that tolerates no client connections, not even idle ones. */
         public ProveNoClients(String datacenter, Duration apart) {
             this(datacenter, apart, Optional.empty());
         }
@@ -231,8 +238,8 @@ public sealed interface CassandraStep extends Step {
     record CheckConsistency(String datacenter, boolean allAtOnce) implements CassandraStep {}
 
     /**
-     * Completes all unfinished lightweight transactions in these keyspaces, which other datacenters would not know
-     * about. Clients must be stopped first.
+     * Completes all unfinished lightweight transactions in these keyspaces, because replicas in other datacenters do
+     * not have their Paxos state. Clients must be stopped first.
      */
     record FinishTransactions(List<String> datacenters, List<String> keyspaces) implements CassandraStep {
         public FinishTransactions {

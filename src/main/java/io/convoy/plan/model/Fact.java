@@ -11,11 +11,14 @@ public record Fact(String name, String value, Weight weight) {
 
     /** The consequence for a plan when a fact changes. */
     public enum Weight {
-        /** The plan remains as safe as before. */
+        /** A change to this fact does not affect the plan's safety. */
         INFORMATIVE,
-        /** The steps are still correct, but the reviewer saw other values and must approve again. */
+        /**
+         * After a change to this fact, the plan's steps are still correct, but the plan must be approved again because
+         * the reviewer saw another value.
+         */
         REVIEW,
-        /** The steps are no longer correct, so a new plan is required. */
+        /** After a change to this fact, the plan's steps are no longer correct, so a new plan is required. */
         BINDING
     }
 }

@@ -13,7 +13,10 @@ public record Finding(Severity severity, String subject, String message, String 
     public enum Severity {
         /** The finding is for information only. */
         NOTE,
-        /** The plan handles the condition, or the reviewer accepts it by approving. */
+        /**
+         * The finding does not block the plan: either the plan's steps deal with it, or the reviewer accepts it by
+         * approving the plan.
+         */
         WARNING,
         /** The condition prevents the plan's approval and stops a run. */
         BLOCKER

@@ -20,10 +20,11 @@ public sealed interface GeneralStep extends Step {
     }
 
     /**
-     * Calls the user's own automation with a signed POST, and waits for a 2xx response other than "not yet".
+     * Calls the user's own automation with a signed POST, and repeats the call until it gets a 2xx response that does
+     * not report the work as still unfinished.
      *
      * @param url a reference to the URL, which is secret because it may contain a token
-     * @param secret a reference to the signing keys, or empty to use the server's own
+     * @param secret a reference to the signing keys, or empty to use the Convoy server's own
      */
     record Webhook(SecretReference url, Optional<SecretReference> secret, String purpose) implements GeneralStep {}
 

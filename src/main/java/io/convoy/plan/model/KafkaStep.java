@@ -21,11 +21,11 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * Waits until each of these brokers is registered, alive and in its rack, and checks that its effective settings
-     * match those of the old brokers.
+     * Waits until each of these new brokers is registered, alive and in its rack, and checks that its effective
+     * settings match those of the old brokers.
      *
-     * @param settings the values that the plan sets instead of the old brokers' values; absent in plans of earlier
-     *     releases
+     * @param settings the values that the plan sets instead of the old brokers' values; absent in plans that earlier
+     *     Convoy releases stored
      */
     record JoinBrokers(String datacenter, List<PlannedBroker> brokers, Optional<Map<String, String>> settings)
             implements KafkaStep {
@@ -37,7 +37,8 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * Ensures that none of these brokers is registered, and that none held a replica when it left.
+     * Ensures that none of these brokers is registered in the cluster any more, and that none still held a replica when
+     * it was unregistered.
      *
      * @param zookeeper true if the registration is in ZooKeeper and disappears by itself when a broker stops
      */
@@ -73,9 +74,10 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * Records the offsets of topics and groups, and the in-sync replicas, in the evidence.
+     * Records the offsets of topics and consumer groups, and the in-sync replicas, in the run's report.
      *
-     * @param datacenters the clusters to read in a migration between two clusters; empty for a shared cluster
+     * @param datacenters in a migration between two separate clusters, the datacenter of each cluster to read; empty if
+     *     old and new brokers form one cluster
      * @param baseline true before the migration; false for a later measurement, which is compared with the baseline
      */
     record MeasureOffsets(List<String> datacenters, boolean baseline) implements KafkaStep {
@@ -85,14 +87,17 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * Makes the brokers report requests per client id, or reverts that if {@code named} is false. Brokers do so only if
-     * a client quota exists, so Convoy sets one for its own client id that it never reaches.
+     * Makes the brokers report request metrics per client id, or reverts that if {@code named} is false. Brokers keep
+     * these metrics only if some client quota exists, so the step sets a quota for Convoy's own client id that is too
+     * high ever to be reached.
      */
     record NameClients(boolean named) implements KafkaStep {}
 
     /**
-     * Waits until no client is seen at these brokers and, for the duration {@code quiet}, no client is active that has
-     * been running since the step began. An operator can waive or confirm the remaining clients.
+     * Waits until the clients have left these brokers. No client may be seen at the brokers. In addition, for the
+     * duration {@code quiet}, no client may be active that has not been restarted since the step began, because it may
+     * still be configured with the old addresses. An operator can exempt individual clients, or confirm the step
+     * although clients remain.
      */
     record LeaveClients(String datacenter, List<PlannedBroker> brokers, Duration quiet) implements KafkaStep {
         public LeaveClients {
@@ -110,8 +115,8 @@ public sealed interface KafkaStep extends Step {
      * with it.
      *
      * @param voters the {@code host:port} endpoints of the ensemble's servers
-     * @param settings the {@code zoo.cfg} settings with which the servers were ordered; empty in plans of earlier
-     *     releases
+     * @param settings the {@code zoo.cfg} settings with which the servers were provisioned; empty in plans that earlier
+     *     Convoy releases stored
      */
     record JoinObservers(
             String datacenter, List<PlannedServer> servers, List<String> voters, Optional<Map<String, String>> settings)
@@ -128,8 +133,8 @@ public sealed interface KafkaStep extends Step {
      * brokers to it.
      *
      * @param version the ZooKeeper version
-     * @param servers the new ensemble's servers; the first stops last and is in the first quorum, so that none of its
-     *     transactions is lost
+     * @param servers the new ensemble's servers; the first one is the last to stop observing, so it has the newest
+     *     transactions, and it takes part in the new ensemble's first quorum, so that none of them is lost
      * @param settings the servers' new {@code zoo.cfg} settings
      * @param connect the brokers' {@code zookeeper.connect}
      * @param brokers the ids of all brokers of the cluster
@@ -155,8 +160,9 @@ public sealed interface KafkaStep extends Step {
     }
 
     /**
-     * Deletes everything except this cluster's metadata from these ZooKeeper servers. Nothing is deleted until it is
-     * proven that changes no longer reach the ensemble from which they were forked.
+     * Deletes everything except this Kafka cluster's metadata from new ZooKeeper servers, which were split off from
+     * another ensemble with a full copy of its data. Nothing is deleted until it is proven that changes on these
+     * servers no longer reach the original ensemble.
      *
      * @param others the {@code host:port} endpoints of the original ensemble
      * @param chroot the cluster's path, or {@code /} if it has none

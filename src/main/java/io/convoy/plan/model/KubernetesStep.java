@@ -56,8 +56,9 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * Copies these secrets to the new namespace. An existing secret is left unchanged, but the superuser's must equal
-     * the old one, because both sides share one table of roles.
+     * Copies these secrets to the new namespace. A secret that already exists there is left unchanged. An existing
+     * superuser secret must equal the old one, because the old and new datacenters form one Cassandra cluster and share
+     * its roles.
      */
     record CopySecrets(String superuser, List<String> others) implements KubernetesStep {
         public CopySecrets {
@@ -94,14 +95,14 @@ public sealed interface KubernetesStep extends Step {
     record DeleteCluster(String name) implements KubernetesStep {}
 
     /**
-     * Removes the old datacenters from the new K8ssandraCluster, whose operator would otherwise restore their replicas
-     * of the system keyspaces.
+     * Removes the references to the old datacenters from the new K8ssandraCluster resource. Otherwise
+     * k8ssandra-operator would add the old datacenters back to the replication of the system keyspaces.
      */
     record DetachCluster(String name) implements KubernetesStep {}
 
     /**
-     * Marks the old K8ssandraCluster for deletion, after all of its nodes have left the ring. Its operators remove the
-     * nodes when they resume.
+     * Marks the old K8ssandraCluster for deletion, after all of its nodes have left the ring. Its Kubernetes operators,
+     * which an earlier step paused, remove the nodes once they run again.
      *
      * @param nodes all nodes of the cluster, by Cassandra datacenter name
      */
@@ -153,10 +154,10 @@ public sealed interface KubernetesStep extends Step {
     /** Waits until the Reaper of the new K8ssandraCluster is running. */
     record AwaitReaper() implements KubernetesStep {}
 
-    /** Requests the metrics of every new pod, and lists the pods that return none in the evidence. */
+    /** Requests the metrics of every new pod, and lists the pods that return none in the run's report. */
     record ScrapeMetrics() implements KubernetesStep {}
 
-    /** Records in the evidence which of these Helm releases remain in the old Kubernetes cluster. */
+    /** Records in the run's report which of these Helm releases remain in the old Kubernetes cluster. */
     record ReportReleases(List<Release> releases) implements KubernetesStep {
 
         public ReportReleases {

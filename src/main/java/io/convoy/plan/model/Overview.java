@@ -23,7 +23,10 @@ import java.util.stream.Stream;
  */
 public record Overview(List<Site> before, List<Site> after, List<Share> data) {
 
-    /** Keyspaces or topics with at most 1/100 of the data are combined, because small ones come and go all day. */
+    /**
+     * Keyspaces or topics that hold at most 1/100 of the data are combined into one entry. Small ones are created and
+     * deleted all the time, and listing them would change the plan whenever it is made again.
+     */
     private static final int MIN_SHARE_DIVISOR = 100;
 
     private static final String OTHERS = "all others";

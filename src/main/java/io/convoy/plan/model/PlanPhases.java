@@ -10,7 +10,7 @@ import java.util.Locale;
 /**
  * The steps of a plan, grouped into phases in execution order.
  *
- * @param all the phases; a name that recurs later starts a separate phase
+ * @param all the phases; if a phase name recurs after another phase, it starts a separate phase
  */
 public record PlanPhases(List<Phase> all) {
 

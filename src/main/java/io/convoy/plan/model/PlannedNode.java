@@ -12,12 +12,12 @@ import java.util.Optional;
 public record PlannedNode(
         String name, String rack, Optional<String> address, Optional<String> nodeSize, Optional<Integer> number) {
 
-    /** Converts an inventory node, leaving the number empty. */
+    /** Converts an inventory node, without assigning it a numeric id such as Kafka's {@code node.id}. */
     public static PlannedNode of(Node node) {
         return new PlannedNode(node.name(), node.rack(), node.address(), node.nodeSize(), Optional.empty());
     }
 
-    /** Returns a copy with the given number. */
+    /** Returns a copy with the given numeric id, such as Kafka's {@code node.id}. */
     public PlannedNode withNumber(int newNumber) {
         return new PlannedNode(name, rack, address, nodeSize, Optional.of(newNumber));
     }

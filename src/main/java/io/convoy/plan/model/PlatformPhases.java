@@ -53,7 +53,8 @@ public record PlatformPhases(
     }
 
     /**
-     * Describes a new datacenter to rebuild during a schema freeze, after keyspaces have been replicated to it.
+     * Describes a new datacenter to rebuild. By then, keyspaces have been replicated to it and schema changes are
+     * blocked.
      *
      * @param sibling another new datacenter that already has all of these keyspaces, if there is one
      * @param replicas the replication factor of every user keyspace in the target, which is 0 if it has no replicas

@@ -13,7 +13,7 @@ public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoC
         return tagOf(getClass());
     }
 
-    /** Returns whether Convoy can safely stop polling this step midway, for example at the end of a window. */
+    /** Returns whether Convoy can safely pause this step midway, for example when a maintenance window ends. */
     default boolean canBeInterrupted() {
         return true;
     }
@@ -26,7 +26,10 @@ public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoC
         return false;
     }
 
-    /** Returns whether this step accepts an operator's confirmation if its handler asks for one. */
+    /**
+     * Returns whether an operator may confirm this step when its handler asks for that, for example to accept the
+     * result of a failed check.
+     */
     default boolean acceptsConfirmation() {
         return waitsForOperator();
     }

@@ -43,7 +43,10 @@ public record StepDraft(
         return new StepDraft(phase, slug, title, apply, undo, why, expected, newLimit);
     }
 
-    /** Numbers the drafts in the given order, in increments of ten. A repeated slug gets a counter as a suffix. */
+    /**
+     * Turns the drafts into plan steps with ids such as {@code 010-replicate-orders}, numbered in the given order in
+     * increments of ten. If the name after the number repeats, it gets a counter as a suffix.
+     */
     public static List<PlannedStep> assignIds(List<StepDraft> drafts) {
         int digits = Math.max(
                 MIN_DIGITS, String.valueOf(drafts.size() * NUMBER_INCREMENT).length());

@@ -13,7 +13,7 @@ public final class StepTypes {
 
     private StepTypes() {}
 
-    /** Returns the record classes that implement {@link Step}, ordered by tag. */
+    /** Returns the record classes that implement {@link Step}, ordered by their names in YAML and JSON. */
     public static List<Class<? extends Step>> allTypes() {
         return ALL_TYPES;
     }

@@ -15,9 +15,10 @@ public sealed interface TwoClusterStep extends Step {
 
     /**
      * Waits until exactly these brokers form a separate cluster with the given id, and checks that their effective
-     * settings match the source's.
+     * settings match those of the source cluster.
      *
-     * @param settings the values that the plan sets instead of the source's; absent in plans of earlier releases
+     * @param settings the values that the plan sets instead of the source's; absent in plans that earlier Convoy
+     *     releases stored
      */
     record FoundCluster(
             String datacenter, String clusterId, List<PlannedBroker> brokers, Optional<Map<String, String>> settings)
@@ -61,7 +62,10 @@ public sealed interface TwoClusterStep extends Step {
         }
     }
 
-    /** Deletes the source's topics from the destination, provided that they hold no unread records there. */
+    /**
+     * Deletes from the destination cluster the topics that also exist in the source cluster, provided that they hold no
+     * unread records in the destination.
+     */
     record DropTopics(String source, String destination) implements TwoClusterStep {}
 
     /**

@@ -8,14 +8,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Plans the replacement of a Cassandra cluster's datacenters, on behalf of a planner whose platform manages the nodes.
+ * Plans the replacement of a Cassandra cluster's datacenters on behalf of another planner, for clusters whose nodes are
+ * managed by a platform such as Kubernetes.
  */
 public interface DatacenterPlanner {
 
-    /** Plans like {@link Planner#createPlan}, but uses the platform's steps to start and stop nodes. */
+    /**
+     * Creates a plan like {@link Planner#createPlan}, but starts and stops nodes with the steps in {@code platform},
+     * such as Kubernetes steps.
+     */
     ChangePlan createPlan(String fleet, Cluster cluster, PlatformPhases platform);
 
-    /** Returns the current facts like {@link Planner#readFacts}, including the platform's. */
+    /**
+     * Returns the current values of the cluster properties that a plan relies on, like {@link Planner#readFacts},
+     * including those in {@code platform}.
+     */
     List<Fact> readFacts(Cluster cluster, PlatformPhases platform);
 
     /** Describes the cluster's current clients like {@link Planner#describeClients}. */

@@ -8,11 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A fact whose value differs between two lists of facts.
+ * A change in a fact, which is a property of the cluster that a plan relies on.
  *
  * @param oldValue the earlier value, or empty if the fact is new
  * @param newValue the later value, or empty if the fact is gone
- * @param weight the higher of the two facts' weights
+ * @param weight the consequence for an approved plan; if the old and the new fact specify different ones, the more
+ *     severe
  */
 public record FactChange(String name, Optional<String> oldValue, Optional<String> newValue, Fact.Weight weight) {
 

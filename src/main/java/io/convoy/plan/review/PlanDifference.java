@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
  * The differences between two plans. Steps are matched by their ids without the leading number, so that inserting a
  * step does not make all later steps appear new.
  *
- * @param fields the changes outside steps, facts and findings, for example in the summary
+ * @param fields the changes to the plan's top-level fields, such as the summary, other than {@code steps}, {@code
+ *     facts} and {@code findings}
  */
 public record PlanDifference(
         List<FieldChange> fields, List<StepChange> steps, List<FactChange> facts, List<FindingChange> findings) {
@@ -48,7 +49,7 @@ public record PlanDifference(
         }
     }
 
-    /** A finding that was added or removed. */
+    /** A result of the planner's checks (a note, warning or blocker) that was added to or removed from the plan. */
     public record FindingChange(Kind kind, Finding finding) {}
 
     public PlanDifference {

@@ -50,8 +50,8 @@ class PlanLedger {
     }
 
     /**
-     * Approves a revision and withdraws any earlier approval. Approving the same plan again creates a new approval,
-     * which a second run requires.
+     * Approves a plan revision and withdraws the cluster's earlier approval. Approving the same revision again creates
+     * a new approval, because running a plan a second time requires its own approval.
      */
     Approval recordApproval(PlanRevision plan, String comment, Actor actor) {
         store.lockForWriting();

@@ -128,16 +128,19 @@ public class PlanService {
                 requireRevision(cluster, later).plan());
     }
 
-    /** Compares a plan's facts with the live cluster, outside any transaction. */
+    /**
+     * Checks whether the cluster properties that a plan relies on have changed since planning. This contacts the live
+     * cluster, so it runs outside any transaction.
+     */
     @Transactional(TxType.NOT_SUPPORTED)
     public StalenessVerdict checkStaleness(ClusterName name, int revision) {
         return checkStaleness(ledger.requireRevision(name, revision));
     }
 
     /**
-     * Approves a revision and withdraws the approval of any other. The request is rejected with a conflict if the
-     * digest does not match, the plan has blockers, or the cluster has changed since planning; the last case lists the
-     * changed facts.
+     * Approves a plan revision and withdraws the approval of any other. The request is rejected with a conflict if
+     * {@code digest} is not the digest of that revision's content, the plan has blocking findings, or the cluster has
+     * changed since planning. In the last case, the error lists the changes.
      */
     @Transactional(TxType.NOT_SUPPORTED)
     public Approval approvePlan(ClusterName name, int revision, Digest digest, String comment, Actor actor) {

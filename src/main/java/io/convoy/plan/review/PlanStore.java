@@ -36,7 +36,10 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
                 .executeUpdate();
     }
 
-    /** Each poll of a run calls this, so the document is fetched only if its plan is not cached. */
+    /**
+     * Returns a revision of a cluster's plan. Each poll of a run calls this, so the large YAML column is fetched only
+     * if the parsed plan is not cached.
+     */
     Optional<PlanRevision> findRevision(ClusterName cluster, int revision) {
         return getEntityManager()
                 .createQuery(
@@ -50,7 +53,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
                 .map(header -> toRevision(cluster.value(), revision, header, () -> findById(header.id()).document));
     }
 
-    /** The columns of a plan's row that are needed besides its document. */
+    /** The columns of a plan's row that can be read without loading its large YAML document. */
     private record PlanHeader(Long id, String digest, Instant createdAt, String createdBy) {}
 
     Optional<PlanRevision> findLatest(ClusterName cluster) {
@@ -59,7 +62,10 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
                 .map(this::toRevision);
     }
 
-    /** Returns the number of the latest revision, even if it is unreadable, or 0 if there is none. */
+    /**
+     * Returns the number of the cluster's latest plan revision, even if that revision cannot be parsed, or 0 if there
+     * is none.
+     */
     int lastRevisionNumber(ClusterName cluster) {
         return find("cluster = ?1 order by revision desc", cluster.value())
                 .firstResultOptional()
@@ -67,7 +73,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
                 .orElse(0);
     }
 
-    /** Returns the given revision if it is readable and equals the plan. */
+    /** Returns the stored revision with the given number if it can be parsed and equals {@code plan}. */
     Optional<PlanRevision> findIfEqual(ChangePlan plan, int revision) {
         List<PlanRow> rows =
                 list("cluster = ?1 and revision = ?2", plan.cluster().value(), revision);
@@ -76,15 +82,15 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
                 .findFirst();
     }
 
-    /** Returns all readable revisions of a cluster's plan, newest first. */
+    /** Returns all revisions of a cluster's plan, newest first, skipping those that cannot be parsed. */
     List<PlanRevision> findRevisions(ClusterName cluster) {
         List<PlanRow> rows = list("cluster = ?1 order by revision desc", cluster.value());
         return readRevisions(rows).values();
     }
 
     /**
-     * Checks a small batch of plans that are not yet known to be readable, newest first, so that a health probe never
-     * parses thousands.
+     * Returns stored plans that cannot be parsed. Each call checks only a small batch of the plans that have not been
+     * parsed successfully before, newest first, so that a health probe never parses thousands.
      */
     @Override
     public List<Unreadable> findUnreadableRows() {
@@ -130,7 +136,10 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
         return toRevision(row.cluster, row.revision, header, () -> row.document);
     }
 
-    /** Converts a row to a revision. An unreadable row is rejected without rolling back the transaction. */
+    /**
+     * Converts a row to a revision. If the row cannot be parsed, this throws a {@code Refusal}, which does not roll
+     * back the caller's transaction.
+     */
     private PlanRevision toRevision(String cluster, int revision, PlanHeader header, Supplier<String> document) {
         try {
             Digest digest = new Digest(header.digest());

@@ -18,7 +18,10 @@ public interface Planner {
      */
     ChangePlan createPlan(String fleet, Cluster cluster);
 
-    /** Returns the facts that a plan of this strategy would rely on if it were made now. */
+    /**
+     * Returns the current values of the cluster properties that a plan of this strategy relies on. Comparing them with
+     * the values stored in a plan shows whether the plan is stale.
+     */
     List<Fact> readFacts(Cluster cluster);
 
     /** Describes the cluster's current clients, one line each, or returns empty if they cannot be determined. */

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Plans migrations of simulated clusters, for demonstrations and program rehearsals. Each step only waits. The label
- * {@code pretend} sets the total duration, for example {@code PT30S}. The label {@code pretend-gate} adds a gate that
- * asks an operator its question before the data is copied.
+ * Plans migrations of simulated clusters, for demonstrations and rehearsals of a fleet's schedule. Each step only
+ * waits. The cluster's inventory label {@code pretend} sets the total duration, for example {@code PT30S}. The label
+ * {@code pretend-gate} holds a question that an operator must answer before the simulated data copy.
  */
 @Singleton
 final class PretendPlanner implements Planner {

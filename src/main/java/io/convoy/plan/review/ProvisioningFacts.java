@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Derives facts from the inventory's provisioner, version and settings for the new nodes, so that changing them makes a
- * plan stale. A cluster that sets none of them has no such facts.
+ * Turns the inventory's provisioner, version and settings for the new nodes into facts, which are values that a plan
+ * records and relies on. Changing any of them therefore makes the plan stale. A cluster that sets none of them has no
+ * such facts.
  */
 final class ProvisioningFacts {
 

@@ -12,7 +12,9 @@ final class ReadablePlanTracker {
 
     private final Set<Long> readableIds = new HashSet<>();
 
-    /** Returns the next batch of ids that are not yet known to be readable. */
+    /**
+     * Returns the next batch of plan row ids to check, namely ids whose plans have not been parsed successfully yet.
+     */
     synchronized List<Long> selectNextBatch(List<Long> ids) {
         return ids.stream()
                 .filter(id -> !readableIds.contains(id))
@@ -20,7 +22,10 @@ final class ReadablePlanTracker {
                 .toList();
     }
 
-    /** Marks all rows except the unreadable ones as readable, and returns {@code unreadable} unchanged. */
+    /**
+     * Remembers that all given rows except those in {@code unreadable} were parsed successfully, and returns {@code
+     * unreadable} unchanged.
+     */
     synchronized List<Unreadable> recordResults(List<PlanRow> rows, List<Unreadable> unreadable) {
         Set<String> unreadableNames = new HashSet<>();
         unreadable.forEach(entry -> unreadableNames.add(entry.name()));

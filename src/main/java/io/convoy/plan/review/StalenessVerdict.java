@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The result of comparing a plan's facts with the cluster's current facts. */
+/**
+ * The result of comparing a plan's facts, which are the cluster properties that it relies on, with their current
+ * values.
+ */
 public sealed interface StalenessVerdict {
 
-    /** No fact has changed. */
+    /** None of the cluster properties that the plan relies on has changed. */
     record Fresh() implements StalenessVerdict {
         @Override
         public List<FactChange> changed() {
@@ -17,21 +20,24 @@ public sealed interface StalenessVerdict {
         }
     }
 
-    /** Only informative facts have changed, so the plan is as safe as before. */
+    /** Only cluster properties that the plan records for information have changed, so the plan is as safe as before. */
     record StillSafe(List<FactChange> changed) implements StalenessVerdict {
         public StillSafe {
             changed = List.copyOf(changed);
         }
     }
 
-    /** The steps are still correct, but the reviewer saw other facts and must approve again. */
+    /**
+     * The plan's steps are still correct, but the cluster differs from what the reviewer saw, so the plan must be
+     * approved again.
+     */
     record NeedsApproval(List<FactChange> changed) implements StalenessVerdict {
         public NeedsApproval {
             changed = List.copyOf(changed);
         }
     }
 
-    /** The steps are no longer correct, so a new plan is required. */
+    /** The cluster has changed so that the plan's steps are no longer correct, and a new plan is required. */
     record MustPlanAgain(List<FactChange> changed) implements StalenessVerdict {
         public MustPlanAgain {
             changed = List.copyOf(changed);
@@ -40,7 +46,10 @@ public sealed interface StalenessVerdict {
 
     List<FactChange> changed();
 
-    /** Compares a plan's facts with the current ones. The change with the highest weight determines the verdict. */
+    /**
+     * Compares the cluster properties recorded in a plan with their current values. The most severe change determines
+     * the verdict.
+     */
     static StalenessVerdict of(List<Fact> plannedFacts, List<Fact> currentFacts) {
         List<FactChange> changed = FactChange.between(plannedFacts, currentFacts);
         return changed.stream()
@@ -59,8 +68,8 @@ public sealed interface StalenessVerdict {
     }
 
     /**
-     * Explains why the plan must not be approved or run, naming the first few changed facts. The result is empty if the
-     * plan is still valid.
+     * Explains why the plan must not be approved or run, naming the first few cluster properties that have changed
+     * since planning. The result is empty if the plan is still valid.
      */
     default Optional<String> findRejectionReason() {
         List<FactChange> significantChanges = changed().stream()

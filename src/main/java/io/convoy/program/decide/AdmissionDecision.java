@@ -3,7 +3,7 @@ package io.convoy.program.decide;
 import io.convoy.base.ClusterName;
 import io.convoy.program.model.ProgramMember;
 
-/** The admission decision for one cluster that has not started. */
+/** The decision whether the migration of one waiting cluster may start now. */
 public sealed interface AdmissionDecision {
 
     ProgramMember member();

@@ -10,18 +10,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides which clusters start now and why the others are withheld. It performs no I/O, so both the scheduler and the
- * simulator use it.
+ * Decides which clusters start their migration now and why the rest must wait. It performs no I/O, so both the
+ * scheduler and the simulator use it.
  *
- * <p>Members are considered in roster order. Clusters that are migrating or soaking, and those admitted earlier in the
- * same call, count towards the limits. The guarantees are:
+ * <p>Clusters are considered in their scheduled order, wave by wave. A cluster counts towards the concurrency limits
+ * while it migrates, during the observation period afterwards (its soak), and as soon as this call has let it start.
+ * The guarantees are:
  *
  * <ul>
- * <li>No limit is exceeded in any dimension.
- * <li>No cluster starts under a hold, outside its window, without an approved plan, in a wave that is not started,
- * before its dependencies, or after too many failures.
- * <li>Every admissible cluster starts, so a cluster that a limit withholds does not block those behind it.
- * <li>Every member that has not started gets exactly one decision.
+ * <li>No concurrency limit is exceeded.
+ * <li>No cluster starts while it is put on hold, outside its maintenance window, without an approved plan, in a wave
+ * that is not started, before the clusters that it depends on, or after too many failures.
+ * <li>Every cluster that may start does start, so a cluster that does not fit a limit does not block those behind it.
+ * <li>Every cluster that has not started gets exactly one decision.
  * </ul>
  */
 public final class ClusterAdmission {
@@ -43,7 +44,10 @@ public final class ClusterAdmission {
         return new ClusterAdmission(roster, situation).decideUnstarted();
     }
 
-    /** Returns the first active hold that covers the member, as a withhold reason. */
+    /**
+     * Returns the first active hold (a pause set by an operator or an outside system) that applies to the cluster,
+     * wrapped as the reason why the cluster must wait.
+     */
     static Optional<WithholdReason> findHold(ProgramMember member, List<Hold> holds, Instant now) {
         for (Hold hold : holds) {
             if (hold.isActiveAt(now) && hold.scope().covers(member)) {

@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The progress of one cluster in the program.
+ * The progress of one cluster in the fleet's migration.
  *
  * @param since when the cluster entered this phase
- * @param pastPointOfNoReturn whether it is migrating and has passed its point of no return; determined only if a limit
- *     counts such clusters
+ * @param pastPointOfNoReturn whether it is migrating and can no longer be rolled back; this is determined only if a
+ *     concurrency limit restricts the number of such clusters
  * @param needsAttention whether it is migrating and cannot continue without an operator
  * @param planProblem why its plan cannot be run, for example because it is missing or unapproved, or empty if it can
  */
@@ -24,10 +24,12 @@ public record ClusterProgress(
         return new ClusterProgress(Phase.NOT_STARTED, Instant.EPOCH, false, false, planProblem);
     }
 
-    /** Returns when the soak of a migrated cluster ends, or empty if it has ended. */
+    /**
+     * Returns when the observation period (soak) after this cluster's migration ends, or empty if it has already ended.
+     */
     Optional<Instant> findSoakEnd(Duration soak, Instant now) {
-        // This fast path matters, because every admission pass calls this for every cluster and most finished soaking
-        // long ago.
+        // Compare plain seconds first. This fast path matters, because every scheduling pass calls this method for
+        // every cluster, and most observation periods ended long ago.
         if (since.getEpochSecond() + soak.toSeconds() < now.getEpochSecond() - 1) {
             return Optional.empty();
         }

@@ -15,7 +15,10 @@ public final class DependencyGraph {
 
     private DependencyGraph() {}
 
-    /** Returns, for each assignment, the indexes of the clusters that it waits for. */
+    /**
+     * Returns, for each cluster in {@code assignments}, the indexes in that list of the clusters that must migrate
+     * before it.
+     */
     static List<List<Integer>> buildPrerequisites(Program program, List<WaveAssigner.WaveAssignment> assignments) {
         List<Set<Integer>> prerequisites = new ArrayList<>();
         assignments.forEach(assignment -> prerequisites.add(new LinkedHashSet<>()));
@@ -45,8 +48,9 @@ public final class DependencyGraph {
     }
 
     /**
-     * Returns a graph with a node for each member, followed by a node for each wave. A wave waits for its members, and
-     * a member waits for the waves that precede its own.
+     * Returns a dependency graph as adjacency lists, with a vertex for each cluster, followed by a vertex for each
+     * wave. A wave depends on its clusters. A cluster depends on its prerequisite clusters and on the waves that
+     * precede its own.
      */
     static List<List<Integer>> buildWithWaveNodes(Program program, List<ProgramMember> members) {
         List<String> waves = program.waves().stream().map(Wave::name).toList();

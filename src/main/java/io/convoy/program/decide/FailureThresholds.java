@@ -20,7 +20,10 @@ public final class FailureThresholds {
                 .toList();
     }
 
-    /** Counts the failed clusters of a wave. An operator who resumes the wave acknowledges this many failures. */
+    /**
+     * Counts the failed clusters of a wave. When an operator resumes the wave, this number is stored as acknowledged,
+     * so that only further failures count towards the failure limit.
+     */
     public static int countFailedClusters(ProgramRoster roster, ProgramSituation situation, Wave wave) {
         return WaveProgress.of(roster, situation).countFailedClusters(wave);
     }

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The clusters that a hold applies to, written as {@code program}, {@code wave:NAME}, {@code cluster:NAME} or {@code
- * region:PROVIDER/REGION}.
+ * The clusters that a hold (a pause of migrations) applies to, written as {@code program} for all clusters, {@code
+ * wave:NAME}, {@code cluster:NAME} or {@code region:PROVIDER/REGION}.
  */
 public record HoldScope(String value) {
 
@@ -33,12 +33,17 @@ public record HoldScope(String value) {
         return new HoldScope(text);
     }
 
-    /** Returns whether this scope covers a member of the program, including through its wave. */
+    /**
+     * Returns whether this scope includes a scheduled cluster, either directly or because it names the cluster's wave.
+     */
     public boolean covers(ProgramMember member) {
         return value.equals("wave:" + member.wave().name()) || covers(member.subject());
     }
 
-    /** Returns whether this scope covers a cluster regardless of its wave. */
+    /**
+     * Returns whether this scope includes a cluster. A wave scope never matches here, because the cluster's wave is not
+     * given.
+     */
     public boolean covers(SchedulingSubject subject) {
         return value.equals("program")
                 || value.equals(CLUSTER_PREFIX + subject.name())
@@ -46,7 +51,7 @@ public record HoldScope(String value) {
                         .anyMatch(region -> value.equals("region:" + region));
     }
 
-    /** Counts the clusters that this scope covers, in the program and in the rest of the inventory. */
+    /** Counts the clusters that this scope includes, both those assigned to a wave and the rest of the inventory. */
     public long countCoveredClusters(ProgramRoster roster, List<SchedulingSubject> fleet) {
         return Stream.concat(
                         roster.members().stream().filter(this::covers).map(ProgramMember::cluster),
@@ -69,7 +74,8 @@ public record HoldScope(String value) {
     }
 
     /**
-     * Returns a "Did you mean" sentence with a similar scope that covers clusters, or an empty string if there is none.
+     * Returns a "Did you mean" sentence for a mistyped scope. It names the most similar scope that includes any
+     * cluster, or is an empty string if there is none.
      */
     public String suggestAlternative(ProgramRoster roster, List<SchedulingSubject> fleet) {
         Stream<String> waves =

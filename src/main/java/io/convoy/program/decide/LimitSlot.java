@@ -3,9 +3,10 @@ package io.convoy.program.decide;
 import io.convoy.program.model.LimitBound;
 
 /**
- * A limit's bound applied to one value of its dimension, such as one region. Clusters with that value are counted
- * together.
+ * One concurrency limit applied to one group of clusters that are counted together. For example, "3 clusters per
+ * region" has one slot for each region.
  *
+ * @param value the value that the group's clusters share, such as the region's name
  * @param description a human-readable description of the limit
  */
 record LimitSlot(LimitBound bound, String value, String description) {

@@ -9,7 +9,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Assigns an index to each {@link LimitSlot} and computes each cluster's shares of the slots. */
+/**
+ * Assigns an index to each {@link LimitSlot}, which is a concurrency limit for one group of clusters such as a region,
+ * and computes how much of each limit a cluster uses while it migrates.
+ */
 final class LimitSlotRegistry {
 
     private final List<LimitBound> bounds;

@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Counts how much of each {@link LimitSlot} the migrating and soaking clusters use. */
+/**
+ * Counts how much of each concurrency limit ({@link LimitSlot}) is in use. A cluster counts while it migrates and
+ * during the observation period afterwards (its soak).
+ */
 final class LimitUsageCounter {
 
     private final ProgramRoster roster;

@@ -3,7 +3,7 @@ package io.convoy.program.decide;
 import java.util.List;
 
 /**
- * The usage of one limit by clusters that are migrating or soaking.
+ * The usage of one concurrency limit by clusters that are migrating or still under observation after their migration.
  *
  * @param limit the limit's description, as in {@link WithholdReason.AtLimit}
  * @param used the amount in use
@@ -11,7 +11,10 @@ import java.util.List;
  */
 public record LimitUse(String limit, long used, long most) {
 
-    /** Returns the usage of every limit of the program, separately for each value of its dimension. */
+    /**
+     * Returns the usage of every concurrency limit, separately for each group of clusters that it applies to, for
+     * example for each region.
+     */
     public static List<LimitUse> of(ProgramRoster roster, ProgramSituation situation) {
         return LimitUsageCounter.of(roster, situation).listLimitUses();
     }

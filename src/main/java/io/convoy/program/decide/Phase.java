@@ -1,6 +1,6 @@
 package io.convoy.program.decide;
 
-/** The phase of a cluster's migration within the program. */
+/** The state of a cluster's migration as the fleet scheduler sees it. */
 public enum Phase {
     /** The migration has not started, or is to be started again. */
     NOT_STARTED,
@@ -8,7 +8,7 @@ public enum Phase {
     SUCCEEDED,
     /** The cluster's run was rolled back or abandoned. */
     ROLLED_BACK,
-    /** An operator has excluded the cluster from the program. */
+    /** An operator has excluded the cluster from the fleet's migration. */
     SKIPPED;
 
     boolean hasEnded() {

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The clusters of a program in admission order, wave by wave, with each cluster's share of the limits. It is rebuilt
- * whenever the program or the inventory changes.
+ * The clusters of a program (the schedule of a fleet's migration) in the order in which they are considered for
+ * starting, wave by wave. It also holds how much of each concurrency limit each cluster uses. It is rebuilt whenever
+ * the program or the inventory changes.
  */
 public final class ProgramRoster {
 
@@ -31,10 +32,10 @@ public final class ProgramRoster {
     }
 
     /**
-     * Builds the roster by assigning clusters to waves.
+     * Builds the ordered list of clusters to migrate by assigning them to waves.
      *
-     * @param fleet all clusters of the inventory; a cluster that the program names becomes a member even if it is
-     *     missing here
+     * @param fleet all clusters of the inventory; a cluster that a wave lists by name is included even if it is missing
+     *     here
      */
     public static ProgramRoster of(Program program, List<SchedulingSubject> fleet) {
         List<WaveAssigner.WaveAssignment> assignments = WaveAssigner.assignClusters(program, fleet);
@@ -74,15 +75,18 @@ public final class ProgramRoster {
     }
 
     /**
-     * Returns the members that count towards a limit, which is identified by its description in {@link
-     * WithholdReason.AtLimit}.
+     * Returns the clusters that a concurrency limit applies to. The limit is identified by its description, as given in
+     * {@link WithholdReason.AtLimit}.
      */
     public Stream<ProgramMember> findMembersUnderLimit(String limit) {
         return members.stream().filter(member -> member.shares().stream()
                 .anyMatch(share -> slots.get(share.slot()).description().equals(limit)));
     }
 
-    /** Returns the fraction of each limit that a member uses while it migrates, keyed by the limit's description. */
+    /**
+     * Returns the fraction of each concurrency limit that the cluster uses while it migrates, keyed by the limit's
+     * description.
+     */
     public Map<String, Double> limitFractionsOf(ProgramMember member) {
         Map<String, Double> fractions = new HashMap<>();
         for (ProgramMember.LimitShare share : member.shares()) {

@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A snapshot of a program's mutable state at one instant.
+ * A snapshot of the changing state of a fleet's migration at one instant.
  *
- * @param clusterProgress the progress of each member, in roster order
- * @param waves the status that operators have set, by wave name; a wave without an entry is still planned
+ * @param clusterProgress the progress of each cluster, in the order of {@code ProgramRoster.members()}
+ * @param waves the status that operators have set, by wave name; a wave without an entry has not been started
+ * @param holds the pauses that operators or outside systems have put on clusters
  */
 public record ProgramSituation(
         List<ClusterProgress> clusterProgress, Map<String, WaveControlState> waves, List<Hold> holds, Instant now) {

@@ -11,17 +11,21 @@ import java.util.Optional;
  *
  * <ol>
  * <li>A started step that cannot be interrupted always continues.
- * <li>A hold stops every other step.
- * <li>A forward step needs an open window. If the step cannot be interrupted, the window must stay open for its
- * 90th-percentile duration.
- * <li>Limits on clusters past their point of no return are checked when a cluster is about to pass it.
+ * <li>A hold, which is a pause set by an operator or an outside system, stops every other step.
+ * <li>Except in a rollback, a step needs an open maintenance window. If the step cannot be interrupted, the window must
+ * stay open for the step's 90th-percentile duration.
+ * <li>Limits on the number of clusters past their point of no return are checked when a cluster is about to pass that
+ * point.
  * </ol>
  */
 public final class StepAdmission {
 
     private StepAdmission() {}
 
-    /** Returns the hold or closed window that withholds the step, if any. */
+    /**
+     * Returns why the step must wait, or empty if it may proceed. The reason is a hold (a pause put on the cluster) or
+     * a closed maintenance window.
+     */
     public static Optional<WithholdReason> findWithholdReason(
             ProgramMember member, List<Hold> holds, NextStep nextStep, Instant now) {
         if (nextStep.started() && !nextStep.interruptible()) {
@@ -37,7 +41,8 @@ public final class StepAdmission {
      */
     public static Optional<WithholdReason> checkPointOfNoReturnLimits(
             ProgramRoster roster, ProgramSituation situation, ProgramMember member) {
-        // A cluster that has started this step is already counted.
+        // A cluster that has already started its point-of-no-return step counts towards the limit itself, so it must
+        // not be checked again.
         return situation.progressOf(member).pastPointOfNoReturn()
                 ? Optional.empty()
                 : LimitUsageCounter.of(roster, situation).checkPointOfNoReturnLimits(member);

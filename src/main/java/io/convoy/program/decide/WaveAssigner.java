@@ -21,7 +21,10 @@ final class WaveAssigner {
 
     private WaveAssigner() {}
 
-    /** Returns the assignments in admission order: by wave, and within a wave by that wave's own ordering. */
+    /**
+     * Assigns clusters to waves and returns them in the order in which they are considered for starting: by wave, and
+     * within a wave by that wave's configured order.
+     */
     static List<WaveAssignment> assignClusters(Program program, List<SchedulingSubject> fleet) {
         Map<ClusterName, SchedulingSubject> unassigned = fleet.stream()
                 .collect(Collectors.toMap(

@@ -8,7 +8,8 @@ import java.util.Set;
  * The state that operators have set for a wave.
  *
  * @param acknowledgedFailures the number of failed clusters that an operator accepted when resuming the wave
- * @param members the clusters for which the wave was started, or empty for all clusters that it contains at any time
+ * @param members the clusters that the wave contained when it was started, which alone may start; if empty, clusters
+ *     that are added later may start too
  */
 public record WaveControlState(WaveState state, int acknowledgedFailures, Optional<Set<ClusterName>> members) {
 
@@ -24,7 +25,10 @@ public record WaveControlState(WaveState state, int acknowledgedFailures, Option
         this(state, acknowledgedFailures, Optional.empty());
     }
 
-    /** Returns whether the wave was started for this cluster. */
+    /**
+     * Returns whether the operator's start of the wave covers this cluster. It does not if the start was limited to a
+     * list of clusters and this one was added later.
+     */
     boolean includes(ClusterName cluster) {
         return members.map(clusters -> clusters.contains(cluster)).orElse(true);
     }

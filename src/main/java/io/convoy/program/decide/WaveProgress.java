@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Summarises the progress of each wave, and determines the wave-level reasons for withholding its clusters. */
+/** Summarises the progress of each wave, and determines the wave-level reasons why its clusters may not start yet. */
 final class WaveProgress {
 
     private final ProgramSituation situation;
@@ -41,7 +41,8 @@ final class WaveProgress {
 
     private void countMember(ProgramMember member) {
         ClusterProgress progress = situation.progressOf(member);
-        // A wave's members are consecutive in the roster, so only the first needs a map lookup.
+        // Clusters are visited wave by wave, so only the first cluster of a wave needs a map lookup for the wave's
+        // counts.
         ClusterTally waveCounts = member.placeInWave() > 0
                 ? currentWaveCounts
                 : countsOf(member.wave().name());
@@ -68,7 +69,10 @@ final class WaveProgress {
         }
     }
 
-    /** Returns why a whole wave is withheld: its state, its start time, a preceding wave, or too many failures. */
+    /**
+     * Returns why no cluster of the wave may start: the wave is not in the started state, its start time has not come,
+     * it waits for a preceding wave, or too many clusters have failed. The result is empty if none of these applies.
+     */
     Optional<WithholdReason> findWithholdReason(Wave wave) {
         WaveState state = situation.waveStatusOf(wave.name()).state();
         if (state != WaveState.STARTED) {
@@ -96,7 +100,10 @@ final class WaveProgress {
                 .map(until -> new WithholdReason.Soaking("Wave " + precedingWave, until));
     }
 
-    /** Returns a withhold reason if the failure limit of the wave or the program is exceeded. */
+    /**
+     * Returns a reason to start no further cluster if more clusters have failed than the wave, or the whole fleet's
+     * migration, tolerates.
+     */
     Optional<WithholdReason> checkFailureLimits(Wave wave) {
         ClusterTally waveCounts = countsOf(wave.name());
         int acknowledged = situation.waveStatusOf(wave.name()).acknowledgedFailures();
@@ -125,7 +132,10 @@ final class WaveProgress {
                 + " have failed, more than the failure limit allows: check them, then resume the wave");
     }
 
-    /** Returns a withhold reason if the member must wait for its wave's pilots to migrate or soak. */
+    /**
+     * Returns a reason to wait if the wave's pilots, which are the clusters that go first, have not all finished their
+     * migration and the observation period after it. The result is empty if the given cluster is itself a pilot.
+     */
     Optional<WithholdReason> checkPilots(ProgramMember member) {
         if (member.wave().pilotCount() == 0 || member.isPilot()) {
             return Optional.empty();

@@ -14,7 +14,10 @@ import java.util.regex.Pattern;
  */
 public sealed interface WithholdReason {
 
-    /** Matches the descriptions of {@link AtLimit}, and of {@link Held} with a scope wider than one cluster. */
+    /**
+     * Matches the descriptions that reveal information about other clusters: those of {@link AtLimit}, and those of
+     * {@link Held} if the pause covers more than one cluster.
+     */
     Pattern OTHER_CLUSTERS_PATTERN = Pattern.compile("Held \\((?!cluster:)|is reached \\(\\d+ used, \\d+ wanted\\)");
 
     /** Describes the reason for operators, including any action that they must take. */
@@ -25,8 +28,8 @@ public sealed interface WithholdReason {
     }
 
     /**
-     * Returns whether a stored description reveals information about other clusters, such as why a region is held or
-     * how much of a limit is in use. Runs store only the description, so this matches on text.
+     * Returns whether a stored description reveals information about other clusters, such as why a whole region is
+     * paused or how much of a concurrency limit is in use. Runs store only the description, so this matches on text.
      */
     static boolean revealsOtherClusters(String description) {
         return OTHER_CLUSTERS_PATTERN.matcher(description).find();
@@ -37,7 +40,7 @@ public sealed interface WithholdReason {
         return WithholdReasonKinds.nameOf(getClass());
     }
 
-    /** A hold covers the cluster. */
+    /** An operator or an outside system has paused the cluster's migration with a hold. */
     record Held(Hold hold) implements WithholdReason {
         @Override
         public String description() {
@@ -90,7 +93,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** A preceding cluster or wave has finished but is still soaking. */
+    /** A preceding cluster or wave has finished, but the observation period after it (its soak) has not ended. */
     record Soaking(String subject, Instant until) implements WithholdReason {
         @Override
         public String description() {
@@ -103,7 +106,9 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** The wave's pilot clusters have not all migrated. */
+    /**
+     * The wave's pilots, which are the clusters that must migrate before the rest of the wave, have not all finished.
+     */
     record Pilots(Wave wave, int remaining) implements WithholdReason {
         @Override
         public String description() {
@@ -133,10 +138,10 @@ public sealed interface WithholdReason {
     /** The cluster's plan cannot be run, for example because it is not approved. */
     record Unready(String description) implements WithholdReason {}
 
-    /** The failure limit of the wave or the program is exceeded. */
+    /** More clusters have failed than the wave, or the whole fleet's migration, tolerates. */
     record TooManyFailures(String description) implements WithholdReason {}
 
-    /** No window is open, or none stays open long enough. */
+    /** None of the cluster's maintenance windows is open, or none stays open long enough for the next step. */
     record Closed(java.time.Duration requiredOpenTime, Optional<Instant> releaseTime) implements WithholdReason {
         @Override
         public String description() {
@@ -150,7 +155,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** Other clusters have exhausted a limit. */
+    /** Other migrating clusters have used up a concurrency limit. */
     record AtLimit(String limit, long used, long wanted, Optional<Instant> releaseTime) implements WithholdReason {
         @Override
         public String description() {
@@ -158,7 +163,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** The cluster alone needs more than a limit allows. */
+    /** The cluster alone needs more than a concurrency limit allows, so it cannot start until the limit is raised. */
     record OverLimit(String limit, long wanted) implements WithholdReason {
         @Override
         public String description() {

@@ -8,7 +8,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Determines the time zone for calendar times that have none, if the import request does not specify one. */
+/**
+ * Determines the time zone for times that an imported iCalendar file gives without a zone, if the import request does
+ * not specify a zone either.
+ */
 public final class CalendarDefaultZone {
 
     private static final String ZONE_PROPERTY = "X-WR-TIMEZONE:";
@@ -18,8 +21,8 @@ public final class CalendarDefaultZone {
     private CalendarDefaultZone() {}
 
     /**
-     * Returns UTC if every event has a zone, or else the zone that the calendar declares. A calendar that needs a zone
-     * and declares none is rejected.
+     * Returns the zone for event times that lack one, which is the calendar's {@code X-WR-TIMEZONE}. If every event has
+     * its own zone, UTC is returned. A calendar that needs a default zone and declares none is rejected.
      */
     public static ZoneId determine(String calendar) {
         List<String> lines = RecurrenceRuleValidator.unfoldLines(calendar).toList();

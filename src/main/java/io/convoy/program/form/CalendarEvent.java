@@ -128,7 +128,8 @@ final class CalendarEvent {
     private LocalDateTime toEventLocalTime(RecurrenceDates property, ICalDate date) {
         LocalDateTime localTime = CalendarTimeResolver.toLocalDateTime(date);
         Instant instant = timeResolver.resolveInstant(property, date);
-        // The date is usually in the event's zone. Otherwise it is shifted by the offset between the two zones.
+        // An RDATE may be written in another zone than the event's start. Shift it by the offset between the two zones,
+        // which is usually zero.
         Duration offset = date.hasTime() ? Duration.between(toInstant(localTime), instant) : Duration.ZERO;
         return localTime.plus(offset);
     }

@@ -26,12 +26,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Imports an iCalendar file (RFC 5545) as change freezes or as one window. It expands all events, including recurring
- * ones, from now until two years ahead. Times without a zone use the zone of the calendar's owner. Cancelled
- * occurrences are omitted, and moved ones appear only at their new time.
+ * Imports an iCalendar file (RFC 5545) either as change freezes, during which migrations must not proceed, or as one
+ * maintenance window, during which they may. It expands all events, including recurring ones, from now until two years
+ * ahead. Times without a zone use the zone that the caller passes. Cancelled occurrences are omitted, and moved ones
+ * appear only at their new time.
  *
- * <p>An event that is marked as free time still creates a freeze but opens no window, because a missing freeze costs
- * more than a superfluous one.
+ * <p>An event that is marked as free time ({@code TRANSP}) still creates a freeze but opens no window, because working
+ * at a forbidden time does more harm than waiting needlessly.
  */
 public final class CalendarFile {
 
@@ -173,7 +174,10 @@ public final class CalendarFile {
         return new Occurrence(event.summary(), busy, span, Optional.of(new DayRange(first, dayAfter.minusDays(1))));
     }
 
-    /** Returns the program with these events as freezes, replacing an earlier import of the same name. */
+    /**
+     * Returns a copy of the migration schedule with each occurrence added as a change freeze, replacing an earlier
+     * import of the same name.
+     */
     public Program importAsFreezes(Program program) {
         Program baseProgram = program.withoutCalendar(name);
         List<ChangeFreeze> freezes = new ArrayList<>(baseProgram.freezes());
@@ -181,7 +185,10 @@ public final class CalendarFile {
         return baseProgram.withWindowsAndFreezes(baseProgram.windows(), freezes);
     }
 
-    /** Returns the program with these events as one window, replacing an earlier import of the same name. */
+    /**
+     * Returns a copy of the migration schedule with one maintenance window that is open during these events, replacing
+     * an earlier import of the same name.
+     */
     public Program importAsWindow(Program program) {
         Program baseProgram = program.withoutCalendar(name);
         List<Window> windows = new ArrayList<>(baseProgram.windows());
@@ -202,8 +209,8 @@ public final class CalendarFile {
     }
 
     /**
-     * Formats a span in UTC, where local times are unambiguous. A span that is too long for a window is split into
-     * adjacent pieces.
+     * Formats a period as {@code start/end} in UTC, where local times are unambiguous. A period longer than {@code
+     * Window.MAX_LENGTH} is split into adjacent pieces.
      */
     private static Stream<String> splitIntoUtcSpans(Span span) {
         return Stream.iterate(span.from(), from -> from.isBefore(span.to()), from -> from.plus(Window.MAX_LENGTH))

@@ -49,8 +49,8 @@ public final class JsonErrorTranslator {
     }
 
     /**
-     * Rewords the YAML parser's error for a key that is a list or a mapping, which would name one of the parser's
-     * classes.
+     * Rewords the YAML parser's error for a key that is a list or a mapping, because the original message names one of
+     * the parser's Java classes.
      */
     public static String rewordComplexKeyError(String message) {
         return message.replaceFirst(

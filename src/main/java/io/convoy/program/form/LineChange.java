@@ -87,7 +87,8 @@ public record LineChange(Kind kind, String text) {
                     .toList();
         }
         List<LineChange> changes = new ArrayList<>();
-        // The library may split a replacement into several deltas; its removed lines are listed first.
+        // The diff library may split one replacement into several adjacent deltas. Buffer their added lines, so that
+        // all removed lines are listed first.
         List<LineChange> added = new ArrayList<>();
         int next = 0;
         for (AbstractDelta<String> delta : DiffUtils.diff(oldLines, newLines, new MyersDiffWithLinearSpace<>())

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Formats programs and clusters as details of audit entries, so that admission decisions can be verified later. */
+/**
+ * Formats migration schedules (programs) and clusters as details of audit entries, so that each decision to start a
+ * cluster can be verified later.
+ */
 public final class ProgramAuditDetails {
 
     private ProgramAuditDetails() {}
@@ -15,7 +18,10 @@ public final class ProgramAuditDetails {
         return Map.of("waves", program.waves().size(), "document", ProgramSerializer.toJson(program));
     }
 
-    /** Returns a cluster's {@code traits} by dimension, its {@code nodes} count and its {@code data} size in bytes. */
+    /**
+     * Returns the audit details of a cluster: {@code traits} (its region, team and other properties by which limits
+     * group clusters), {@code nodes} (a count) and {@code data} (a size in bytes).
+     */
     public static Map<String, Object> describeCluster(SchedulingSubject subject) {
         Map<String, List<String>> traits = new TreeMap<>();
         subject.traits()

@@ -23,7 +23,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Translates Jackson's errors for an invalid program into messages for the program's author. */
+/**
+ * Translates Jackson's errors for an invalid program file, which defines a fleet's migration schedule, into messages
+ * for the file's author.
+ */
 final class ProgramErrorTranslator {
 
     private static final Map<Class<?>, String> EXPECTED_FORMATS = Map.ofEntries(
@@ -45,8 +48,8 @@ final class ProgramErrorTranslator {
             Pattern.compile("(?:Null value for|Missing required) creator property '(.+?)'.*");
 
     /**
-     * The internal property of a selector. Jackson reports it as missing if the author wrote a mapping instead of a
-     * string.
+     * The name of the {@code Selector} component that holds its text. A selector must be written as a string, and
+     * Jackson reports this property as missing if the author wrote a mapping instead.
      */
     private static final String SELECTOR_PROPERTY = "text";
 
@@ -55,7 +58,8 @@ final class ProgramErrorTranslator {
     private ProgramErrorTranslator() {}
 
     static Problem toProblem(JsonProcessingException e) {
-        // Report a syntax error where the parser stopped, not at the last known key.
+        // Jackson may wrap a syntax error in an exception that points to the last key that it read. Unwrap it to report
+        // where the parser actually stopped.
         JsonProcessingException parseError = e.getCause() instanceof JsonParseException cause ? cause : e;
         return parseError instanceof JsonParseException
                 ? toSyntaxProblem(parseError)

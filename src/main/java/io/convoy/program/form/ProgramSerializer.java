@@ -40,7 +40,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Reads and writes programs as YAML or as equivalent JSON. The YAML parser reads both. */
+/**
+ * Reads and writes programs, which define the schedule of a fleet's migration, as YAML or as equivalent JSON. The YAML
+ * parser reads both formats.
+ */
 public final class ProgramSerializer {
 
     /** Treats a section without entries as an empty collection, but rejects a null entry. */
@@ -188,7 +191,8 @@ public final class ProgramSerializer {
                 .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
                 .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
                 .enable(DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES)
-                // Otherwise a limit of 1.5 clusters would silently become 1.
+                // Reject fractions for integer fields, because a limit of 1.5 clusters would otherwise silently become
+                // 1.
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
                 .enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION);

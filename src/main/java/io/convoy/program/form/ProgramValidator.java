@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Validates a parsed program, regardless of how it was submitted. */
+/**
+ * Validates the limits, selectors, waves and windows of a parsed program (the schedule of a fleet's migration),
+ * regardless of how it was submitted.
+ */
 final class ProgramValidator {
 
     private static final String HOLD_ADVICE = "To stop everything, hold the program";

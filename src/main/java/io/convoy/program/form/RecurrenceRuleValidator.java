@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Rejects unsupported recurrence rules before a calendar is parsed: rules that would take too long to expand, and rules
- * that would be misread. Windows and freezes may recur by day, week, month or year.
+ * Rejects unsupported iCalendar recurrence rules before a calendar is parsed: rules that would take too long to expand,
+ * and rules that would be misread. Events may recur by day, week, month or year.
  */
 final class RecurrenceRuleValidator {
 

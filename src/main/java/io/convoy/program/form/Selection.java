@@ -16,14 +16,17 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The number of clusters that one part of a program selects.
+ * The number of clusters that one selector or limit in a program file (a fleet's migration schedule) matches.
  *
- * @param pointer the JSON pointer of that part in the program
+ * @param pointer the JSON pointer of that selector or limit in the file
  * @param select the selector or value as written
  */
 public record Selection(String pointer, String select, long clusters) {
 
-    /** Returns the selection of every selector and of every limit that applies to a single value. */
+    /**
+     * Counts the matching clusters for every selector in the program, and for every limit that is restricted to a
+     * single value, such as one region.
+     */
     public static List<Selection> of(Program program, List<SchedulingSubject> fleet) {
         List<Selection> selections = new ArrayList<>();
         collectSelectors(program)
@@ -49,8 +52,8 @@ public record Selection(String pointer, String select, long clusters) {
     }
 
     /**
-     * Finds selectors, limits and cluster names that match no cluster. They are risky, because such a window or limit
-     * restricts nothing.
+     * Finds the selectors, limits and cluster names in a program that match no cluster. They are risky, because a
+     * maintenance window or a limit that matches no cluster restricts nothing.
      */
     private static List<Problem> findEmptySelections(Program program, List<SchedulingSubject> fleet) {
         List<Problem> problems = new ArrayList<>();
@@ -71,8 +74,8 @@ public record Selection(String pointer, String select, long clusters) {
     }
 
     /**
-     * Lists the selections that match no cluster, except those that the previous program already had. A selection that
-     * has only moved within its section is not new.
+     * Lists the selectors, limits and cluster names that match no cluster, except those that the previous version of
+     * the program already had. An entry that has only moved to another position in its list does not count as new.
      */
     public static List<Problem> listNewlyEmpty(
             Program program, Program previousProgram, List<SchedulingSubject> fleet) {

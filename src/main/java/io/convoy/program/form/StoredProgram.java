@@ -10,10 +10,11 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * A program that was accepted earlier and is loaded from storage. Validation rules added since then are not applied.
- * Unreadable hooks are skipped, so that one broken subscription does not stop the migrations.
+ * A program (the schedule of a fleet's migration) that was accepted earlier and is loaded from the database. Validation
+ * rules added since then are not applied. Webhook subscriptions that cannot be parsed are skipped, so that one broken
+ * subscription does not stop the migrations.
  *
- * @param hookProblems one problem for each skipped hook
+ * @param hookProblems one problem for each skipped subscription
  */
 public record StoredProgram(Program program, List<Problem> hookProblems) {
 
@@ -22,7 +23,8 @@ public record StoredProgram(Program program, List<Problem> hookProblems) {
     }
 
     /**
-     * Parses a stored program, and throws {@link IllegalArgumentException} if anything other than a hook is unreadable.
+     * Parses a stored program, and throws {@link IllegalArgumentException} if any part other than a webhook
+     * subscription cannot be parsed.
      */
     public static StoredProgram parse(String json) {
         try {
@@ -41,7 +43,7 @@ public record StoredProgram(Program program, List<Problem> hookProblems) {
             try {
                 ProgramSerializer.JSON.treeToValue(iterator.next(), Hook.class);
             } catch (JsonProcessingException | IllegalArgumentException e) {
-                // The exception's message is not reported, because it may contain the receiver's secret.
+                // The exception's message is not reported, because it may quote the webhook's secret.
                 hookProblems.add(Problem.at("/hooks/" + index, "it cannot be read: write the program again"));
                 iterator.remove();
             }

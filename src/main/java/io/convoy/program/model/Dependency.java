@@ -9,9 +9,10 @@ import java.util.Optional;
  * A rule that some clusters migrate only after others.
  *
  * @param clusters selects the clusters that wait
- * @param after selects the clusters that must have migrated and soaked first
- * @param sharing if present, a cluster waits only for clusters that share a value of this dimension with it, for
- *     example {@code label:app}
+ * @param after selects the clusters that must first have migrated and completed the observation period after their
+ *     migration
+ * @param sharing if present, a cluster waits only for clusters that have the same value as itself for this property,
+ *     for example {@code label:app}
  */
 public record Dependency(Selector clusters, Selector after, Optional<Dimension> sharing) {
 

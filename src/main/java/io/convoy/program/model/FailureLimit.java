@@ -3,8 +3,8 @@ package io.convoy.program.model;
 import java.util.Optional;
 
 /**
- * The number of failed clusters that is tolerated before no more are started. A cluster has failed if it needs
- * attention or was rolled back.
+ * The number of failed cluster migrations that is tolerated before no more are started. A migration has failed if it
+ * cannot continue without an operator or was rolled back.
  *
  * @param count the tolerated number
  * @param share the tolerated fraction, from 0 to 1; if both are set, the stricter one applies

@@ -12,9 +12,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The summary of a calendar that was imported into the program.
+ * The summary of an iCalendar file that was imported into the migration schedule.
  *
- * @param as how it was imported, {@code freeze} or {@code window}
+ * @param as {@code freeze} if its events forbid migration work, or {@code window} if they allow it
  * @param select the clusters that it applies to, or empty for all
  * @param events the number of occurrences, all of which lie between {@code from} and {@code until}
  */
@@ -32,8 +32,9 @@ public record ImportedCalendar(
     }
 
     /**
-     * Returns the calendar that a freeze came from. The first release did not record it, but numbered a calendar's
-     * freezes from 1 and gave each a time zone.
+     * Returns the name of the calendar from which a change freeze was imported. Convoy's first release did not store
+     * that name, but called the freezes {@code NAME-1}, {@code NAME-2} and so on and gave each a time zone. For such an
+     * import, the name is derived from the first freeze.
      */
     private static Optional<String> findCalendar(ChangeFreeze freeze) {
         boolean isFirstOfOldImport =
@@ -45,8 +46,9 @@ public record ImportedCalendar(
     }
 
     /**
-     * Returns the calendar that a window came from. The first release did not record it, but named the window after the
-     * calendar and listed its spans.
+     * Returns the name of the calendar from which a maintenance window was imported. Convoy's first release did not
+     * store that name, so a window that lists explicit periods ({@code spans}) is taken to come from a calendar with
+     * the window's own name.
      */
     private static Optional<String> findCalendar(Window window) {
         return window.calendar().or(() -> Optional.of(window.name())

@@ -6,10 +6,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Upper bounds on concurrent migrations, applied to each value of a dimension or to one value.
+ * Upper bounds on concurrent migrations within a group of clusters, for example per region.
  *
- * @param by the dimension by which clusters are grouped
- * @param only the single value that is bounded, or empty to bound each value separately
+ * @param by the property by which clusters are grouped, such as region or team
+ * @param only the single group that is bounded, such as one region, or empty to bound each group separately
  * @param clusters the maximum number of migrating clusters
  * @param nodes the maximum total of new nodes of the migrating clusters
  * @param bytesPerSecond the maximum total copy rate

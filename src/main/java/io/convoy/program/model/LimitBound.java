@@ -5,13 +5,16 @@ import io.convoy.program.selection.Dimension;
 import java.util.Optional;
 
 /**
- * One numeric bound of a limit, such as at most three clusters per region.
+ * One numeric bound on concurrent migrations, such as at most three clusters per region.
  *
- * @param onlyValue the single value of the dimension that is bounded, or empty to bound each value separately
+ * @param dimension the property by which clusters are grouped, such as region
+ * @param onlyValue the single group that is bounded, such as one region, or empty to bound each group separately
  */
 public record LimitBound(Dimension dimension, Optional<String> onlyValue, LimitMeasure measure, long max) {
 
-    /** Returns whether clusters with the given value of the dimension count towards this bound. */
+    /**
+     * Returns whether this bound applies to the group of clusters with the given value, for example to a given region.
+     */
     public boolean appliesTo(String value) {
         return onlyValue.isEmpty() || onlyValue.get().equals(value);
     }

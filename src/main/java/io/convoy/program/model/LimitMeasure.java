@@ -24,7 +24,10 @@ public enum LimitMeasure {
         return Plurals.format(amount, singular, plural);
     }
 
-    /** Returns the amount that one migrating cluster uses before its point of no return. */
+    /**
+     * Returns how much of this quantity a cluster uses when its migration starts. This is 0 for {@code PAST_RETURN},
+     * which counts a cluster only once it passes its point of no return.
+     */
     public long amountUsedBy(SchedulingSubject subject, DurationModel durationModel) {
         return switch (this) {
             case CLUSTERS -> 1;

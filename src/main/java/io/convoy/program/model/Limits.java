@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The concurrency limits of a program. A change takes effect immediately for clusters that start afterwards.
+ * The limits on concurrent migrations across the fleet. A change takes effect immediately for clusters that start
+ * afterwards.
  *
  * @param clusters the maximum number of migrating clusters; the default is 1 if {@code onCall} and {@code rules} are
  *     not set either
  * @param onCall the capacity of the on-call operators
- * @param rules further bounds on any dimension, all of which must hold
+ * @param rules further limits per region, team or other cluster property, all of which must hold
  */
 public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<Limit> rules) {
 
@@ -44,7 +45,7 @@ public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<L
                 .toList();
     }
 
-    /** Returns whether any bound counts the given measure. */
+    /** Returns whether any limit restricts the given quantity, such as nodes or bytes per second. */
     public boolean hasBoundOn(LimitMeasure measure) {
         return bounds().stream().anyMatch(bound -> bound.measure() == measure);
     }

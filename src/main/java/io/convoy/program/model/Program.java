@@ -58,8 +58,8 @@ public record Program(
     }
 
     /**
-     * Returns whether a window was imported from the calendar. Older windows do not record their calendar and are
-     * recognised by their name and spans.
+     * Returns whether a maintenance window was imported from the named calendar. Windows stored by older Convoy
+     * releases do not record their calendar; they match if they have the calendar's name and list explicit periods.
      */
     static boolean isFromCalendar(String calendar, Window window) {
         return window.calendar()
@@ -69,8 +69,9 @@ public record Program(
     }
 
     /**
-     * Returns whether a freeze was imported from the calendar. Older freezes do not record their calendar and are
-     * recognised by their numbered names.
+     * Returns whether a change freeze was imported from the named calendar. Freezes stored by older Convoy releases do
+     * not record their calendar; they match if they are named after it with a numeric suffix, such as {@code
+     * holidays-2}.
      */
     static boolean isFromCalendar(String calendar, ChangeFreeze freeze) {
         return freeze.calendar()

@@ -5,12 +5,13 @@ import io.convoy.program.times.OpenTimes;
 import java.util.List;
 
 /**
- * A cluster's position in the program, which does not change as the program runs.
+ * One cluster with its fixed position in the program, which is the schedule of the fleet's migration.
  *
- * @param place the zero-based index in the roster; lower indexes are considered first
+ * @param subject the cluster's name, size and other properties used for scheduling
+ * @param place the zero-based index among all scheduled clusters; lower indexes are considered for starting first
  * @param placeInWave the zero-based index within its wave
- * @param after the roster indexes of the clusters that it waits for
- * @param shares the amounts of the roster's limit slots that it uses while migrating
+ * @param after the {@code place} of each cluster that it waits for
+ * @param shares how much of each concurrency limit it uses while migrating
  * @param open the times at which it may be worked on
  */
 public record ProgramMember(
@@ -35,7 +36,11 @@ public record ProgramMember(
         return subject.name();
     }
 
-    /** The amount that a cluster uses of one limit slot, which is given by its index in the roster. */
+    /**
+     * The amount that a migrating cluster uses of one concurrency limit.
+     *
+     * @param slot the limit's index in {@code ProgramRoster.slots()}
+     */
     public record LimitShare(int slot, long amount) {}
 
     @Override

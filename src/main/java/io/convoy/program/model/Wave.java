@@ -12,12 +12,14 @@ import java.util.Optional;
  *
  * @param clusters the clusters that are listed by name, in order
  * @param select selects further clusters, except those that any wave lists or an earlier wave selects
- * @param order the order in which the clusters are considered
- * @param after the waves that must have finished and soaked before this one starts
+ * @param order the order in which the clusters are considered for starting
+ * @param after the waves that must have finished, including their {@code soak} period, before this one starts
  * @param notBefore the earliest start time
- * @param pilots how many of the first clusters must migrate and soak before the rest; the default is 0
+ * @param pilots how many of the first clusters must migrate and complete {@code clusterSoak} before the rest may start;
+ *     the default is 0
  * @param soak how long later waves wait after this one has finished
- * @param clusterSoak how long a migrated cluster is observed, during which it still counts towards the limits
+ * @param clusterSoak how long a migrated cluster is observed, during which it still counts towards the concurrency
+ *     limits
  * @param failures how many clusters may fail before the wave is paused
  */
 public record Wave(
@@ -32,9 +34,12 @@ public record Wave(
         Optional<Duration> clusterSoak,
         Optional<FailureLimit> failures) {
 
-    /** The order in which admission considers the clusters of a wave. */
+    /** The order in which the clusters of a wave are considered for starting. */
     public enum Order {
-        /** Listed clusters come first, in their order, followed by selected clusters sorted by name. */
+        /**
+         * The clusters that the wave lists by name come first, in that order, followed by those that its selector
+         * matches, sorted by name.
+         */
         LISTED,
         /** The clusters with the least data come first, so that early failures do little harm. */
         SMALLEST_FIRST,

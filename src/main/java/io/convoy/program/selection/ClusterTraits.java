@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The values that a cluster has in each {@link Dimension}. A cluster can have several values in one dimension, for
- * example two regions.
+ * A cluster's values for each {@link Dimension}, which is a property such as region or team by which clusters are
+ * selected and grouped. A cluster can have several values for one property, for example two regions.
  */
 public record ClusterTraits(Map<Dimension, Set<String>> values) {
 
@@ -26,7 +26,10 @@ public record ClusterTraits(Map<Dimension, Set<String>> values) {
         values = Map.copyOf(values);
     }
 
-    /** Derives the traits of an inventory cluster, including those of its target datacenters. */
+    /**
+     * Derives a cluster's kind, regions, labels and other selectable properties from the inventory, including the
+     * locations of the datacenters that it migrates to.
+     */
     public static ClusterTraits of(Cluster cluster) {
         Map<Dimension, Set<String>> values = new TreeMap<>(java.util.Comparator.comparing(Dimension::word));
         putIfAny(values, Dimension.FLEET, Stream.of("fleet"));
@@ -97,8 +100,8 @@ public record ClusterTraits(Map<Dimension, Set<String>> values) {
     }
 
     /**
-     * Names the cluster's ZooKeeper ensemble by its sorted servers, so that all its clusters share the name regardless
-     * of their chroots.
+     * Returns a name for a Kafka cluster's ZooKeeper ensemble, made of its sorted servers. All clusters that share the
+     * ensemble thus get the same name, regardless of their chroots.
      */
     private static Optional<String> ensembleNameOf(Cluster cluster) {
         return cluster.match(cassandra -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata)

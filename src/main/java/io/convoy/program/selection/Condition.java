@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One condition of a {@link Selector}. */
+/** One condition of a {@link Selector} of clusters, such as {@code kind=kafka} or {@code nodes<=12}. */
 public record Condition(String field, Comparison comparison, List<String> values) {
 
     private static final String QUOTED_LABEL = "label:\"[^\"]*+(?:\"\"[^\"]*+)*+\"";

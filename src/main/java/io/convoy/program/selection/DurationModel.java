@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param bytesPerSecondPerNode the rate at which a new node receives data; the default is 20 MiB/s
  * @param preparation the time for provisioning, checks and replication changes before streaming; the default is 2 hours
- * @param completion the time for comparison, cutover and retirement after streaming; the default is 4 hours
+ * @param completion the time after streaming for comparing the data, switching the clients and deleting the old nodes;
+ *     the default is 4 hours
  */
 public record DurationModel(
         Optional<ByteSize> bytesPerSecondPerNode, Optional<Duration> preparation, Optional<Duration> completion) {

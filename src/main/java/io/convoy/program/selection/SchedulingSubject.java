@@ -7,9 +7,10 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * The properties of a cluster that selectors, limits and admission use.
+ * The properties of a cluster that determine its wave, its use of concurrency limits and when its migration may start.
  *
- * @param nodes the number of new nodes, or the current node count if the target adds none
+ * @param traits its kind, regions, labels and other properties that selectors match
+ * @param nodes the number of new nodes, or the current node count if the migration adds none
  * @param dataBytes the data size including all replicas, or 0 if unknown
  * @param expected the expected duration of the migration
  */
@@ -27,12 +28,12 @@ public record SchedulingSubject(ClusterName name, ClusterTraits traits, int node
                 cluster.name(), ClusterTraits.of(cluster), nodes, bytes, durationModel.estimateTotal(nodes, bytes));
     }
 
-    /** Returns whether the inventory has a readable entry for the cluster. */
+    /** Returns whether this cluster was read from the inventory. It is false for a placeholder, which has no kind. */
     public boolean isImported() {
         return !traits.valuesIn(Dimension.KIND).isEmpty();
     }
 
-    /** Creates a placeholder for a cluster that the program names but the inventory lacks. */
+    /** Creates a placeholder for a cluster that a wave lists by name but the inventory lacks. */
     public static SchedulingSubject notInInventory(ClusterName name) {
         return new SchedulingSubject(
                 name, new ClusterTraits(Map.of(Dimension.FLEET, java.util.Set.of("fleet"))), 0, 0, Duration.ZERO);

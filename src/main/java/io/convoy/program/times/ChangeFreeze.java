@@ -10,7 +10,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Optional;
 
 /**
- * A period in which the selected clusters must not be worked on, even during a window.
+ * A period in which the selected clusters must not be worked on, even during a maintenance window.
  *
  * @param from the start as a local date or date-time, for example {@code 2026-12-24} or {@code 2026-12-24T18:00}
  * @param to the end in the same format; a date includes that whole day

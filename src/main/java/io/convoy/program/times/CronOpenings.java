@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Computes the openings of a window that is defined by a five-field Unix cron expression. An expression may fire every
- * minute for years, so the times of day are computed once and overlapping openings are merged. The cost is then one
- * step per day.
+ * Computes the periods (openings) in which a maintenance window is open, if the window is defined by a five-field Unix
+ * cron expression and a duration. An expression may fire every minute for years, so the times of day are computed once
+ * and overlapping openings are merged. The cost then grows with the number of days, not of firings.
  */
 final class CronOpenings {
 
@@ -35,8 +35,8 @@ final class CronOpenings {
     private final ZoneId zone;
 
     /**
-     * A series of overlapping or adjacent openings within a day, given by the local start times of the first and the
-     * last.
+     * A continuous period in which the window is open within a day, formed by cron firings whose durations overlap or
+     * touch. It is given by the local times of the first and the last firing.
      */
     private record MergedOpening(LocalTime firstStart, LocalTime lastStart) {}
 
@@ -66,13 +66,14 @@ final class CronOpenings {
     }
 
     /**
-     * Returns the openings between two instants in chronological order. The first may start before {@code since}, on
-     * the same day.
+     * Returns the periods in which the window is open between two instants, in chronological order. The first period
+     * may start before {@code since}, on the same day.
      */
     List<Span> openingsBetween(Instant since, Instant until) {
         List<Span> openings = new ArrayList<>();
         LocalDate lastDay = LocalDate.ofInstant(until, zone);
-        // The matching dates are the same in every zone, and in UTC every day has a midnight.
+        // Find the matching dates in UTC. They are the same in every zone, but a daylight saving change can skip a
+        // local midnight, at which daySchedule fires.
         Optional<ZonedDateTime> day = daySchedule.nextExecution(
                 LocalDate.ofInstant(since, zone).atStartOfDay(ZoneOffset.UTC).minusNanos(1));
         while (day.isPresent() && !day.get().toLocalDate().isAfter(lastDay)) {
@@ -94,8 +95,8 @@ final class CronOpenings {
                         day.atTime(merged.lastStart()).atZone(zone).toInstant().plus(length)));
             }
         } else {
-            // On a day with a clock change, continue from the previous execution, which decides how a repeated hour is
-            // read.
+            // The UTC offset changes on this day, so list the firings one by one. Start from the previous firing,
+            // because the cron library's handling of a repeated hour depends on where its search starts.
             ZonedDateTime previousExecution = schedule.lastExecution(dayStart).orElse(dayStart.minusNanos(1));
             addOpeningInDstGap(openings, dayStart);
             listExecutions(schedule, previousExecution, end).forEach(from -> openings.add(openingAt(from)));
@@ -103,7 +104,10 @@ final class CronOpenings {
         }
     }
 
-    /** Adds an opening at the moment when the clocks go forward, if the expression would fire in the skipped hour. */
+    /**
+     * Opens the window at the moment when the clocks go forward for daylight saving, if the cron expression would have
+     * fired in the skipped hour.
+     */
     private void addOpeningInDstGap(List<Span> openings, ZonedDateTime dayStart) {
         ZoneOffsetTransition transition =
                 zone.getRules().nextTransition(dayStart.toInstant().minusNanos(1));

@@ -8,25 +8,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The times at which a cluster may be worked on: during any of its windows, or always if it has none, but never during
- * one of its freezes.
+ * The times at which a cluster may be worked on: during any of its maintenance windows, or always if it has none, but
+ * never during one of its change freezes.
  *
- * <p>Searches reach {@value #HORIZON_DAYS} days ahead. Open spans are computed on demand and cached.
+ * <p>Searches reach {@value #HORIZON_DAYS} days ahead. The allowed periods are computed on demand and cached.
  */
 public final class OpenTimes {
 
-    /** The open times of a cluster without windows or freezes. */
+    /** The instance for a cluster without maintenance windows or change freezes, which may be worked on at any time. */
     public static final OpenTimes ALWAYS = new OpenTimes(List.of(), List.of());
 
     private static final int HORIZON_DAYS = 400;
-    /** How far back to search for an opening that is still in progress. No opening lasts longer. */
+    /**
+     * How far back to search for a maintenance window that opened earlier and is still open. No single opening of a
+     * window lasts longer.
+     */
     private static final Duration LOOKBACK = Duration.ofDays(9);
 
     private final List<Window> windows;
     private final List<Span> freezes;
     private volatile CachedSpans cache;
 
-    /** The open spans that overlap the period from {@code since} to {@code until}. */
+    /** The periods in which work is allowed, computed for the range from {@code since} to {@code until}. */
     private record CachedSpans(Instant since, Instant until, List<Span> openSpans) {
         boolean covers(Instant from, Instant to) {
             return !from.isBefore(since) && !to.isAfter(until);
@@ -46,8 +49,8 @@ public final class OpenTimes {
     }
 
     /**
-     * Returns when the current opening ends, which is {@link Instant#MAX} if it never does. The result is empty if the
-     * cluster is closed now.
+     * Returns the end of the current period in which the cluster may be worked on, which is {@link Instant#MAX} if that
+     * period never ends. The result is empty if work is not allowed now.
      */
     public Optional<Instant> closesAt(Instant now) {
         return findCurrentOrNextSpan(now, Duration.ofDays(1))
@@ -56,8 +59,8 @@ public final class OpenTimes {
     }
 
     /**
-     * Returns the earliest instant, starting now, from which the cluster stays open for the given length. The result is
-     * empty if there is none within the horizon.
+     * Returns the earliest instant, starting now, from which the cluster may be worked on without a break for the given
+     * length of time. The result is empty if the search, which reaches {@code HORIZON_DAYS} days ahead, finds none.
      */
     public Optional<Instant> findNextOpening(Duration length, Instant now) {
         List<Span> spans = openSpans(now, Duration.ofDays(HORIZON_DAYS));
@@ -71,7 +74,7 @@ public final class OpenTimes {
         return Optional.empty();
     }
 
-    /** Returns whether the cluster is open now and stays open for the given length. */
+    /** Returns whether the cluster may be worked on from now on, without a break, for the given length of time. */
     public boolean isOpenFor(Duration length, Instant now) {
         return isAlways()
                 || closesAt(now)

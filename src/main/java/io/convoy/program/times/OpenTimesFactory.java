@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Creates the {@link OpenTimes} of each cluster. Clusters with the same windows and freezes share one instance. */
+/**
+ * Creates the {@link OpenTimes} of each cluster, which say when it may be worked on. Clusters with the same maintenance
+ * windows and change freezes share one instance.
+ */
 public final class OpenTimesFactory {
 
     private final List<Window> windows;

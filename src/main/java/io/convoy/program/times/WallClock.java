@@ -6,8 +6,8 @@ import java.time.ZoneId;
 import java.time.zone.ZoneOffsetTransition;
 
 /**
- * Converts the local times of windows and freezes to instants. A time in a daylight saving gap maps to the moment when
- * the clocks go forward.
+ * Converts the local times of maintenance windows and change freezes to instants. A time in a daylight saving gap maps
+ * to the moment when the clocks go forward.
  */
 final class WallClock {
 

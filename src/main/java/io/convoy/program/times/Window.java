@@ -49,7 +49,10 @@ public record Window(
 
     public static final Duration MAX_LENGTH = Duration.ofDays(8);
 
-    /** Throws {@link IllegalArgumentException} unless exactly one of the three forms is used. */
+    /**
+     * Throws {@link IllegalArgumentException} unless the window is defined in exactly one way: by {@code from} and
+     * {@code to}, by {@code cron} and {@code lasts}, or by {@code spans}.
+     */
     public Window {
         days = Set.copyOf(days);
         timeZone = Optional.of(timeZone.orElse(DEFAULT_ZONE));
@@ -86,7 +89,7 @@ public record Window(
         return timeZone.orElse(DEFAULT_ZONE);
     }
 
-    /** Returns the openings that start between two instants. */
+    /** Returns the periods in which this window is open and that start between the two instants. */
     public List<Span> openingsBetween(Instant since, Instant until) {
         if (!spans.isEmpty()) {
             return openingsFromSpans(since, until);
@@ -128,7 +131,9 @@ public record Window(
         }
     }
 
-    /** Creates a window from the individual openings of an imported calendar. */
+    /**
+     * Creates a maintenance window that is open during the given periods, which are the events of an imported calendar.
+     */
     public static Window ofSpans(String name, Optional<Selector> select, ZoneId zone, List<String> spans) {
         return new Window(
                 name,

@@ -16,15 +16,15 @@ import java.util.stream.StreamSupport;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * Reads provisioning programs from the server's configuration.
+ * Reads the definitions of external provisioning programs from the server's configuration.
  *
- * <p>It reads each key by name instead of using {@link ProvisionSettings#provisioners}. A config mapping cannot derive
- * the name {@code gcp-eu} from {@code CONVOY_PROVISION_PROVISIONERS_GCP_EU_COMMAND}, and {@code convoy provisioner
- * check} runs without mappings.
+ * <p>It reads each key by name instead of using {@link ProvisionSettings#provisioners}, for two reasons. A config
+ * mapping cannot derive the name {@code gcp-eu} from the variable {@code CONVOY_PROVISION_PROVISIONERS_GCP_EU_COMMAND},
+ * and the CLI command {@code convoy provisioner check} runs without config mappings.
  */
 final class ConfiguredPrograms {
 
-    /** The name of the program in {@code convoy.provision.command}. */
+    /** The provisioner name that selects the program configured in {@code convoy.provision.command}. */
     static final String DEFAULT_PROGRAM_NAME = "command";
 
     private static final String PREFIX = "convoy.provision.";

@@ -16,10 +16,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Gives the operator instructions and observes the result on the node's ports.
+ * Provisions nodes by giving the operator instructions, and observes the result by connecting to the node's ports.
  *
  * <p>A closed port shows only that a node is not serving. The node may still have its data, so this provisioner never
- * reports it as absent.
+ * reports it as deleted.
  */
 final class ManualProvisioner implements Provisioner {
 
@@ -35,7 +35,10 @@ final class ManualProvisioner implements Provisioner {
         this.connectTimeout = connectTimeout;
     }
 
-    /** Probes the node's ports including JMX, because a decommissioned Cassandra node closes all the others. */
+    /**
+     * Reports whether the node runs by probing its ports. JMX is included, because a decommissioned Cassandra node
+     * keeps running with only that port open.
+     */
     @Override
     public ProvisionState readState(NodeOrder order) {
         return probePorts(order, probedPorts(order, true));

@@ -22,12 +22,15 @@ final class ProgramEnvironment {
             Pattern.compile("QUARKUS_.*|CONVOY_JAVA_OPTS|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
 
     /**
-     * The variables that never count as secrets, even if {@code convoy.secrets.environment} lets inventories refer to
-     * every variable.
+     * The environment variables that are always passed on to the provisioning program. They never count as secrets,
+     * even if {@code convoy.secrets.environment} allows any variable to be used as one.
      */
     private static final Set<String> BASIC_VARIABLES = Set.of("PATH", "HOME", "USER", "LANG", "TZ", "TMPDIR");
 
-    /** The minimum length of a masked value. Masking shorter values would make the text unreadable. */
+    /**
+     * The minimum length of a secret that is masked in a provisioning program's output. Masking shorter strings would
+     * make the output unreadable.
+     */
     private static final int MIN_MASKED_LENGTH = 4;
 
     private final Map<String, String> variables;
@@ -75,14 +78,18 @@ final class ProgramEnvironment {
         return variables;
     }
 
-    /** Hides the values of variables that an order refers to, or whose names suggest a secret. */
+    /**
+     * Replaces secrets in the program's output with {@code ***}. Secrets are the values of the environment variables
+     * that {@code references} lists as {@code env:NAME}, or whose names suggest a secret.
+     */
     String maskSecrets(String text, List<String> references) {
         List<String> secrets = variables.entrySet().stream()
                 .filter(variable -> references.contains("env:" + variable.getKey())
                         || SECRET_NAME.matcher(variable.getKey()).matches()
                         || variable.getKey().matches(".*_(CQL|JMX|KAFKA|ZOOKEEPER)"))
                 .map(Map.Entry::getValue)
-                // A login is user:password, and a script prints the password alone.
+                // A value may be a login of the form user:password. Also mask the password by itself, because a script
+                // may print only that.
                 .flatMap(value -> Stream.of(value, value.substring(value.indexOf(':') + 1)))
                 .filter(value -> value.length() >= MIN_MASKED_LENGTH)
                 .sorted(Comparator.comparing(String::length).reversed())

@@ -25,14 +25,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.eclipse.microprofile.config.Config;
 
-/** Tests a provisioning program against the protocol, and reports each rule on a line. It stops at the first broken rule. */
+/**
+ * Tests whether an external provisioning program follows the protocol in {@code docs/provisioning.md}, and reports one
+ * line for each rule tested. It stops at the first broken rule.
+ */
 public final class ProtocolCheck {
 
     private final ProvisionerProgram program;
     private final OrderDocument order;
     private final Consumer<String> reporter;
 
-    /** Prepares a check of the program that has this name in the configuration. */
+    /** Prepares a check of the provisioning program that is configured under the given name. */
     public ProtocolCheck(
             Config config,
             Map<String, String> environment,
@@ -45,8 +48,8 @@ public final class ProtocolCheck {
     }
 
     /**
-     * Returns an order for a node that does not exist. Its address is on the loopback network, so that no real host is
-     * contacted.
+     * Returns the description of a node that does not exist, as test input for a provisioning program. Its address is
+     * on the loopback network, so that no real host is contacted.
      */
     public static OrderDocument sampleOrder() {
         return OrderDocument.of(new NodeOrder(
@@ -59,7 +62,7 @@ public final class ProtocolCheck {
                 Map.of("cluster_name", "convoy-check", "seeds", "127.255.255.254")));
     }
 
-    /** Reads an order from an {@code order.json} file. */
+    /** Reads a node's description from an {@code order.json} file, as written by {@code convoy orders --write}. */
     public static OrderDocument readOrder(Path file) {
         try {
             return ProvisionerProgram.JSON
@@ -76,8 +79,8 @@ public final class ProtocolCheck {
     }
 
     /**
-     * Checks that the {@code look} verb reports a missing node as absent and does not create it. This check changes
-     * nothing.
+     * Checks that the program's {@code look} subcommand, which queries a node's state, reports a missing node as absent
+     * and does not create it. This check changes nothing.
      */
     public boolean checkReadOnlyCall() {
         return expectState(

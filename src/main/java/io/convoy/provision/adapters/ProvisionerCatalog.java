@@ -82,7 +82,9 @@ class ProvisionerCatalog implements PlanCheck {
         if (name.equals(MANUAL)) {
             return new ManualProvisioner(settings.connectTimeout());
         }
-        // A built-in provisioner starts processes on the server's machine, so an inventory alone cannot choose it.
+        // A built-in provisioner, such as the one for local test clusters, starts processes on the Convoy server's
+        // machine. It is therefore used only if convoy.provision.adapter names it, not merely because an inventory
+        // does.
         Instance<Provisioner> candidate = builtIn.select(Identifier.Literal.of(name));
         return name.equals(settings.adapter()) && candidate.isResolvable()
                 ? candidate.get()

@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Calls a provisioning program as {@code PROGRAM VERB}, with the order on standard input and the state on standard
- * output. {@code docs/provisioning.md} describes the protocol.
+ * Calls an external provisioning program as {@code PROGRAM VERB}. The program reads the node's description as JSON from
+ * standard input and prints the node's state to standard output. {@code docs/provisioning.md} describes the protocol.
  *
  * @param command the program with its fixed arguments
  * @param timeout the limit for one call
@@ -144,7 +144,10 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
         return "'" + verb + "' for " + order.node();
     }
 
-    /** Masks secrets before it shortens the text, so that a cut cannot leave half of one. */
+    /**
+     * Prepares a program's output for display by masking secrets, removing control characters and truncating it.
+     * Masking comes first, because a secret that truncation cuts in half would no longer be recognised.
+     */
     private String sanitizeForDisplay(String text, OrderDocument order) {
         String plain = environment
                 .maskSecrets(text, order.secrets())

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Renders {@code cassandra.yaml} and {@code cassandra-rackdc.properties}.
+ * Renders a node's {@code cassandra.yaml} and {@code cassandra-rackdc.properties}.
  *
- * <p>A key that the order lacks keeps Cassandra's built-in default, which for directories is below {@code
- * cassandra.storagedir}. This class adds only the node's own address and, if an earlier release created the plan, the
- * settings from {@link EarlierOrders}.
+ * <p>A key that the node's planned settings lack keeps Cassandra's built-in default, which for directories is below
+ * {@code cassandra.storagedir}. This class adds only the node's own address and, if an earlier Convoy release created
+ * the plan, the settings from {@link EarlierOrders}.
  */
 final class CassandraFiles {
 
@@ -42,7 +42,8 @@ final class CassandraFiles {
                 order.address().ifPresent(address -> settings.putIfAbsent(service + "_address", address));
             }
         }
-        // A placeholder for an address that the inventory does not name has expanded to nothing.
+        // Drop address settings that are empty. They result from the placeholder ${node.address} when the inventory has
+        // no address for the node.
         settings.entrySet()
                 .removeIf(entry ->
                         entry.getKey().endsWith("_address") && entry.getValue().isEmpty());
@@ -100,7 +101,8 @@ final class CassandraFiles {
         }
         yaml.append('\n');
         if (!node.value.isEmpty()) {
-            // "authenticator" with "authenticator.parameters.x" is the long form of a class with parameters.
+            // A key that has both a value and nested keys, such as "authenticator" with "authenticator.parameters.x",
+            // names a class with parameters. In YAML, the value then goes under class_name.
             node.put(CLASS_NAME, node.value);
         }
         node.children.entrySet().stream()
@@ -124,8 +126,8 @@ final class CassandraFiles {
         private String value = "";
 
         /**
-         * Counts the configurations from which a child inherits. A memtable configuration must be written after its
-         * parent.
+         * Counts the ancestors of a memtable configuration by following its {@code inherits} key. The count orders the
+         * output, because Cassandra needs each configuration to come after the one that it inherits from.
          */
         int countAncestors(YamlNode child) {
             int ancestors = 0;
@@ -143,7 +145,8 @@ final class CassandraFiles {
             if (path.length == 1) {
                 child.value = text;
             } else if (path[0].equals(PARAMETERS)) {
-                // The name of a parameter may contain dots.
+                // Do not split the rest of the key into further levels, because the name of a parameter may contain
+                // dots.
                 child.children.computeIfAbsent(path[1], unused -> new YamlNode()).value = text;
             } else {
                 child.put(path[1], text);

@@ -10,15 +10,16 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Completes the settings that plans of earlier releases left to the provisioner's own template.
+ * Adds the node settings that plans from earlier Convoy releases lack. Those plans left them to the configuration
+ * template of the tool that provisions the nodes.
  *
- * <p>Only the rendered files get these values. The order's settings stay as they were approved, so a provisioner that lays them over its
- * template keeps its own listeners and authenticator.
+ * <p>Only the rendered configuration files get these values. The settings map that the tool also receives stays as it
+ * was approved, so a tool that applies the map to its own template keeps its own listeners and authenticator.
  */
 final class EarlierOrders {
     /**
-     * The Cassandra settings that older plans omit. They enable authentication, because earlier releases migrated only
-     * clusters that had it, and Cassandra's built-in default accepts every client.
+     * The Cassandra settings that plans from earlier Convoy releases omit. They enable authentication, because those
+     * releases migrated only clusters that had it, and Cassandra's built-in default accepts every client.
      */
     private static final Map<String, String> CASSANDRA_DEFAULTS = Map.of(
             "authenticator", "PasswordAuthenticator",
@@ -34,9 +35,9 @@ final class EarlierOrders {
     private EarlierOrders() {}
 
     /**
-     * Returns the order's settings, with defaults added if an earlier release created the plan. Such a plan is
-     * recognised by the missing {@code commitlog_sync}, which current plans always copy from the source because no node
-     * starts without it.
+     * Returns the node's settings, with defaults added if an earlier Convoy release created the plan. Such a plan is
+     * recognised by its lack of {@code commitlog_sync}. Current plans always copy that setting from the old nodes,
+     * because Cassandra does not start without it.
      */
     static Map<String, String> completeCassandraSettings(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());
@@ -47,8 +48,9 @@ final class EarlierOrders {
     }
 
     /**
-     * Returns the order's settings, with the rack and plain-text listeners added if the order has no listeners. Secured
-     * listeners cannot be derived, because the order has none of their settings.
+     * Returns a Kafka node's settings, adding its rack and plain-text listeners if the plan specifies no listeners. If
+     * the brokers use a secured protocol, no listeners are added, because the plan has none of the necessary security
+     * settings.
      */
     static Map<String, String> completeKafkaSettings(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());

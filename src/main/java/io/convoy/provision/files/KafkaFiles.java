@@ -17,7 +17,8 @@ final class KafkaFiles {
     private KafkaFiles() {}
 
     /**
-     * Returns {@code mm2.properties}, or {@code server.properties} and for KRaft {@code storage-format.args}: the arguments that follow
+     * Returns the contents of a node's files by name: {@code mm2.properties} for MirrorMaker, and otherwise {@code
+     * server.properties}. A KRaft node also gets {@code storage-format.args}, which holds the arguments that follow
      * {@code kafka-storage.sh format --config server.properties}.
      */
     static Map<String, String> render(NodeOrder order) {
@@ -34,10 +35,12 @@ final class KafkaFiles {
         Map<String, String> properties = new TreeMap<>(settings);
         properties.remove(CLUSTER_ID);
         properties.remove(INITIAL_CONTROLLERS);
-        // Plans of earlier releases express "no rack" as an empty value, which Kafka would treat as a rack name.
+        // Plans from earlier Convoy releases express "no rack" as an empty value, which Kafka would treat as a rack
+        // name.
         properties.remove("broker.rack", "");
         if (isOnZooKeeper(settings)) {
-            // Before 3.1 a broker in ZooKeeper mode ignores node.id and generates an id.
+            // Write the id as broker.id, because before Kafka 3.1 a broker in ZooKeeper mode ignores node.id and
+            // generates an id.
             Optional.ofNullable(properties.remove(NodeOrder.NODE_ID_KEY))
                     .ifPresent(id -> properties.putIfAbsent("broker.id", id));
         }

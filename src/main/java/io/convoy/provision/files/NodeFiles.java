@@ -5,12 +5,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Renders the configuration files with which an unmodified server starts as its order specifies. */
+/**
+ * Renders the configuration files for a node from its description ({@code NodeOrder}), so that a stock server
+ * distribution can be started with them.
+ */
 public final class NodeFiles {
 
     private NodeFiles() {}
 
-    /** Returns the content of each file by name. The map is empty for an order that only stops or deletes a node. */
+    /**
+     * Returns the content of each configuration file by name. The map is empty if {@code order} has no settings other
+     * than the node id, which is the case when a node is only to be stopped or deleted.
+     */
     public static Map<String, String> render(NodeOrder order) {
         if (Set.of(NodeOrder.NODE_ID_KEY).containsAll(order.settings().keySet())) {
             return Map.of();

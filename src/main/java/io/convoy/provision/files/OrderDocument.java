@@ -10,7 +10,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The JSON form of an order, as scripts and operators receive it. The field names are part of the provisioner protocol.
+ * The JSON description of a node to create, stop or delete, as provisioning scripts and operators receive it. The field
+ * names are part of the provisioner protocol.
  *
  * @param secrets the secret references in {@code settings} and {@code files}, which must be resolved on the node
  * @param files the content of each configuration file, by name

@@ -8,8 +8,9 @@ import java.util.TreeMap;
 final class ZooKeeperFiles {
 
     /**
-     * Defaults for the settings that a quorum member needs in order to start. Plans leave the directory to {@code
-     * target.settings}, and plans of earlier releases set none of these.
+     * Defaults for the settings that a ZooKeeper quorum member needs in order to start. A plan contains {@code dataDir}
+     * only if the inventory's {@code target.settings} sets it, and plans from earlier Convoy releases contain none of
+     * these settings.
      */
     private static final Map<String, String> REQUIRED_DEFAULTS = Map.of(
             "dataDir", "/var/lib/zookeeper",

@@ -1,4 +1,7 @@
-/** Renders orders as configuration files and as JSON. The entry point is {@code NodeFiles}. */
+/**
+ * Renders the description of a node to provision ({@code NodeOrder}) as configuration files and as JSON. The entry
+ * point is {@code NodeFiles}.
+ */
 @NullMarked
 package io.convoy.provision.files;
 

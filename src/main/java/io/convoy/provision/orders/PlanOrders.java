@@ -16,7 +16,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists the orders for a cluster's new nodes, exactly as its provisioner receives them. */
+/**
+ * Lists the descriptions (orders) of a cluster's new nodes, exactly as the provisioner that creates the nodes receives
+ * them.
+ */
 @ApplicationScoped
 public class PlanOrders {
 
@@ -31,14 +34,15 @@ public class PlanOrders {
     }
 
     /**
-     * One order of a plan.
+     * The description of one node that a plan step passes to the provisioner.
      *
      * @param reconfigures whether it replaces the configuration of a node that an earlier step has started
      */
     public record PlannedOrder(PlanRevision plan, StepId step, boolean reconfigures, NodeOrder order) {}
 
     /**
-     * Returns the orders of the plan that the cluster's active run follows, or else of its newest plan, in step order.
+     * Returns the descriptions of all nodes that a plan creates or reconfigures, in step order. The plan is that of the
+     * cluster's active run, or else the cluster's newest plan.
      */
     public List<PlannedOrder> listOrders(Cluster cluster) {
         PlanRevision plan = runs.findLatest(cluster.name())

@@ -1,4 +1,7 @@
-/** Lists the orders that a plan gives to its provisioner. The entry point is {@code PlanOrders}. */
+/**
+ * Lists the node descriptions (orders) that a plan passes to the provisioner that creates the nodes. The entry point is
+ * {@code PlanOrders}.
+ */
 @NullMarked
 package io.convoy.provision.orders;
 

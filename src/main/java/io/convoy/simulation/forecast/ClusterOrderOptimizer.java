@@ -19,10 +19,10 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
 /**
- * Searches for the order of clusters within their waves that ends a program earliest, assuming expected step durations.
- * It simulates the order of each {@link PriorityRule}, and then tries to improve the best one by moving late clusters
- * forward. The result never ends later than the original program, and pilots remain pilots. The search is
- * deterministic.
+ * Searches for the order of clusters within their waves that finishes a fleet's migration earliest, assuming that every
+ * step takes its expected time. It simulates the order that each {@link PriorityRule} produces, and then tries to
+ * improve the best order by moving late-finishing clusters forward. The result never ends later than the original
+ * order, and each wave's pilots (its trial clusters) stay first. The search is deterministic.
  */
 public final class ClusterOrderOptimizer {
 
@@ -47,8 +47,8 @@ public final class ClusterOrderOptimizer {
     }
 
     /**
-     * Returns the program with each wave's clusters listed in the best order found, or the original program if every
-     * other order is worse.
+     * Returns the migration schedule with each wave's clusters listed in the best order found, or the original schedule
+     * if every other order is worse.
      */
     public static Program optimize(Program program, List<SchedulingSubject> fleet, Instant start) {
         ClusterOrderOptimizer optimizer = new ClusterOrderOptimizer(program, fleet, start);

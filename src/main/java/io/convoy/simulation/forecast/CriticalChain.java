@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the critical chain of a simulated program by tracing which cluster waited for which, from the cluster that
- * ended last back to the start.
+ * Finds the critical chain of a simulated fleet migration, which is the sequence of clusters that determines its end.
+ * It traces which cluster waited for which, from the cluster that ended last back to the start.
  */
 final class CriticalChain {
 
@@ -77,7 +77,8 @@ final class CriticalChain {
     private Optional<ProgramMember> findBlockingCluster(
             ProgramMember waitingCluster, WithholdReason withholdReason, Instant at) {
         if (withholdReason instanceof WithholdReason.Closed) {
-            // A window opens by the clock, even if another cluster happens to end at the same instant.
+            // The cluster waited for a maintenance window, so no other cluster caused the delay, even if one happens to
+            // finish at the instant when the window opens.
             return Optional.empty();
         }
         Stream<ProgramMember> candidates = withholdReason instanceof WithholdReason.AtLimit limit

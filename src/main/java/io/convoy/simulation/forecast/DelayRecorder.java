@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Records what delayed each cluster's start in a simulation, and when each cluster was at which step. */
 final class DelayRecorder implements SimulationListener {
 
-    /** A reason that withheld a cluster from the given instant on. */
+    /** A reason that kept a cluster from starting, from the given instant on. */
     record Delay(Instant since, WithholdReason withholdReason) {}
 
     private final Map<ProgramMember, List<Delay>> delays = new HashMap<>();
@@ -34,7 +34,7 @@ final class DelayRecorder implements SimulationListener {
         return segments.getOrDefault(member, List.of());
     }
 
-    /** Returns the last withhold reason of each cluster that never finished, by cluster name. */
+    /** Returns, by cluster name, the last reason for waiting of each cluster that never finished in the simulation. */
     Map<String, String> describeUnfinished(SimulationResult result) {
         Map<String, String> reasonsByCluster = new TreeMap<>();
         for (ProgramMember member : result.unfinished()) {

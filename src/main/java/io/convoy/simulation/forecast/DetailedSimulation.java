@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * One simulation of a program with all its details.
+ * One simulation of a fleet's migration with all its details.
  *
  * @param auditActions the entries that the server would have written to its audit log
- * @param criticalChain the critical chain from the program's start to its end
+ * @param criticalChain the sequence of clusters that waited for each other and so determined the end
  * @param unfinishedReasons what permanently blocks each cluster that never finished
  */
 public record DetailedSimulation(
@@ -29,7 +29,7 @@ public record DetailedSimulation(
      * A period in which a simulated run had one activity.
      *
      * @param activity the name of the step, {@code back} during a rollback, {@code attention} after a failure, or empty
-     *     while the run was withheld
+     *     while the run waited to be allowed to continue
      */
     public record RunSegment(Instant from, Instant to, String activity) {}
 

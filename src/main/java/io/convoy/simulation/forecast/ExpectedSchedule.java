@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The simulated schedule of a program in which every step takes its expected time.
+ * The simulated timeline of a fleet's migration in which every step takes its expected time.
  *
- * @param criticalChain the clusters that wait for each other from the program's start to its end
+ * @param criticalChain the sequence of clusters that wait for each other and so determine the end
  * @param unfinishedReasons what permanently blocks each cluster that never finishes
- * @param cutovers the client cutover time of each cluster whose cutover is still ahead
+ * @param cutovers when each cluster's clients switch to the new nodes, if that is still ahead
  * @param pointsOfNoReturn when each cluster passes its point of no return, if that is still ahead
  */
 public record ExpectedSchedule(

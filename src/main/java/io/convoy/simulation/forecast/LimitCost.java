@@ -11,10 +11,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The cost of a limit or another rule of the program, assuming that every step takes its expected time.
+ * The time that one scheduling rule, such as a concurrency limit, adds to a fleet's migration, assuming that every step
+ * takes its expected time.
  *
  * @param what the name of the rule
- * @param sooner how much earlier the program would end without the rule
+ * @param sooner how much earlier the migration would end without the rule
  */
 public record LimitCost(String what, Duration sooner) {
 
@@ -23,9 +24,9 @@ public record LimitCost(String what, Duration sooner) {
     private record RelaxedProgram(String ruleName, Program program) {}
 
     /**
-     * Returns the cost of each rule, most expensive first.
+     * Estimates how much time each scheduling rule adds, by removing one rule at a time. The largest cost comes first.
      *
-     * @param durationOf computes how long a program takes
+     * @param durationOf computes how long the fleet's migration takes under a given set of rules
      */
     public static List<LimitCost> estimateAll(Program program, Function<Program, Duration> durationOf) {
         Duration baseline = durationOf.apply(program);

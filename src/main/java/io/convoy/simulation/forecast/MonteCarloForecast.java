@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A forecast of when a program ends, computed from many simulations with different random draws.
+ * A forecast of when a fleet's migration ends, computed from many simulations with different random draws.
  *
  * @param waves when each wave ends
  * @param starts when each cluster starts
@@ -34,8 +34,8 @@ public record MonteCarloForecast(
         int unfinishedCount) {
 
     /**
-     * Forecasts a program that is in progress. It assumes that operators approve and start whatever waits for them, and
-     * release open-ended holds within a day.
+     * Forecasts a fleet migration that is in progress. It assumes that operators approve all plans, start all waiting
+     * waves, and lift within a day any pause (hold) that has no end time.
      */
     public static MonteCarloForecast of(
             ProgramRoster roster,

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A priority rule for list scheduling (Kolisch 1996). A cluster goes earlier the longer its migration takes, the more
- * it uses of contended limits, and if windows restrict it.
+ * A heuristic that ranks clusters for starting, as in list scheduling (Kolisch 1996). A cluster ranks higher if its
+ * migration takes long, if it uses much of the most contended concurrency limits, and if it may be worked on only at
+ * certain times.
  *
- * @param shareExponent the weight of a cluster's share of the limits; 0 ignores it
- * @param demandExponent how much more a limit counts if demand for it is high
- * @param windowFactor the factor applied to the duration of a cluster with windows or freezes
+ * @param shareExponent the exponent applied to the fraction of the limits that a cluster uses; 0 ignores that fraction
+ * @param demandExponent the exponent applied to each limit's relative demand; a higher value favours the most contended
+ *     limits
+ * @param windowFactor the factor applied to the duration of a cluster with maintenance windows or change freezes
  */
 record PriorityRule(double shareExponent, double demandExponent, double windowFactor) {
 
@@ -29,7 +31,10 @@ record PriorityRule(double shareExponent, double demandExponent, double windowFa
         return rules;
     }
 
-    /** Returns the priority of each cluster, in roster order. The highest priority goes first. */
+    /**
+     * Returns the priority of each cluster, indexed like {@code roster.members()}. The cluster with the highest
+     * priority should start first.
+     */
     double[] computePriorities(ProgramRoster roster) {
         Map<String, Double> limitDemand = demandByLimit(roster);
         double maxDemand = limitDemand.values().stream()
@@ -53,7 +58,10 @@ record PriorityRule(double shareExponent, double demandExponent, double windowFa
                 .sum();
     }
 
-    /** Returns for how many seconds each limit would be fully used if nothing else delayed any cluster. */
+    /**
+     * Returns the demand for each concurrency limit in seconds. It is the sum over all clusters of the fraction of the
+     * limit that a cluster uses, multiplied by the cluster's expected duration.
+     */
     private static Map<String, Double> demandByLimit(ProgramRoster roster) {
         Map<String, Double> limitDemand = new HashMap<>();
         for (ProgramMember member : roster.members()) {

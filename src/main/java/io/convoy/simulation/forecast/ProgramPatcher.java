@@ -12,8 +12,8 @@ import io.convoy.program.model.Program;
 import java.util.List;
 
 /**
- * Applies a single what-if change to a program, such as {@code limits.clusters=12}, {@code waves.0.clusterSoak=P1D} or
- * {@code freezes=[]}.
+ * Applies a single what-if change to a program (the schedule of a fleet's migration), such as {@code
+ * limits.clusters=12}, {@code waves.0.clusterSoak=P1D} or {@code freezes=[]}.
  */
 public final class ProgramPatcher {
 

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Proposes a first program for a fleet, for an operator to edit. It starts with a few small pilots, followed by waves
- * of equal risk with the small and less important clusters first. Clusters that share a ZooKeeper ensemble stay in one
- * wave and migrate one at a time.
+ * Proposes a first migration schedule (program) for a fleet, for an operator to edit. It starts with a trial wave of a
+ * few small clusters. The following waves have about equal numbers of nodes, with the small and less important clusters
+ * first. Clusters that share a ZooKeeper ensemble stay in one wave and migrate one at a time.
  */
 public final class ProgramProposer {
 
@@ -31,7 +31,10 @@ public final class ProgramProposer {
 
     private ProgramProposer() {}
 
-    /** The clusters that must be in the same wave. Their risk is their total number of nodes. */
+    /**
+     * Clusters that must be in the same wave because they share a ZooKeeper ensemble, or a single cluster that shares
+     * none. The group's total number of nodes serves as its measure of risk.
+     */
     private record ClusterGroup(List<SchedulingSubject> clusters) {
         boolean isImportant() {
             return clusters.stream().anyMatch(cluster -> cluster.traits().valuesIn(Dimension.TIER).stream()
@@ -71,7 +74,10 @@ public final class ProgramProposer {
         return byZooKeeper.values().stream().map(ClusterGroup::new).toList();
     }
 
-    /** Removes the first single-cluster groups of each kind from the list, and returns their clusters as pilots. */
+    /**
+     * Chooses the clusters for the trial wave and removes them from {@code groups}. They are the first few Kafka and
+     * the first few Cassandra clusters that are alone in their group.
+     */
     private static List<SchedulingSubject> takePilots(List<ClusterGroup> groups) {
         List<SchedulingSubject> pilots = new ArrayList<>();
         for (String kind : List.of("kafka", "cassandra")) {

@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Records the audit entries that the real server would have written, so that the same history check can verify real and
- * simulated programs.
+ * Records the audit entries that the real server would have written during a simulation, so that the same audit log
+ * checker can verify real and simulated migrations.
  */
 final class SimulatedAuditLog implements SimulationListener {
 
@@ -40,7 +40,7 @@ final class SimulatedAuditLog implements SimulationListener {
     /**
      * Creates an empty log.
      *
-     * @param calibration the duration calibration of the simulated program
+     * @param calibration the ratios of actual to expected step durations that the simulation uses
      */
     SimulatedAuditLog(ProgramRoster roster, DurationCalibration calibration) {
         this.roster = roster;

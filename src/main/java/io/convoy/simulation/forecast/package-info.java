@@ -1,6 +1,6 @@
 /**
- * Derives forecasts from simulations: when a program ends, what delays it, and which order is faster. Start with {@link
- * MonteCarloForecast} and {@link ExpectedSchedule}.
+ * Derives forecasts from simulations: when a fleet's migration ends, what delays it, and which order of clusters is
+ * faster. Start with {@link MonteCarloForecast} and {@link ExpectedSchedule}.
  */
 @NullMarked
 package io.convoy.simulation.forecast;

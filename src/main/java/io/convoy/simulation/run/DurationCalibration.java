@@ -13,10 +13,13 @@ import java.util.List;
  */
 public record DurationCalibration(double median, double p90, double atomicStepP90) {
 
-    /** The ratio that is assumed until enough steps have been observed. */
+    /**
+     * The 90th percentile of the ratio of actual to expected duration that is assumed for an uninterruptible step until
+     * enough such steps have been observed.
+     */
     private static final double DEFAULT_ATOMIC_STEP_P90 = 2;
 
-    /** Fewer samples do not give a meaningful 90th percentile. */
+    /** The minimum number of observed steps from which a meaningful 90th percentile can be computed. */
     private static final int MIN_SAMPLES_FOR_P90 = 20;
 
     public static final DurationCalibration AS_EXPECTED = new DurationCalibration(1, 1, DEFAULT_ATOMIC_STEP_P90);
@@ -56,7 +59,10 @@ public record DurationCalibration(double median, double p90, double atomicStepP9
         return Math.max(1, ratios.stream().sorted().skip(rank - 1).findFirst().orElse(DEFAULT_ATOMIC_STEP_P90));
     }
 
-    /** Returns the window time that an uninterruptible step with the given expected duration requires. */
+    /**
+     * Returns the 90th-percentile duration of an uninterruptible step with the given expected duration. A maintenance
+     * window must stay open this long for the step to start.
+     */
     public Duration p90Duration(Duration expected) {
         return Duration.ofMillis(Math.round(expected.toMillis() * atomicStepP90));
     }

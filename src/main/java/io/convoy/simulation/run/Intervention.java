@@ -4,12 +4,12 @@ import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.HoldScope;
 import java.time.Instant;
 
-/** An operator's action at a given instant of a simulated program. */
+/** An operator's action at a given instant of a simulated fleet migration. */
 sealed interface Intervention {
 
     Instant at();
 
-    /** Sets a hold. */
+    /** Pauses the migration of the clusters in the hold's scope. */
     record SetHold(Hold hold) implements Intervention {
         @Override
         public Instant at() {
@@ -17,12 +17,12 @@ sealed interface Intervention {
         }
     }
 
-    /** Removes the hold on a scope. */
+    /** Lifts the pause (hold) on the clusters in the given scope. */
     record RemoveHold(Instant at, HoldScope scope) implements Intervention {}
 
-    /** Stops admitting a wave's clusters and pauses its runs. */
+    /** Pauses a wave's runs and starts no more of its clusters. */
     record PauseWave(Instant at, String wave) implements Intervention {}
 
-    /** Continues admitting a wave's clusters and resumes its runs. */
+    /** Resumes a wave's runs and lets its remaining clusters start. */
     record ResumeWave(Instant at, String wave) implements Intervention {}
 }

@@ -19,10 +19,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The input of a simulation: a program, its initial state, the operators' interventions and the randomness model.
+ * The input of a simulation: the fleet's migration schedule, its initial state, the operators' interventions and the
+ * randomness model.
  *
- * @param schedules the steps of each cluster, in roster order
- * @param initialSituation the program's state at the start; a migrating cluster's position is in its schedule
+ * @param schedules the steps of each cluster, indexed like {@code roster.members()}, including the step that a
+ *     migrating cluster has reached
+ * @param initialSituation the state of the clusters and waves at the start
  */
 public record Scenario(
         ProgramRoster roster,
@@ -46,10 +48,11 @@ public record Scenario(
     }
 
     /**
-     * Creates a scenario for a program in progress. It assumes that operators approve all plans, start and resume all
-     * waves that are not aborted, and release open-ended holds within a day.
+     * Creates a scenario for a fleet migration that is in progress. It assumes that operators approve all plans, start
+     * and resume all waves that are not aborted, and lift within a day any pause (hold) that has no end time.
      *
-     * @param schedules the steps of each cluster, in roster order, with the position of each migrating cluster
+     * @param schedules the steps of each cluster, indexed like {@code roster.members()}, including the step that a
+     *     migrating cluster has reached
      */
     public static Scenario fromSituation(
             ProgramRoster roster,
@@ -94,10 +97,10 @@ public record Scenario(
     }
 
     /**
-     * Returns a scenario with the same clusters and progress under another program. A cluster that was in no wave is
-     * assumed to be ready.
+     * Returns a scenario with the same clusters and progress but different waves, limits and other scheduling rules. A
+     * cluster that was in no wave before is assumed to have an approved plan.
      *
-     * @param newRoster must be built from the same inventory
+     * @param newRoster the clusters under the new rules, which must be built from the same inventory
      */
     public Scenario withRoster(ProgramRoster newRoster) {
         List<StepSchedule> newSchedules = new ArrayList<>();

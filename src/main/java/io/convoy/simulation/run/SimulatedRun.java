@@ -51,7 +51,10 @@ public final class SimulatedRun {
         workState = next;
     }
 
-    /** Returns the run's state as an active one. A pending run counts as being at its schedule's current step. */
+    /**
+     * Returns the run's state as a {@code RunState.Active}, which has a current step and a direction. A run that is
+     * still pending is treated as being at the step that {@code schedule} marks as current.
+     */
     RunState.Active activeState() {
         return state instanceof RunState.Pending pending ? initialState(pending) : (RunState.Active) state;
     }
@@ -82,7 +85,10 @@ public final class SimulatedRun {
         return !started;
     }
 
-    /** Returns the number of the current attempt at the current step and direction. */
+    /**
+     * Returns how many times the current step has been attempted. Attempts to apply it and attempts to undo it are
+     * counted separately.
+     */
     public int attempt() {
         return (isRollingBack() ? undoAttempts : forwardAttempts)[stepIndex()];
     }

@@ -53,7 +53,10 @@ public final class SimulatedRunDriver {
         scheduleStepEnd(run);
     }
 
-    /** Starts the run's next step, or ends the step whose work is over, if admission allows it. */
+    /**
+     * Starts the run's next step, or ends the step whose simulated duration has elapsed. If {@code StepAdmission} does
+     * not allow that now, for example outside a maintenance window, the run waits.
+     */
     void advance(SimulatedRun run) {
         withheldRuns.remove(run);
         if (!run.state().isDriven() || run.workState() == WorkState.UNDER_WAY) {
@@ -69,7 +72,10 @@ public final class SimulatedRunDriver {
         }
     }
 
-    /** Checks admission again for all withheld runs. */
+    /**
+     * Tries again to advance every run that is waiting for a maintenance window, a concurrency limit or the end of a
+     * pause.
+     */
     void retryWithheldRuns() {
         if (!withheldRuns.isEmpty()) {
             List.copyOf(withheldRuns).forEach(this::advance);
@@ -215,7 +221,10 @@ public final class SimulatedRunDriver {
         }
     }
 
-    /** Returns the withheld runs, which helps to diagnose a program that never ends. */
+    /**
+     * Returns the runs that are not allowed to take their next step, which helps to diagnose a simulation that never
+     * finishes.
+     */
     List<SimulatedRun> withheldRuns() {
         return new ArrayList<>(withheldRuns);
     }

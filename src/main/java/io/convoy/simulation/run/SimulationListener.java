@@ -10,7 +10,7 @@ import io.convoy.program.model.ProgramMember;
 import java.time.Instant;
 import java.util.List;
 
-/** Receives the events of a simulated program. */
+/** Receives the events of a simulated fleet migration. */
 public interface SimulationListener {
 
     /** A listener that ignores all events, for simulations of which only the result is needed. */
@@ -27,7 +27,10 @@ public interface SimulationListener {
     /** Called for the audit actions {@code plan.approved}, {@code cluster.retried} and {@code cluster.skipped}. */
     default void onClusterAction(Instant at, ProgramMember member, String action) {}
 
-    /** Called for each audit action of a run. For step actions, it is called before the run enters its next state. */
+    /**
+     * Called for each event of a run that the real server would write to its audit log. For {@code step.*} events, the
+     * run still has the state of the step that the event refers to.
+     */
     default void onRunAction(Instant at, SimulatedRun run, String action, Actor actor) {}
 
     default void onAdmissionDecided(Instant at, List<AdmissionDecision> decisions) {}

@@ -5,8 +5,9 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 
 /**
- * The random draws of one simulation. Each draw has its own generator, derived from the seed and the draw's purpose. A
- * step therefore takes the same time in two programs that differ only in a limit, regardless of the order of events.
+ * The random draws of one simulation. Each draw has its own generator, derived from the seed and the draw's purpose, so
+ * it does not depend on the order of events. A step therefore takes the same time in two simulations that differ only
+ * in a concurrency limit, which makes them comparable.
  */
 final class SimulationRandom {
 
@@ -58,7 +59,10 @@ final class SimulationRandom {
         return elapsed.toSeconds() * 11 / 10;
     }
 
-    /** Returns the duration that admission assumes before it starts an uninterruptible step. */
+    /**
+     * Returns the step's 90th-percentile duration. An uninterruptible step starts only if the maintenance window stays
+     * open this long.
+     */
     Duration p90Duration(SimulatedStep simulatedStep) {
         return randomness.calibration().p90Duration(simulatedStep.expected());
     }

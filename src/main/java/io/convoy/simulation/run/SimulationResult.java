@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * The result of one simulation.
  *
- * @param starts when each cluster's first run started, in roster order; {@link Instant#MAX} if it never did
+ * @param starts when each cluster's first run started, indexed like {@code roster.members()}; {@link Instant#MAX} if it
+ *     never did
  * @param ends when each cluster's last run ended, in the same form
  * @param unfinished the clusters that never finished because they stayed blocked
  */

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The mutable state of a simulated program. {@link #situationAt} returns a live view, which must be used before the
- * next change.
+ * The mutable state of a simulated fleet migration. {@link #situationAt} returns a view of this state, not a copy, so
+ * the caller must finish with it before the state next changes.
  */
 final class SimulationState {
 
@@ -54,14 +54,17 @@ final class SimulationState {
         }
     }
 
-    /** Marks a cluster as migrating. This does not count as a change, because it cannot release another cluster. */
+    /**
+     * Marks a cluster as migrating. This leaves the {@code changed} flag unset, because starting one cluster cannot
+     * allow a waiting cluster to start, so no new scheduling pass is needed.
+     */
     void markStarted(ProgramMember member, Instant now) {
         progressByIndex[member.place()] = ClusterProgress.of(Phase.MOVING, now);
     }
 
     /**
-     * Marks a cluster as past its point of no return. This does not count as a change, because it cannot release
-     * another cluster.
+     * Marks a cluster as past its point of no return. This leaves the {@code changed} flag unset, because it cannot
+     * allow a waiting cluster to start, so no new scheduling pass is needed.
      */
     void markPastPointOfNoReturn(ProgramMember member) {
         ClusterProgress progress = progressOf(member);
@@ -98,12 +101,12 @@ final class SimulationState {
         return holds;
     }
 
-    /** Forces admission to be evaluated again. */
+    /** Makes the simulator check again which waiting clusters and steps may start. */
     void markChanged() {
         changed = true;
     }
 
-    /** Returns whether anything has changed since the last call. */
+    /** Returns whether anything that may allow a waiting cluster or step to start has changed since the last call. */
     boolean getAndClearChanged() {
         boolean previous = changed;
         changed = false;

@@ -24,14 +24,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A discrete-event simulator that executes a program on a virtual clock. The same seed gives the same result.
+ * A discrete-event simulator that executes a fleet's migration on a virtual clock. The same seed gives the same result.
  *
  * <ol>
- * <li>The clock advances to the next event: the end of a step's work, an operator's action, or the expected release of
- * a withheld cluster.
+ * <li>The clock advances to the next event: the end of a step's work, an operator's action, or the time at which a
+ * waiting cluster may be able to start.
  * <li>The event is applied to the runs, whose transitions follow {@link io.convoy.execution.run.RunState}.
  * <li>Waves with too many failures are paused according to {@link FailureThresholds}.
- * <li>If anything has changed, {@link io.convoy.program.decide.StepAdmission} is checked again for withheld runs, and
+ * <li>If anything has changed, {@link io.convoy.program.decide.StepAdmission} decides which waiting runs continue, and
  * {@link ClusterAdmission} decides which clusters start.
  * </ol>
  */
@@ -49,7 +49,9 @@ public final class Simulator {
     private final EventQueue eventQueue;
     private final SimulationState simulationState;
     private final SimulatedRunDriver driver;
-    /** The active runs by their cluster's roster index, in the order in which they started. */
+    /**
+     * The active runs, keyed by their cluster's index in {@code roster.members()}, in the order in which they started.
+     */
     private final Map<Integer, SimulatedRun> activeRuns = new LinkedHashMap<>();
 
     private final int[] runCounts;
@@ -215,7 +217,8 @@ public final class Simulator {
             return;
         }
         breaches.forEach(breach -> pauseWave(breach.wave(), breach.reason(), Actor.CONVOY));
-        // One operator resumes all of these waves at the same time.
+        // Simulate one operator who, after a random reaction time, resumes all the waves that were just paused for
+        // failures.
         eventQueue.scheduleAfter(
                 simulationRandom.drawReactionSeconds(-1, pauseCount++),
                 () -> breaches.forEach(breach -> resumeWave(breach.wave())));

@@ -16,7 +16,10 @@ public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration
 
     private static final double DEFAULT_P90_FACTOR = 1.6;
     private static final double LOW_P90_FACTOR = 1.2;
-    /** Uninterruptible steps are kept short, so that they fit into a window. */
+    /**
+     * The upper bound on the expected duration of a default step that cannot be interrupted, so that it fits into a
+     * maintenance window.
+     */
     private static final Duration MAX_ATOMIC_STEP_DURATION = Duration.ofHours(1);
 
     public StepSchedule {
@@ -40,7 +43,10 @@ public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration
                 : defaultForCassandra(subject, durationModel);
     }
 
-    /** Returns a copy that has been at the given step for the given time. */
+    /**
+     * Returns a copy whose current step is the one at {@code index}, which has already been running for {@code
+     * newElapsed}.
+     */
     public StepSchedule withPosition(int index, Duration newElapsed) {
         return new StepSchedule(steps, index, newElapsed);
     }

@@ -1,4 +1,4 @@
-/** Simulates a program on a virtual clock. Start with {@link Simulator} and {@link Scenario}. */
+/** Simulates a fleet's migration on a virtual clock. Start with {@link Simulator} and {@link Scenario}. */
 @NullMarked
 package io.convoy.simulation.run;
 

@@ -25,7 +25,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the calendar page, which lists windows, change freezes and expected migrations by day. */
+/** Serves the calendar page, which lists maintenance windows, change freezes and expected migrations by day. */
 @Path("/ui/calendar")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

@@ -1,4 +1,4 @@
-/** The console's calendar of windows, change freezes and expected migrations. */
+/** The web console's calendar of maintenance windows, change freezes and expected migrations. */
 @NullMarked
 package io.convoy.ui.calendar;
 

@@ -21,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data on a cluster's page.
  *
- * @param datacenters the datacenters in the inventory, which are shown until the nodes have been observed
+ * @param datacenters the datacenters in the inventory, which are shown until the live nodes have been probed
  * @param why the explanation of why the cluster is or is not migrating
+ * @param permits the time-limited permissions that client jobs currently hold to change the schema
+ * @param operatorFreeze an operator's ban on schema changes, if any
  * @param plans the plan revisions, newest first
- * @param approval the active approval, if any
+ * @param approval the active approval of a plan, if any
  */
 record ClusterView(
         ClusterSummary cluster,

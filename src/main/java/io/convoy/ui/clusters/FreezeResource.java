@@ -22,7 +22,10 @@ import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Sets and lifts an operator's schema freeze on the page of a cluster. */
+/**
+ * Handles the forms on a cluster's page with which an operator sets and lifts a schema freeze, which is a temporary ban
+ * on dropping and truncating tables.
+ */
 @Path("/ui/clusters/{name}")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

@@ -12,10 +12,10 @@ import org.jspecify.annotations.Nullable;
 /** The nodes of a cluster, grouped by datacenter and rack for display. */
 record TopologyView(List<DatacenterView> datacenters) {
 
-    /** A datacenter, or the brokers in one region. */
+    /** The nodes of one Cassandra datacenter, or the Kafka brokers in one region, grouped by rack. */
     record DatacenterView(String name, int nodes, long available, List<RackView> racks) {}
 
-    /** A rack, or an availability zone. */
+    /** The nodes in one rack or availability zone. */
     record RackView(String name, List<NodeView> nodes) {}
 
     /** One node on the cluster page. */

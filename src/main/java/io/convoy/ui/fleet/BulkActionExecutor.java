@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Executes a previewed bulk action. A cluster that is rejected does not stop the others. */
+/**
+ * Executes a bulk action that the user has previewed. If the action is rejected for one cluster, it still continues
+ * with the remaining clusters.
+ */
 @Singleton
 class BulkActionExecutor {
 

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A cluster that is selected for a bulk action, with the facts on which its verdict depends.
+ * A cluster that is selected for a bulk action, with the state that determines whether the action applies to it.
  *
- * @param phase empty if the cluster is in no wave
- * @param holds all active holds, of any scope
+ * @param phase the cluster's migration state in its wave, or empty if it is in no wave
+ * @param holds all active holds (pauses of migrations), whether or not they cover this cluster
  */
 record BulkCandidate(ClusterSummary cluster, Optional<Phase> phase, List<Hold> holds) {
 
@@ -44,7 +44,10 @@ record BulkCandidate(ClusterSummary cluster, Optional<Phase> phase, List<Hold> h
                 .findFirst();
     }
 
-    /** Returns a hold on the program, or on the cluster's wave or region. */
+    /**
+     * Returns a hold that pauses this cluster along with others, because it covers the whole fleet or the cluster's
+     * wave or region.
+     */
     Optional<Hold> findBroaderHold() {
         return holds.stream()
                 .filter(hold -> {

@@ -23,7 +23,7 @@ record BulkForm(
         @FormParam("seen") @Nullable String seen,
         @FormParam("reason") @Nullable String reason) {
 
-    /** A larger selection would take too long for one request. */
+    /** The maximum number of clusters in one bulk action. More would take too long for one HTTP request. */
     static final int MAX_CLUSTERS = 500;
 
     private static final int MAX_REASON_LENGTH = 500;

@@ -22,7 +22,10 @@ record BulkOrder(BulkAction action, String wave) {
         this(action, "");
     }
 
-    /** Returns the choices that the grants permit, including one for each wave. */
+    /**
+     * Returns the bulk actions that the user's permissions allow. Moving clusters to a wave appears once for each
+     * target wave.
+     */
     static List<BulkOrder> listPermitted(Grants grants, List<Wave> waves) {
         Stream<BulkOrder> clusterActions = Arrays.stream(BulkAction.values())
                 .filter(action -> action != BulkAction.WAVE)

@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * Creates plans for many clusters, a few at a time, because each one has to read its cluster. The caller waits for a
- * limited time, after which the remaining plans are created in the background.
+ * Creates plans for many clusters, a few at a time, because planning has to query each live cluster. The caller waits
+ * for a limited time, after which the remaining plans are created in the background.
  */
 @Singleton
 class BulkPlanner {

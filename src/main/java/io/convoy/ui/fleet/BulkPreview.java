@@ -16,7 +16,10 @@ import java.util.Map;
 /** The effect that a bulk action would have on each selected cluster. */
 record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
 
-    /** The clusters that share one verdict. */
+    /**
+     * The selected clusters for which the bulk action has the same predicted effect, or is excluded for the same
+     * reason.
+     */
     record VerdictGroup(Verdict verdict, List<ClusterName> clusters) {}
 
     BulkPreview {
@@ -60,8 +63,9 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
     }
 
     /**
-     * Returns the preview's fingerprint: the digest of each verdict with its clusters. The form sends it back, so that
-     * only what the user has seen is executed.
+     * Encodes this preview as {@code digest:cluster,cluster;…}, where each digest stands for one predicted effect. The
+     * confirmation form sends this string back, so that the action is executed only if its effects are still those that
+     * the user saw.
      */
     public String fingerprint() {
         return groupByVerdict().stream()
@@ -70,7 +74,10 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
                 .collect(joining(";"));
     }
 
-    /** Parses a fingerprint into a map from cluster name to verdict digest. */
+    /**
+     * Parses the string from {@code fingerprint()} into a map from cluster name to the digest of the effect that was
+     * predicted for that cluster.
+     */
     static Map<String, String> parseFingerprint(String fingerprint) {
         Map<String, String> digests = new HashMap<>();
         for (String group : fingerprint.split(";", -1)) {
@@ -84,7 +91,12 @@ record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
         return digests;
     }
 
-    /** Returns one line for each cluster that differs between this preview and an earlier one's fingerprint. */
+    /**
+     * Describes what has changed since an earlier preview, with one line for each cluster that was added, was removed
+     * or has a different predicted effect.
+     *
+     * @param fingerprint the earlier preview's {@code fingerprint()}
+     */
     List<String> listChangesSince(String fingerprint) {
         Map<String, String> previousDigests = parseFingerprint(fingerprint);
         List<String> changes = new ArrayList<>();

@@ -54,7 +54,8 @@ class BulkResource {
      * @param given the submitted selection
      * @param form the URL that executes the action
      * @param back the URL of the cluster list
-     * @param changes the differences from the preview that the user had confirmed; empty for a first preview
+     * @param changes what has changed since an earlier preview that the user confirmed, in which case the action was
+     *     not executed; empty for a first preview
      */
     @CheckedTemplate(basePath = "fleet", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record BulkPage(PageView page, BulkPreview preview, BulkForm given, String form, String back, List<String> changes)

@@ -33,9 +33,10 @@ enum Facet {
     }
 
     /**
-     * One value of a facet, with the number of clusters that have it.
+     * One value of a filter attribute, such as one region, with the number of clusters that have it.
      *
      * @param word the display text
+     * @param chosen whether the list is currently filtered by this value
      */
     record FacetValue(String name, String word, long clusters, boolean chosen) {}
 

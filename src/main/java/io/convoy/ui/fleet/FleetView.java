@@ -25,7 +25,14 @@ record FleetView(
 
     static final int ROWS_PER_PAGE = 50;
 
-    /** A link that sorts the list by a column, or that narrows it to a group. */
+    /**
+     * A link that sorts the cluster list by a column, or that narrows it to a group.
+     *
+     * @param word the sort key for a column, or the cluster count for a group
+     * @param address the link's URL
+     * @param order {@code ascending} or {@code descending} if the list is sorted by this column, and otherwise empty
+     * @param number whether the column or value is numeric
+     */
     record ListLink(String title, String word, String address, String order, boolean number) {}
 
     /** A filter with all its possible values. */

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Moves clusters to another wave of the program, in a single program change. */
+/** Moves clusters to another wave, in a single update of the fleet's migration schedule. */
 @Singleton
 class WaveReassigner {
 
@@ -23,8 +23,8 @@ class WaveReassigner {
     }
 
     /**
-     * Returns the clusters that would make the program invalid if they were moved with the others, each with the
-     * reason. Nothing is stored.
+     * Returns the clusters that cannot be moved to the wave, each with the reason, because moving them along with the
+     * rest of the list would make the migration schedule invalid. Nothing is stored.
      */
     Map<ClusterName, String> findObjections(List<ClusterName> clusters, String wave) {
         Map<ClusterName, String> objections = new HashMap<>();
@@ -32,7 +32,10 @@ class WaveReassigner {
         return objections;
     }
 
-    /** Assigns as many clusters as possible. A rejected list is bisected until the clusters at fault are found. */
+    /**
+     * Returns the schedule with as many of the clusters as possible moved to the wave. If moving all of them fails
+     * validation, the list is bisected until the clusters at fault are found and added to {@code objections}.
+     */
     private Program assignValidClusters(
             Program program, List<ClusterName> clusters, String wave, Map<ClusterName, String> objections) {
         Program changedProgram = program.withClustersInWave(clusters, wave);

@@ -37,16 +37,19 @@ class ChangePoller {
     }
 
     /**
-     * The result of one poll.
+     * The result of one poll for changes.
      *
-     * @param token the current change token
+     * @param number the poll's sequence number
+     * @param token a value that changes whenever any displayed state changes
      * @param changed whether the token differs from the one that the page last received
      */
     record ChangeEvent(long number, String token, boolean changed) {}
 
     /**
-     * Returns the events for a page that was rendered with the given token. The stream fails if the database is
-     * unavailable, and the page then reconnects.
+     * Returns the change and keep-alive events for one open page. The stream fails if the database is unavailable, and
+     * the page then reconnects.
+     *
+     * @param knownToken the value of {@code ChangeToken.current()} that the page last saw
      */
     Multi<ChangeEvent> eventsSince(String knownToken) {
         AtomicReference<String> lastToken = new AtomicReference<>(knownToken);

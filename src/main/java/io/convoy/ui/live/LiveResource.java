@@ -31,10 +31,10 @@ class LiveResource {
     }
 
     /**
-     * Sends a {@code news} event for each change, and an {@code alive} event every few seconds.
+     * Sends a {@code news} event whenever displayed state changes, and an {@code alive} event every few seconds.
      *
-     * @param since the change token with which the page was rendered
-     * @param last the last token that the page received, if it is reconnecting
+     * @param since a token that identifies the state with which the page was rendered
+     * @param last the last such token that the page received, if it is reconnecting
      */
     @GET
     @RequiresPermission(value = Permission.ME_READ, anywhere = true)

@@ -14,7 +14,7 @@ class ConsoleUrlLogger {
     void logUrl(@ObservesAsync HttpServerStart server) {
         String host = server.options().getHost();
         int port = server.options().getPort();
-        // In tests the port is 0, so that the operating system chooses one.
+        // Log nothing if the configured port is 0, as in tests, where the operating system chooses the actual port.
         if (port > 0) {
             LOG.infof("The console is at http://%s:%d/", host.equals("0.0.0.0") ? "127.0.0.1" : host, port);
         }

@@ -58,8 +58,8 @@ public class PageSupport {
     }
 
     /**
-     * Creates the layout data for a page. Call this before reading the page's content, so that live updates miss no
-     * change in between.
+     * Creates the layout data for a page, including a token for the current state against which live updates detect
+     * changes. Call this before reading the page's content, so that a change in between still triggers a refresh.
      */
     public PageView createView(Section section, String title) {
         return buildView(section, title, changeToken.current());

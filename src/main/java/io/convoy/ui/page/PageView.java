@@ -20,11 +20,12 @@ import java.util.Optional;
  * The data that every page needs for its layout, and the template helpers that format times, durations and sizes.
  *
  * @param address the page's own URL with its query, which is reloaded after a change
- * @param caller the user's name in the audit record
- * @param signedIn whether the user has presented a token
+ * @param caller the user's name as it appears in the audit log
+ * @param signedIn whether the user has presented an access token
  * @param zone the user's time zone
  * @param theme {@code light}, {@code dark}, or empty for the system's theme
- * @param pulse the change token for {@code /ui/live}; empty disables live updates
+ * @param pulse a token for the state at rendering time, from which {@code /ui/live} detects changes; empty disables
+ *     live updates
  * @param said the flash message about the user's last action; empty if there is none
  */
 public record PageView(
@@ -54,8 +55,8 @@ public record PageView(
     }
 
     /**
-     * Returns whether the user has the permission, such as {@code move.stop}, in any scope. Each action is still
-     * authorised individually.
+     * Returns whether the user has the permission, such as {@code move.stop}, for at least part of the fleet. This only
+     * decides what a page offers; each action is still authorised individually.
      */
     public boolean can(String permission) {
         return Arrays.stream(Permission.values())

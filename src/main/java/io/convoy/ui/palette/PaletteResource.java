@@ -26,7 +26,10 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the command palette. It is a separate page, whose result list a script overlays on any other page. */
+/**
+ * Serves the command palette, which is a search box for pages, clusters and actions. It is a page of its own, but a
+ * script can also show its results as an overlay on any other page.
+ */
 @Path("/ui/find")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

@@ -34,7 +34,7 @@ record PlanStepRow(StepText text, boolean approved, List<PlanComment> comments) 
         return text.command().orElse("");
     }
 
-    /** Describes the result of the step's undo or, if it has none, why not. */
+    /** Returns HTML that describes the state after this step is rolled back, or explains why the step has no undo. */
     public RawString undo() {
         return toHtml(text.undoResult().map(state -> state + " ").orElse("") + text.undoNote());
     }

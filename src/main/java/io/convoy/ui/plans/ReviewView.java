@@ -173,7 +173,10 @@ final class ReviewView {
                 + field.newValue().orElse("gone");
     }
 
-    /** Returns the facts about the cluster that have changed since the approved revision was created. */
+    /**
+     * Describes the cluster properties that the plan relies on and whose values differ between the approved revision
+     * and this one.
+     */
     public List<String> facts() {
         return review.difference().stream()
                 .flatMap(difference -> difference.facts().stream())

@@ -19,7 +19,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Sets and releases holds on the page of the program. */
+/** Handles the console forms that set and release holds, which pause the migration of selected clusters. */
 @Path("/ui/holds")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

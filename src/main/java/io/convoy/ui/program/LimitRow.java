@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The current usage of a limit, and its history over the last week.
+ * The current usage of a limit on concurrent migrations, and its history over the last week.
  *
  * @param bars an SVG path with one bar per hour, in a box that is one unit per hour wide and 20 units high
  * @param fullHours the number of hours in which the limit was reached
@@ -22,8 +22,8 @@ record LimitRow(LimitUse use, String bars, long fullHours) {
     private static final int MAX_ROWS = 50;
 
     /**
-     * Returns a limited number of rows, with the reached limits first, because a limit by label may have thousands of
-     * values.
+     * Returns at most {@code MAX_ROWS} rows, with the exhausted limits first. The cap is needed because a limit that
+     * applies per value of a cluster label yields one row for each value, possibly thousands.
      */
     static List<LimitRow> of(List<LimitUse> limits, List<LimitSample> weekSamples, Instant now) {
         Map<String, List<LimitSample>> samples =

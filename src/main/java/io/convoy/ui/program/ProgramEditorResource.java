@@ -38,7 +38,10 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the program editor, which previews the effect of a change before it is saved. */
+/**
+ * Serves the editor for the program (the schedule of the fleet's migration), which previews the effect of a change
+ * before it is saved.
+ */
 @Path("/ui/program/change")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -65,7 +68,10 @@ class ProgramEditorResource {
         this.caller = caller;
     }
 
-    /** The content of the editor: the whole program, the version on which it is based, and a comment. */
+    /**
+     * The unsaved content of the editor: the whole migration schedule as YAML, the stored version on which it is based,
+     * and the author's comment.
+     */
     record Draft(String document, long version, String comment) {}
 
     /**
@@ -121,7 +127,10 @@ class ProgramEditorResource {
                 .collect(Collectors.joining(";")));
     }
 
-    /** The template that shows how much earlier the program would end without each of its limits and rules. */
+    /**
+     * The template that shows how much earlier the fleet's migration would end without each of its limits and other
+     * scheduling rules.
+     */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record CostsPage(PageView page, List<LimitCost> costs) implements TemplateInstance {}
 

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A form field for one number, duration or date in the program.
+ * A form field for one number, duration or date in the program, which is the schedule of the fleet's migration.
  *
- * @param path the field's path in a what-if change, such as {@code waves.0.soak}
+ * @param path the value's dotted path in the program, such as {@code waves.0.soak}
  * @param label the path with names instead of indexes, such as {@code waves › pilot › soak}
  */
 record ProgramField(String path, String label, String value) {
@@ -56,8 +56,8 @@ record ProgramField(String path, String label, String value) {
     }
 
     /**
-     * Returns the what-if change for a submitted value, or empty if it is unchanged. An emptied field is removed from
-     * the program.
+     * Returns the assignment {@code path=value} that applies a submitted value to the migration schedule, or empty if
+     * the value is unchanged. A cleared field yields {@code path=null}, which removes the setting.
      */
     Optional<String> toChange(@Nullable String submittedValue) {
         return Optional.ofNullable(submittedValue)

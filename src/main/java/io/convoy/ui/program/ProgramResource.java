@@ -29,13 +29,13 @@ import java.util.function.Predicate;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the program's timeline, as a Gantt chart and as a table. */
+/** Serves the timeline of the fleet's migration, as a Gantt chart and as a table. */
 @Path("/ui/program")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
 class ProgramResource {
 
-    /** All waves are expanded by default if the program has at most this many clusters. */
+    /** All waves are expanded by default if together they have at most this many clusters. */
     private static final int MAX_CLUSTERS_FOR_AUTO_EXPAND = 60;
 
     private final PageSupport pages;
@@ -58,11 +58,11 @@ class ProgramResource {
     }
 
     /**
-     * The template of the program page.
+     * The template of the page with the fleet's migration timeline.
      *
      * @param zooms the available zoom levels
-     * @param end the program's P50 end; null while it is unknown
-     * @param latest the program's P90 end
+     * @param end the median forecast for the end of the whole migration; null while it is unknown
+     * @param latest the 90th-percentile forecast for that end
      */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ProgramPage(
@@ -77,7 +77,7 @@ class ProgramResource {
             List<HoldRow> holds)
             implements TemplateInstance {}
 
-    /** An active hold with its description. */
+    /** A table row for an active hold, which pauses the migration of the clusters in its scope. */
     record HoldRow(String scope, String description) {}
 
     @GET

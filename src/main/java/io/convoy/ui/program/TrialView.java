@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The predicted effect of a program change, prepared for the editor page. */
+/** The predicted effect of a change to the fleet's migration schedule, prepared for the editor page. */
 record TrialView(Trial trial) {
 
     private static final int MAX_CLUSTERS_SHOWN = 50;
 
-    /** The expected end of a program, wave or cluster, before ({@code now}) and after ({@code then}) the change. */
+    /**
+     * The expected end of the whole migration, a wave or a cluster, before ({@code now}) and after ({@code then}) a
+     * proposed change to the schedule.
+     */
     record EndShiftRow(Shift shift) {
 
         public String name() {
@@ -43,7 +46,7 @@ record TrialView(Trial trial) {
         }
     }
 
-    /** One line of the program's diff. */
+    /** One line of the diff between the stored migration schedule and the proposed one. */
     record DiffLine(LineChange change) {
 
         public String sign() {

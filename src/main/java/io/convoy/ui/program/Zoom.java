@@ -6,13 +6,13 @@ import java.time.Instant;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** The time range that the program's Gantt chart shows. */
+/** The time range that the Gantt chart of the fleet's migration shows. */
 enum Zoom {
     HOURS("12 hours", Duration.ofHours(12)),
     DAYS("3 days", Duration.ofDays(3)),
     WEEKS("4 weeks", Duration.ofDays(28)),
     MONTHS("3 months", Duration.ofDays(91)),
-    /** The whole program, from its first start to its expected end. */
+    /** The whole migration of the fleet, from the first cluster's start to the expected end. */
     ALL("All", Duration.ofDays(366));
 
     /** A quarter of the visible range lies in the past. */

@@ -1,4 +1,7 @@
-/** The console's pages for the program: its Gantt chart, waves, holds and editor. */
+/**
+ * The web console's pages for the program, which is the schedule of the fleet's migration: its Gantt chart, waves,
+ * holds (pauses) and editor.
+ */
 @NullMarked
 package io.convoy.ui.program;
 

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the audit pages, which search the audit record and show the consequences of one entry. */
+/** Serves the audit pages, which search the audit log and show the later entries that resulted from one entry. */
 @Path("/ui/audit")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

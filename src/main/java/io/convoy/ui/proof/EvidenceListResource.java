@@ -24,7 +24,10 @@ import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the list of clusters that have an evidence report. */
+/**
+ * Serves the list of clusters that have an evidence report, which documents what was checked and measured during a
+ * migration.
+ */
 @Path("/ui/evidence")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

@@ -23,7 +23,10 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Serves a cluster's evidence report, as a page and as a download. */
+/**
+ * Serves a cluster's evidence report, which documents what was checked and measured during its migration, as a page and
+ * as a download.
+ */
 @Path("/ui/clusters/{name}/evidence")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

@@ -1,4 +1,7 @@
-/** The console's pages for evidence reports and the audit record. */
+/**
+ * The web console's pages for the audit log and for evidence reports, which document what was checked and measured
+ * during a migration.
+ */
 @NullMarked
 package io.convoy.ui.proof;
 

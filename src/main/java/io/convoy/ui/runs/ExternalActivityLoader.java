@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Loads what happens around a run: client latency, drift, open permits and webhook deliveries. */
+/**
+ * Loads what other parties do during a run, for the run's page: client latency, changes to the cluster that the plan
+ * does not explain, the permissions that client jobs hold to change the schema, and webhook deliveries.
+ */
 @Singleton
 class ExternalActivityLoader {
 
@@ -36,6 +39,8 @@ class ExternalActivityLoader {
     /**
      * The activity of other parties during a run.
      *
+     * @param drift the changes to the cluster that its plan does not explain
+     * @param permits the time-limited permissions that client jobs currently hold to change the schema
      * @param deliveries the most recent webhook deliveries
      */
     record ExternalActivity(

@@ -18,7 +18,10 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Receives the forms that override a step, waive a check or abandon a run. */
+/**
+ * Handles the forms with which an operator deals with a stuck run: overriding the step that blocks it, waiving
+ * individual objections of a check, or abandoning the run.
+ */
 @Path("/ui/runs/{id}")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

@@ -11,12 +11,14 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The options that the run page offers for a stuck run, and the leftovers of an abandoned one.
+ * The options that the run page offers for a stuck run. An operator can override the step that blocks the run, or waive
+ * individual objections that the step has raised.
  *
  * @param isOpen whether the run has not ended
  * @param step the id of the step that can be overridden; null if there is none
- * @param losses the losses that an override must name
- * @param liftsGuard whether Convoy executes the step after the override
+ * @param losses what would be lost by overriding the step; the operator must accept each item by name
+ * @param liftsGuard whether the override only accepts these losses, so that Convoy still executes the step
+ * @param waivable the step's objections that do not involve a loss and can be waived
  * @param leftovers what an abandoned run has left behind
  */
 record RunOverrideOptions(

@@ -88,7 +88,8 @@ record RunPageView(
         boolean isRollingBack = run.state().currentDirection() == RunState.Direction.BACK;
         Optional<Step> step = run.state().currentDirection().selectStep(currentStep.planned());
         return step.filter(Step::waitsForOperator)
-                // Keep the question during each poll too, or the form would vanish while the operator is typing.
+                // Show the question in every state in which Convoy polls the run, not only while it waits between
+                // polls. Otherwise the form would vanish during a poll, while the operator is typing.
                 .filter(gateStep -> run.state().isDriven())
                 .map(gateStep -> new GateQuestion(
                         currentStep.planned().id().value(),

@@ -18,7 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The state of a run after one of its events. The events are the starts and ends of its attempts.
+ * The state of a run as it was after one event in its history, for stepping through that history. An event is the start
+ * or the end of an attempt at a step.
  *
  * @param number the event's one-based number; 0 if nothing has happened yet
  * @param events the total number of events
@@ -29,7 +30,7 @@ record RunReplay(int number, int events, List<PhaseView> phases, List<ReplayEven
     private static final int MAX_EVENTS_LISTED = 30;
 
     /**
-     * The start or end of an attempt.
+     * The start or end of an attempt at a step.
      *
      * @param status the step's status after the event
      */
@@ -41,7 +42,8 @@ record RunReplay(int number, int events, List<PhaseView> phases, List<ReplayEven
     }
 
     static RunReplay of(List<StepReport> steps, int eventNumber) {
-        // Sort whole attempts, so that one ends before the next starts even at the same instant.
+        // Sort attempts by their start and only then flatten them into events. An attempt's end thus precedes the next
+        // attempt's start even if both have the same timestamp.
         List<ReplayEvent> allEvents = steps.stream()
                 .flatMap(step -> step.attempts().stream().map(attempt -> toEvents(step.planned(), attempt)))
                 .sorted(Comparator.comparing(pair -> pair.get(0).at()))

@@ -13,7 +13,10 @@ record RunStepRow(StepView step) {
 
     private static final int MAX_ATTEMPTS_SHOWN = 10;
 
-    /** Below this progress, an estimate of the remaining time would be meaningless. */
+    /**
+     * The fraction of a step that must be complete before its remaining time is estimated. An earlier estimate would be
+     * meaningless.
+     */
     private static final double MIN_FRACTION_FOR_ESTIMATE = 0.02;
 
     public StateStyle style() {

@@ -1,4 +1,4 @@
-/** The console's settings page: tokens, subscribers, imports and display preferences. */
+/** The web console's settings page: API tokens, webhook subscribers, inventory imports and display preferences. */
 @NullMarked
 package io.convoy.ui.settings;
 

@@ -63,7 +63,10 @@ record ActionItemRow(AgendaBody.Item item) {
         return item.since().orElse(null);
     }
 
-    /** Describes the clusters that the item blocks, or returns an empty string if there are none. */
+    /**
+     * Describes how many clusters cannot start until an operator handles this item, and how much migration time that
+     * delays. Returns an empty string if no cluster waits for it.
+     */
     public String blockedWork() {
         return item.heldUp() == 0
                 ? ""

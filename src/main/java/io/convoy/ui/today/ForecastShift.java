@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The change in the program's expected end over the last week.
+ * How the forecast end of the fleet's migration has changed over the last week.
  *
  * @param since a week ago, or the time of the first recorded forecast
  * @param later how much later the end is now; negative if it is earlier

@@ -44,8 +44,10 @@ class TodayResource {
     /**
      * The template of the start page.
      *
-     * @param end the program's P50 end; null if the program has finished or the end is unknown
-     * @param latest the program's P90 end
+     * @param standings the number of clusters in each migration state
+     * @param end the median forecast for the end of the fleet's migration; null if it has finished or the end is
+     *     unknown
+     * @param latest the 90th-percentile forecast for that end
      * @param drift how the expected end has changed over the last week
      */
     @CheckedTemplate(basePath = "today", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)

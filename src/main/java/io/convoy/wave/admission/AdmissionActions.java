@@ -15,7 +15,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Carries out admission's decisions by starting runs and pausing waves. Joins the caller's transaction. */
+/**
+ * Carries out the scheduler's decisions by starting runs and pausing waves. Its methods join the caller's transaction.
+ */
 @ApplicationScoped
 class AdmissionActions {
 
@@ -38,8 +40,8 @@ class AdmissionActions {
     }
 
     /**
-     * Prevents other transactions from starting runs, changing the program or setting holds until this transaction
-     * ends.
+     * Prevents other transactions from starting runs, changing the migration schedule or putting clusters on hold until
+     * this transaction ends.
      */
     void lockForAdmission() {
         store.lockForAdmission();
@@ -57,7 +59,10 @@ class AdmissionActions {
         breaches.forEach(breach -> waves.pauseWave(breach.wave().name(), breach.reason(), Actor.CONVOY));
     }
 
-    /** Returns the details that are needed to verify later, from the audit log alone, that no limit was exceeded. */
+    /**
+     * Returns the details for the audit entry of a run's start. They allow verifying later, from the audit log alone,
+     * that no concurrency limit was exceeded.
+     */
     private static Map<String, Object> auditDetails(ProgramMember member, Run run, Approval approval) {
         Map<String, Object> details = new TreeMap<>();
         details.put("run", run.id().toString());

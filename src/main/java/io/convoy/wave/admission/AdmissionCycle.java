@@ -25,10 +25,11 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Starts the clusters that admission allows, once a second and whenever an {@link AdmissionDue} event fires.
+ * Starts the migration of every cluster that the scheduling rules (waves, limits, windows and holds) allow to start.
+ * This happens once a second and whenever an {@link AdmissionDue} event fires.
  *
- * <p>Each plan is first checked for staleness against its cluster, outside any transaction. Admission is then decided
- * again and the run is started in one transaction that holds the program's lock.
+ * <p>Each candidate's plan is first compared with the live cluster, outside any transaction. The rules are then
+ * evaluated again and the run is started in one transaction, which holds the lock on the stored schedule.
  */
 @ApplicationScoped
 class AdmissionCycle {
@@ -68,7 +69,7 @@ class AdmissionCycle {
         }
     }
 
-    /** Runs a cycle immediately, because something that affects admission has changed. */
+    /** Checks immediately which clusters may start, because something that affects this decision has changed. */
     void onDue(@Observes AdmissionDue due) {
         runCycle();
     }
@@ -126,8 +127,9 @@ class AdmissionCycle {
     }
 
     /**
-     * Returns whether the cluster's plan is up to date and operators exist for all its gates. If not, the cluster is
-     * neither checked nor logged again until the retry delay has passed.
+     * Returns whether the cluster's plan is up to date, and whether some operator has the permission for each step that
+     * needs an operator's answer. If not, the cluster is neither checked nor logged again until the retry delay has
+     * passed.
      */
     private boolean checkPlanIsUsable(ClusterName cluster) {
         Optional<String> objection = plans.findStaleness(cluster).or(() -> plans.findMissingOperators(cluster));

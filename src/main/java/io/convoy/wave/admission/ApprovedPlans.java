@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Provides the stored plans and their approvals to admission. */
+/** Provides the stored plans and their approvals to the code that decides which clusters may start. */
 @ApplicationScoped
 public class ApprovedPlans {
 
@@ -53,7 +53,10 @@ public class ApprovedPlans {
                 .map(finding -> finding.subject() + ": " + finding.message() + " " + finding.remedy());
     }
 
-    /** Returns which part of the plan no operator is authorised to handle, or empty if all parts are covered. */
+    /**
+     * Describes a part of the cluster's plan that needs an operator but for which no operator has the required
+     * permission. The result is empty if there is no such part.
+     */
     public Optional<String> findMissingOperators(ClusterName cluster) {
         return operatorCoverage.findMissingOperators(cluster);
     }

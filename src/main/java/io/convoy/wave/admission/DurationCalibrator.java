@@ -22,7 +22,7 @@ import org.jboss.logging.Logger;
 @ApplicationScoped
 public class DurationCalibrator {
 
-    /** The number of most recent successful runs on which the calibration is based. */
+    /** The number of most recent successful runs whose actual step durations are compared with the planned ones. */
     private static final int SAMPLE_RUN_COUNT = 20;
 
     private static final Logger LOG = Logger.getLogger(DurationCalibrator.class);
@@ -41,7 +41,10 @@ public class DurationCalibrator {
         this.clock = clock;
     }
 
-    /** Returns the current calibration. While one thread refreshes it, other callers get the previous value. */
+    /**
+     * Returns the cached ratios of actual to planned step durations, recomputing them if they have expired. While one
+     * thread recomputes them, other callers get the previous value.
+     */
     public DurationCalibration current() {
         if (!clock.instant().isBefore(cached.expiresAt()) && refreshLock.tryLock()) {
             try {
@@ -67,7 +70,10 @@ public class DurationCalibrator {
                         .toList());
     }
 
-    /** Returns a run's steps, or none if its plan is unreadable, so that one damaged run does not block admission. */
+    /**
+     * Returns a run's steps, or none if its stored plan cannot be parsed, so that one damaged run does not prevent
+     * other migrations from starting or continuing.
+     */
     private Stream<StepReport> readSteps(Run run) {
         try {
             return QuarkusTransaction.requiringNew().call(() -> runs.createReport(run.id())).steps().stream();

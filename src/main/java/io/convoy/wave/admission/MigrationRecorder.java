@@ -8,8 +8,8 @@ import io.convoy.plan.model.ChangePlan;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /**
- * Updates the inventory when a migration succeeds, so that the cluster's status and any later migration start from the
- * target.
+ * Updates the inventory when a migration succeeds, so that status checks and any later migration use the cluster's new
+ * nodes and location.
  */
 @ApplicationScoped
 class MigrationRecorder implements SuccessListener {

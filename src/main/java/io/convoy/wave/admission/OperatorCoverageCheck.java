@@ -3,12 +3,15 @@ package io.convoy.wave.admission;
 import io.convoy.base.ClusterName;
 import java.util.Optional;
 
-/** Detects plans that would wait forever because no operator has the permission that they need. */
+/**
+ * Detects plans whose runs would wait forever, because they need an operator's action and no operator has the
+ * permission for it.
+ */
 public interface OperatorCoverageCheck {
 
     /**
-     * Returns which part of the cluster's plan no operator can handle and how to fix that, or empty if all parts are
-     * covered.
+     * Describes a part of the cluster's plan for which no operator has the required permission, and how to fix that.
+     * The result is empty if there is no such part.
      */
     Optional<String> findMissingOperators(ClusterName cluster);
 }

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Withholds a run's next step during a hold, outside its windows, and at a point of no return whose limit is reached.
+ * Decides whether a run must wait before its next step. It must wait while its cluster is on hold or outside its
+ * maintenance windows. It must also wait before its point of no return if too many other clusters have already passed
+ * theirs.
  */
 @ApplicationScoped
 class ProgramStartPermission implements StartPermission {
@@ -78,7 +80,8 @@ class ProgramStartPermission implements StartPermission {
     }
 
     /**
-     * Creates a stand-in member for a cluster that was removed from the program, so that holds still apply to its run.
+     * Creates a temporary scheduling entry for a cluster that has a run but is no longer in any wave, so that holds
+     * (pauses set by operators) still apply to that run.
      */
     private ProgramMember memberOutsideProgram(Run run, Program program) {
         Wave singleClusterWave = Wave.of(run.wave(), List.of(run.cluster()));

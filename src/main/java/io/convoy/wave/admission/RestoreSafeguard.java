@@ -23,14 +23,15 @@ import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jboss.logging.Logger;
 
 /**
- * Prevents a restored database from acting on clusters without an operator. The check runs before any background work
- * starts.
+ * Prevents a Convoy server whose database was restored from a backup from acting on clusters before an operator has
+ * intervened. The check runs before any background work starts.
  *
  * <ul>
- * <li>Two copies of one database cannot detect each other. A database that {@code convoy restore} has marked therefore
- * starts only if the operator confirms, with {@code convoy.restored-from}, that the original is stopped.
- * <li>The first start with a given value of that setting pauses the waves and stops the runs. This also works for
- * external databases, which have no marker. Further starts with the same value change nothing.
+ * <li>Servers on two copies of one database cannot detect each other. {@code convoy restore} therefore writes a marker
+ * into the restored database. With that marker, the server starts only if the operator sets {@code
+ * convoy.restored-from} to confirm that the original server is stopped.
+ * <li>The first start with a given value of that setting pauses the waves and stops the runs. This also works for a
+ * database that was restored by other tools and so has no marker. Further starts with the same value change nothing.
  * </ul>
  */
 @ApplicationScoped
@@ -72,7 +73,7 @@ class RestoreSafeguard {
     }
 
     private void stopWorkOnce(String backupTime) {
-        // The lock serialises instances that start together.
+        // Take the lock so that only one of several Convoy instances that start together handles the restore.
         programStore.lockProgram();
         String subject = "backup:" + backupTime;
         if (findMarker().isEmpty() && !audit.listSummaries(subject, RESTORED).isEmpty()) {

@@ -14,7 +14,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
 /**
- * Caches the {@link ProgramRoster} built from the stored program and inventory, and rebuilds it when either changes.
+ * Caches the {@link ProgramRoster}, which is the ordered list of clusters to migrate. It is built from the stored
+ * migration schedule (the program) and the inventory, and is rebuilt when either changes.
  */
 @ApplicationScoped
 public class RosterCache {
@@ -36,7 +37,10 @@ public class RosterCache {
         this.migratedClusters = migratedClusters;
     }
 
-    /** Returns the current roster. Joins the caller's transaction. */
+    /**
+     * Returns the current ordered list of clusters to migrate, rebuilding it if the schedule or the inventory has
+     * changed. This joins the caller's transaction.
+     */
     public ProgramRoster current() {
         long programVersion = store.readVersion();
         long inventoryVersion = inventory.version();
@@ -46,32 +50,41 @@ public class RosterCache {
                 : refresh(programVersion, inventoryVersion).roster();
     }
 
-    /** Rebuilds the roster in one thread at a time, because for a large fleet this takes much time and memory. */
+    /**
+     * Rebuilds the cached list of clusters to migrate. Only one thread does so at a time, because for a large fleet
+     * this takes much time and memory.
+     */
     private synchronized CachedRoster refresh(long programVersion, long inventoryVersion) {
         if (!cached.matchesVersions(programVersion, inventoryVersion)) {
             ProgramStore.StoredProgramVersion stored = store.readVersioned();
-            // If the inventory changes after its version was read, the roster is rebuilt once more, so it is never
-            // stale.
+            // inventoryVersion was read before the inventory itself. If the inventory changed in between, the cache
+            // gets the older version number and is merely rebuilt once more, so it is never stale.
             cached = new CachedRoster(stored.version(), inventoryVersion, buildRoster(stored.program()));
         }
         return cached;
     }
 
-    /** Builds the roster that the given program would have with the current inventory. */
+    /**
+     * Builds, without caching it, the ordered list of clusters that the given migration schedule would produce with the
+     * current inventory.
+     */
     public ProgramRoster buildRoster(Program program) {
         return ProgramRoster.of(
                 program,
                 toSubjects(migratedClusters.asPlanned(inventory.listClusters()), program.durationModelOrDefault()));
     }
 
-    /** Returns every cluster in the inventory, with durations estimated at the stored program's rates. */
+    /**
+     * Returns the scheduling properties of every cluster in the inventory. Their durations are estimated with the copy
+     * rate and the other figures in the stored migration schedule.
+     */
     public List<SchedulingSubject> listFleet() {
         return toSubjects(
                 migratedClusters.asPlanned(inventory.listClusters()),
                 current().program().durationModelOrDefault());
     }
 
-    /** Returns the only member of a program that contains just the given cluster. */
+    /** Builds the scheduling entry of one cluster, given a migration schedule whose waves contain only that cluster. */
     ProgramMember buildSingleMember(Program program, ClusterName cluster) {
         List<Cluster> clusters =
                 migratedClusters.asPlanned(inventory.find(cluster).stream().toList());

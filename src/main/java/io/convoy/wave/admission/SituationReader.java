@@ -18,7 +18,10 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the stored state of every cluster, wave and hold that admission needs. Joins the caller's transaction. */
+/**
+ * Reads the stored state that is needed to decide which clusters may start: the progress of every cluster, the state of
+ * every wave, and the holds (pauses). Its methods join the caller's transaction.
+ */
 @ApplicationScoped
 class SituationReader {
 
@@ -99,7 +102,8 @@ class SituationReader {
                 .filter(decision ->
                         !decision.isSkipped() && decision.decidedAt().isAfter(endedRun.changedAt()))
                 .isPresent();
-        // A retry does not restart an abandoned run, because its plan starts from a state that the cluster has left.
+        // An operator's retry reuses the approved plan, so it does not apply after an abandoned run, which leaves the
+        // cluster in a state that the plan does not expect. Only a new approval restarts such a cluster.
         return (wasRetried && !(endedRun.state() instanceof RunState.Abandoned))
                 || facts.planStatus().isApprovedSince(endedRun);
     }

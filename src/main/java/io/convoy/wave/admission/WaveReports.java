@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reports the clusters of each wave together with admission's decision about them. */
+/**
+ * Reports the clusters of each wave with their progress and, for those that have not started, the reason why they wait.
+ */
 @ApplicationScoped
 public class WaveReports {
 
@@ -41,9 +43,9 @@ public class WaveReports {
     public record ClusterReport(ClusterName cluster, Phase progress, Optional<Waits> waitsFor) {}
 
     /**
-     * The reason why a cluster is withheld.
+     * The reason why a cluster may not start yet.
      *
-     * @param kind for example {@code AT_LIMIT}
+     * @param kind the type of reason, for example {@code AT_LIMIT} for an exhausted concurrency limit
      * @param expectedRelease when the reason ends without an operator's action, if that is known
      */
     public record Waits(String kind, String reason, Optional<Instant> expectedRelease) {

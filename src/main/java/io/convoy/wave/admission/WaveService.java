@@ -45,7 +45,10 @@ public class WaveService {
         markStarted(wave, actor);
     }
 
-    /** Stops admitting the wave's clusters, and pauses its runs at their next safe points. */
+    /**
+     * Pauses a wave: no more of its clusters start, and each of its runs pauses as soon as it can safely be
+     * interrupted.
+     */
     @Transactional
     public void pauseWave(String wave, Actor actor) {
         pauseWave(wave, "", actor);
@@ -56,8 +59,8 @@ public class WaveService {
     }
 
     /**
-     * Continues admitting the wave's clusters and resumes its paused runs. The failures so far are acknowledged and no
-     * longer count against the wave.
+     * Resumes a wave: its waiting clusters may start again and its paused runs continue. The clusters that have failed
+     * so far no longer count towards the wave's failure limit.
      */
     @Transactional
     public void resumeWave(String wave, Actor actor) {
@@ -68,8 +71,8 @@ public class WaveService {
     }
 
     /**
-     * Stops admitting the wave's clusters and pauses its runs. The operator then resumes or rolls back each run
-     * individually.
+     * Aborts a wave: no more of its clusters start, and its runs are paused. The operator then resumes or rolls back
+     * each run individually.
      */
     @Transactional
     public void abortWave(String wave, Actor actor) {

@@ -13,8 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Caches the step schedules of approved plans, so that each plan is read only once. If there are very many approvals,
- * no plan is read, because a request is waiting.
+ * Caches the steps and expected durations of approved plans for simulations, so that each plan is read only once. With
+ * more than {@code MAX_APPROVALS} approvals, no plans are read at all, because that would delay the waiting HTTP
+ * request too long.
  */
 @ApplicationScoped
 class ApprovedScheduleCache {
@@ -28,7 +29,9 @@ class ApprovedScheduleCache {
         this.plans = plans;
     }
 
-    /** Returns the schedule of each cluster whose approved plan is readable. */
+    /**
+     * Returns the steps to simulate for each cluster that has an approved plan, skipping plans that cannot be parsed.
+     */
     Map<ClusterName, StepSchedule> schedulesByCluster() {
         Map<ClusterName, Approval> approvals = plans.findActiveApprovals();
         Map<ClusterName, StepSchedule> schedules = new HashMap<>();

@@ -22,11 +22,17 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.Set;
 
-/** Explains a cluster's state, from admission's decision or from the cluster's run. */
+/**
+ * Explains to an operator why a cluster is or is not migrating, based on the cluster's run or, if it has not started,
+ * on the scheduling rules.
+ */
 @ApplicationScoped
 public class ClusterExplainer {
 
-    /** The kinds of withhold reason that end without an operator's action. A start time is forecast only for these. */
+    /**
+     * The kinds of reason for waiting that end without an operator's action. A waiting cluster's start time is forecast
+     * only if its reason is one of these or has a known end time.
+     */
     private static final Set<String> SELF_RESOLVING_KINDS =
             Set.of("WAVE_BEGINS", "WAVE_AFTER", "SOAKING", "PILOTS", "AFTER", "CLOSED", "AT_LIMIT");
 
@@ -43,8 +49,8 @@ public class ClusterExplainer {
     }
 
     /**
-     * Explains a cluster's state. If nothing stored withholds the cluster, this reads the cluster itself, outside any
-     * transaction.
+     * Explains why a cluster is or is not migrating. If the stored state gives no reason for the cluster to wait, this
+     * also contacts the live cluster, outside any transaction, to check whether its plan is stale.
      */
     public Explanation explain(ClusterName cluster) {
         return QuarkusTransaction.requiringNew()
@@ -101,7 +107,7 @@ public class ClusterExplainer {
         return resolvesByItself ? explanation.withExpectedStart(forecasts.findExpectedStart(cluster)) : explanation;
     }
 
-    /** Returns why admission withholds the cluster, or empty if admission would start it. */
+    /** Explains which scheduling rule keeps the cluster from starting, or returns empty if none does. */
     private Optional<Explanation> explainAdmission(ClusterName cluster) {
         ProgramRoster roster = reports.currentRoster();
         return Optional.ofNullable(WaveReports.withholdReasonsByCluster(
@@ -116,7 +122,11 @@ public class ClusterExplainer {
                                 withholdReason.releaseTime())));
     }
 
-    /** Reports a blocking finding or missing operators instead of asking for an approval that cannot succeed. */
+    /**
+     * Explains why the cluster's plan cannot be approved: it has a blocking finding, or no operator has a permission
+     * that it needs. This replaces the generic advice to get the plan approved. The result is empty if neither applies,
+     * or if the cluster is not waiting for its plan.
+     */
     private Optional<Explanation> explainUnapprovablePlan(ClusterName cluster, WithholdReason withholdReason) {
         return Optional.of(withholdReason)
                 .filter(WithholdReason.Unready.class::isInstance)

@@ -15,7 +15,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
 
-/** Lets operators skip a cluster in the program, or include a skipped or rolled-back cluster again. */
+/** Lets operators exclude a cluster from the fleet's migration, or include a skipped or rolled-back cluster again. */
 @ApplicationScoped
 public class ClusterSkipService {
 
@@ -42,7 +42,7 @@ public class ClusterSkipService {
         saveAndAudit(cluster, new SkipDecision(true, reason, actor.name(), clock.instant()), "cluster.skipped", actor);
     }
 
-    /** Includes a skipped or rolled-back cluster again, with its approved plan. */
+    /** Lets a skipped or rolled-back cluster start its migration again, using its existing approved plan. */
     @Transactional
     public void retryCluster(ClusterName cluster, Actor actor) {
         store.lockProgram();

@@ -7,8 +7,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shares an expensive computation among concurrent callers. One computation runs at a time, and callers that arrive
- * meanwhile share the next one, so every result was started after its request.
+ * Shares an expensive computation among concurrent callers. One computation runs at a time, and all callers that arrive
+ * meanwhile share the next one. A caller therefore never receives the result of a computation that began before its
+ * call.
  */
 final class CoalescingSupplier<T> {
 

@@ -16,10 +16,11 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the latest forecast of the stored program for frequently viewed pages. The forecast always belongs to the
- * current program; if clusters have progressed since, it is refreshed in the background.
+ * Caches the latest forecast of the fleet's migration for frequently viewed pages. A forecast is returned only if it
+ * was made for the current schedule and inventory. If it has merely aged, it is still returned and is refreshed in the
+ * background.
  *
- * <p>Refreshing takes at most 5 % of the time, regardless of the program's size.
+ * <p>Background refreshes are spaced so that they take at most 5 % of the time, regardless of the fleet's size.
  */
 @ApplicationScoped
 public class ForecastCache {
@@ -27,7 +28,10 @@ public class ForecastCache {
     private static final String TASK_KEY = "the program";
     private static final int SIMULATED_CLUSTER_BUDGET = 40_000;
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
-    /** The maximum age if nothing has happened, because the passing of time alone changes little. */
+    /**
+     * The maximum age of the cached forecast if the audit log has no new entry since it was made. This is long, because
+     * the passing of time alone changes a forecast little.
+     */
     private static final Duration MAX_AGE_WHILE_IDLE = Duration.ofMinutes(10);
 
     private static final int REFRESH_INTERVAL_FACTOR = 20;
@@ -66,8 +70,8 @@ public class ForecastCache {
     }
 
     /**
-     * Returns the cached forecast. It is empty if the program has just changed and the new forecast is not ready within
-     * the timeout.
+     * Returns the cached forecast. The result is empty if the migration schedule or the inventory has just changed and
+     * the new forecast is not ready within the timeout.
      */
     public Optional<ForecastSnapshot> findRecent(Duration timeout) {
         ProgramRoster roster = forecasts.currentRoster();
@@ -82,7 +86,10 @@ public class ForecastCache {
                 .map(CachedForecast::snapshot);
     }
 
-    /** Refreshes the forecast unless a concurrent caller has already done so for this roster. */
+    /**
+     * Recomputes the forecast unless a concurrent caller has already cached one for the same {@code roster}, that is,
+     * for the same schedule and inventory.
+     */
     private void refreshUnlessCached(ProgramRoster roster) {
         CachedForecast current = cached;
         if (current == null || !current.matchesRoster(roster)) {
@@ -102,7 +109,8 @@ public class ForecastCache {
         try {
             future.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            // The next caller gets the forecast, or its failure is in the log.
+            // Give up waiting. After a timeout, the simulation continues in the background for a later caller, and a
+            // failed simulation has already been logged.
             return;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

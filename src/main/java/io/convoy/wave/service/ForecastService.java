@@ -22,15 +22,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Simulates the stored program from its current state to its end. The state is read in one transaction, and the
- * simulation runs outside it.
+ * Simulates the fleet's migration from its current state to its end. The state is read in one transaction, and the
+ * simulation runs outside that transaction.
  */
 @ApplicationScoped
 public class ForecastService {
 
     private static final int SIMULATION_COUNT = 200;
     static final long SEED = 1;
-    /** With more clusters a single simulation takes seconds, which is too slow for a request about one cluster. */
+    /**
+     * The largest fleet that is simulated within a request for a cluster's expected start or the waves' expected ends.
+     * With more clusters, a single simulation takes seconds, which is too slow.
+     */
     private static final int MAX_CLUSTERS_FOR_INLINE_FORECAST = 2_000;
 
     private final WaveReports reports;
@@ -53,11 +56,12 @@ public class ForecastService {
     }
 
     /**
-     * The forecast of the program's end.
+     * The forecast for the end of the fleet's migration.
      *
-     * @param end the program's end at the 50th, 80th and 90th percentile
+     * @param end that end at the 50th, 80th and 90th percentile
      * @param waves the same percentiles for each wave
-     * @param criticalChain the clusters that wait for each other until the end, assuming expected step durations
+     * @param criticalChain the sequence of clusters that wait for each other and so determine the end, assuming
+     *     expected step durations
      * @param runs the number of simulations
      * @param unfinished the number of simulations in which some cluster never finished
      * @param left the clusters that would never finish, with what blocks them
@@ -103,14 +107,20 @@ public class ForecastService {
                 snapshot.expectedSchedule().unfinishedReasons());
     }
 
-    /** Reads the current state, from which this program or an alternative one can be simulated. */
+    /**
+     * Reads the current state of all clusters and waves, as the starting point for simulating the stored migration
+     * schedule or an alternative one.
+     */
     public SimulationStart readSimulationStart() {
         return QuarkusTransaction.requiringNew()
                 .call(() -> new SimulationStart(
                         buildScenario(reports.currentRoster(), RandomnessModel.DEFAULT), rosterCache.listFleet()));
     }
 
-    /** Returns the current roster. It is the same instance until the program or the inventory changes. */
+    /**
+     * Returns the current ordered list of clusters to migrate. It is the same instance until the migration schedule or
+     * the inventory changes.
+     */
     ProgramRoster currentRoster() {
         return QuarkusTransaction.requiringNew().call(reports::currentRoster);
     }

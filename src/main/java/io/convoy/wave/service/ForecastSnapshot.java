@@ -7,7 +7,7 @@ import io.convoy.simulation.run.Scenario;
 import java.time.Instant;
 
 /**
- * The simulation results for a program, starting from its state at one instant.
+ * The simulation results for a fleet's migration, starting from its state at one instant.
  *
  * @param forecast the percentiles from many random simulations
  * @param expectedSchedule the simulation in which every step takes its expected time

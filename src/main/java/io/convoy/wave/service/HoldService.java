@@ -39,7 +39,7 @@ public class HoldService {
         this.clock = clock;
     }
 
-    /** An active hold, with the number of clusters that it covers. */
+    /** An active hold (a pause of migrations), with the number of clusters that it covers. */
     public record ActiveHold(Hold hold, long clusterCount) {}
 
     @Transactional
@@ -82,8 +82,8 @@ public class HoldService {
     }
 
     /**
-     * Sets a hold. A scope without clusters is rejected unless {@code allowEmpty} is set, because the operator would
-     * wrongly believe that something is held.
+     * Sets a hold, which pauses the migration of the clusters in a scope. A scope that matches no cluster is rejected
+     * unless {@code allowEmpty} is set, because the operator would wrongly believe that something is paused.
      */
     @Transactional
     public ActiveHold setHold(
@@ -99,8 +99,8 @@ public class HoldService {
                     List.of());
         }
         ProgramRoster roster = rosterCache.current();
-        // Avoid loading the fleet if possible. That is slow for a large one, and operators hold hundreds of clusters in
-        // a row.
+        // If the scope names one cluster that is in a wave, skip loading the whole inventory. That is slow for a large
+        // fleet, and operators pause hundreds of clusters in a row.
         boolean isMember = scope.cluster().flatMap(roster::findMember).isPresent();
         List<SchedulingSubject> fleet = isMember ? List.of() : rosterCache.listFleet();
         long clusterCount = scope.countCoveredClusters(roster, fleet);

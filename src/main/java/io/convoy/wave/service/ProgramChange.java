@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A request to replace the stored program.
+ * A request to replace the stored program, which is the schedule of the fleet's migration.
  *
- * @param baseVersion the version on which the change is based, 0 for the first program; empty to skip the check
+ * @param baseVersion the stored version on which the change is based, or 0 if none was stored yet; empty to skip the
+ *     check for concurrent changes
  * @param allowEmpty whether selectors that match no cluster are accepted
  * @param comment the reason for the change, which is shown in the version history; may be empty
  */
@@ -22,7 +23,10 @@ public record ProgramChange(Program program, Optional<Long> baseVersion, boolean
         }
     }
 
-    /** Creates a change without version or selector checks, for a program that was just derived from the stored one. */
+    /**
+     * Creates a change that skips the checks for concurrent modification and for selectors that match no cluster. Use
+     * it for a schedule that was just derived from the stored one.
+     */
     static ProgramChange unconditional(Program program) {
         return new ProgramChange(program, Optional.empty(), true, "");
     }

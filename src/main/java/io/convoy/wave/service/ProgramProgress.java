@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reports the program's progress: a summary of each wave, the usage of each limit, and a cluster's current window. */
+/**
+ * Reports the progress of the fleet's migration: a summary of each wave, the usage of each concurrency limit, and
+ * whether a cluster's maintenance window is open.
+ */
 @ApplicationScoped
 public class ProgramProgress {
 
@@ -71,7 +74,10 @@ public class ProgramProgress {
         return LimitUse.of(roster, reports.readSituation(roster));
     }
 
-    /** Returns the state of a cluster's windows. A cluster that is in no wave is always open. */
+    /**
+     * Returns whether a cluster's maintenance windows and change freezes allow work now, and when that next changes.
+     * Work is always allowed on a cluster that is in no wave.
+     */
     @Transactional
     public WorkWindow currentWindow(ClusterName cluster) {
         return reports.currentRoster()

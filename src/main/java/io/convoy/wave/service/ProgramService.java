@@ -28,7 +28,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Reads, validates and changes the program on behalf of operators. */
+/**
+ * Reads, validates and changes the program, which is the schedule of the fleet's migration with its waves, limits and
+ * windows, on behalf of operators.
+ */
 @ApplicationScoped
 public class ProgramService {
 
@@ -47,9 +50,9 @@ public class ProgramService {
     }
 
     /**
-     * The current program with its version.
+     * The current migration schedule with its version.
      *
-     * @param version increases with every change; 0 before the first
+     * @param version increases with every change; 0 if no schedule was stored yet
      */
     public record VersionedProgram(long version, Program program) {}
 
@@ -66,9 +69,9 @@ public class ProgramService {
     }
 
     /**
-     * Replaces the program. The new one applies immediately to everything that starts from now on. The change is
-     * rejected if the program was changed concurrently, if dependencies form a cycle, or if a selector matches no
-     * cluster and that is not allowed.
+     * Replaces the stored migration schedule. The new one applies immediately to everything that starts from now on.
+     * The change is rejected if the schedule was changed concurrently, if dependencies form a cycle, or if a selector
+     * matches no cluster and {@code allowEmpty} is not set.
      */
     @Transactional
     public VersionedProgram replaceProgram(ProgramChange change, Actor actor) {
@@ -87,7 +90,10 @@ public class ProgramService {
         return new VersionedProgram(store.readVersion(), program);
     }
 
-    /** Throws if the program could not replace the stored one. Nothing is stored. */
+    /**
+     * Validates a proposed migration schedule without storing it. This throws if it has invalid webhook subscriptions,
+     * omits a cluster that is migrating, or has a dependency cycle.
+     */
     @Transactional
     public void validateProgram(Program program) {
         ProgramSubscriptions.validateHooks(program);
@@ -109,7 +115,10 @@ public class ProgramService {
         }
     }
 
-    /** Rejects a program that omits a cluster with an active run, because that run must count against the limits. */
+    /**
+     * Rejects a migration schedule whose waves omit a cluster with an active run, because that run would no longer
+     * count towards the concurrency limits.
+     */
     private void requireActiveClustersIncluded(ProgramRoster roster) {
         List<ClusterName> droppedClusters = runs.listActive().stream()
                 .map(Run::cluster)
@@ -122,9 +131,10 @@ public class ProgramService {
     }
 
     /**
-     * Imports the events of a calendar into the program.
+     * Imports the events of an iCalendar file into the migration schedule.
      *
-     * @param asWindow true to import the events as a window, false to import them as change freezes
+     * @param asWindow true to import the events as a maintenance window, in which work is allowed; false to import them
+     *     as change freezes, in which it is not
      */
     @Transactional
     public VersionedProgram importCalendar(CalendarImport request, boolean asWindow, Actor actor) {
@@ -136,7 +146,8 @@ public class ProgramService {
         if (!request.allowEmpty()) {
             request.selector().ifPresent(this::requireMatchingCluster);
         }
-        // The rest of the program was accepted before, so its selectors are not checked again.
+        // Skip the check for selectors that match no cluster. The calendar's own selector was handled above, and the
+        // rest of the schedule was accepted earlier.
         return replaceProgram(ProgramChange.unconditional(after), actor);
     }
 
@@ -163,17 +174,19 @@ public class ProgramService {
         if (listCalendars().stream().noneMatch(calendar -> calendar.name().equals(name))) {
             throw Refusal.notFound("There is no calendar '" + name + "': ./convoy calendar list shows them");
         }
-        // The rest of the program was accepted before, so its selectors are not checked again.
+        // Skip the check for selectors that match no cluster, because everything that remains in the schedule was
+        // accepted earlier.
         replaceProgram(ProgramChange.unconditional(store.readProgram().withoutCalendar(name)), actor);
     }
 
     /**
-     * A request to import a calendar.
+     * A request to import an iCalendar file into the migration schedule.
      *
      * @param text the iCalendar document
-     * @param name the name of the resulting window or freezes
+     * @param name the name of the resulting maintenance window or change freezes
      * @param selector the clusters to which it applies; empty for all
      * @param zone the time zone for times that have none
+     * @param allowEmpty whether a selector that matches no cluster is accepted
      */
     public record CalendarImport(
             String text, String name, Optional<Selector> selector, ZoneId zone, boolean allowEmpty) {}

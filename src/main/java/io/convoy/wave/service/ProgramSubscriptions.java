@@ -12,7 +12,10 @@ import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Provides the webhook subscriptions in the program's {@code hooks} section. */
+/**
+ * Provides the webhook subscriptions that are defined in the {@code hooks} section of the program (the schedule of the
+ * fleet's migration).
+ */
 @ApplicationScoped
 class ProgramSubscriptions implements SubscriptionSource {
 

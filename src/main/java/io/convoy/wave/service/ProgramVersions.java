@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** Reads the program's version history from the audit log. */
+/** Reads the version history of the program (the schedule of the fleet's migration) from the audit log. */
 @ApplicationScoped
 public class ProgramVersions {
 

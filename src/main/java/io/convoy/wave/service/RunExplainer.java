@@ -29,8 +29,8 @@ final class RunExplainer {
     /**
      * Explains a cluster's latest run.
      *
-     * @param step the current step; empty if the plan is unreadable or the run has ended
-     * @param withholdReason what withholds that step, such as a hold or a closed window
+     * @param step the current step; empty if the stored plan cannot be parsed or the run has ended
+     * @param withholdReason why that step must wait, such as an operator's hold or a closed maintenance window
      */
     static Explanation explain(Run run, Optional<StepReport> step, Optional<WithholdReason> withholdReason) {
         RunExplainer explainer = new RunExplainer(run);
@@ -87,7 +87,8 @@ final class RunExplainer {
         Optional<Step> currentStep =
                 step.flatMap(stepReport -> run.state().currentDirection().selectStep(stepReport.planned()));
         if (currentStep.filter(Step::waitsForOperator).isPresent()) {
-            // The command refuses to pass the point of no return unless the step is named.
+            // Include the step id in the suggested command, because "convoy answer" confirms the point of no return
+            // only if that step is named explicitly.
             String stepArgument = currentStep.get() instanceof GeneralStep.PointOfNoReturn
                     ? " " + step.orElseThrow().planned().id()
                     : "";

@@ -9,10 +9,7 @@ import io.convoy.simulation.run.Simulator;
 import java.time.Duration;
 import java.util.List;
 
-/**
- * The current state of a program's clusters, from which this program or another one for the same fleet can be
- * simulated.
- */
+/** The current state of a fleet's migration, from which the stored schedule or an alternative one can be simulated. */
 public record SimulationStart(Scenario scenario, List<SchedulingSubject> fleet) {
 
     private static final int MAX_SIMULATIONS = 200;
@@ -25,12 +22,15 @@ public record SimulationStart(Scenario scenario, List<SchedulingSubject> fleet) 
         return scenario.roster().program();
     }
 
-    /** Returns the same cluster states under another program. */
+    /** Returns a starting point with the same cluster states but another migration schedule. */
     public SimulationStart withProgram(Program otherProgram) {
         return new SimulationStart(scenario.withRoster(ProgramRoster.of(otherProgram, fleet)), fleet);
     }
 
-    /** Returns how many simulations fit into a budget for the total number of simulated clusters. */
+    /**
+     * Returns how many simulations to run so that their number times the number of clusters stays within {@code
+     * clusterBudget}. The result is at least 1 and at most {@code MAX_SIMULATIONS}.
+     */
     public int simulationCountFor(int clusterBudget) {
         return Math.max(
                 1,

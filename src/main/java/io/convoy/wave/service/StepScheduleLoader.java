@@ -45,7 +45,7 @@ class StepScheduleLoader {
                 steps.stream().map(StepScheduleLoader::toSimulatedStep).toList());
     }
 
-    /** Returns the schedule of each cluster, in roster order. */
+    /** Returns the steps to simulate for each cluster, indexed like {@code roster.members()}. */
     List<StepSchedule> loadSchedules(ProgramRoster roster, ProgramSituation situation) {
         Map<ClusterName, Run> latestRuns = runs.latestByCluster();
         Map<ClusterName, StepSchedule> approved = approvedSchedules.schedulesByCluster();
@@ -63,8 +63,8 @@ class StepScheduleLoader {
     }
 
     /**
-     * Returns the run's schedule at its current position, or empty if the run is not at a step or its plan is
-     * unreadable.
+     * Returns the run's steps for a simulation, positioned at the step that the run has reached. The result is empty if
+     * the run is not at a step or its stored plan cannot be parsed.
      */
     private Optional<StepSchedule> scheduleOfActiveRun(Run run, Instant now) {
         List<RunReport.StepReport> steps = runs.listSteps(run);

@@ -6,10 +6,10 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The current state of a cluster's windows and change freezes.
+ * Whether a cluster's maintenance windows and change freezes currently allow work on it.
  *
  * @param open whether disruptive steps may start now
- * @param changes when the window next closes or opens; empty if it never does
+ * @param changes when {@code open} next changes; empty if it never does
  */
 public record WorkWindow(boolean open, Optional<Instant> changes) {
 

@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code hold}. */
+/** A row of the {@code hold} table, which stores a pause of the migration of the clusters in one scope. */
 @Entity
 @Table(name = "hold")
 class HoldRow {

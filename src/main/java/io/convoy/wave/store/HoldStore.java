@@ -12,8 +12,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
 /**
- * Stores holds in PostgreSQL. Methods join the caller's transaction, and no step can start while a change to the holds
- * is uncommitted.
+ * Stores holds, which pause the migration of selected clusters, in PostgreSQL. Methods join the caller's transaction.
+ * Changing a hold takes a lock that keeps any step from starting until that transaction ends.
  */
 @ApplicationScoped
 public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, UnreadableRowSource {

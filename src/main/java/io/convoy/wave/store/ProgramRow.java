@@ -6,7 +6,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/** The single row of the {@code program} table. */
+/** The single row of the {@code program} table, which stores the schedule of the fleet's migration as JSON. */
 @Entity
 @Table(name = "program")
 class ProgramRow {

@@ -22,8 +22,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Stores the program, the states of its waves and the skip decisions in PostgreSQL. Methods join the caller's
- * transaction, and writes trigger an admission cycle on commit.
+ * Stores in PostgreSQL the program (the schedule of the fleet's migration), the states of its waves, and operators'
+ * decisions to skip or retry clusters. Methods join the caller's transaction. When a write commits, Convoy checks
+ * immediately which clusters may start.
  */
 @ApplicationScoped
 public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>, UnreadableRowSource {
@@ -39,9 +40,9 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
     }
 
     /**
-     * The program and its version, queried afresh regardless of what the transaction has read before.
+     * The stored migration schedule and its version, read from the database rather than from Hibernate's session cache.
      *
-     * @param version increases with every change; 0 before the first
+     * @param version increases with every change; 0 if no schedule was stored yet
      */
     public record StoredProgramVersion(long version, Program program) {}
 
@@ -68,7 +69,10 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
                 .orElse(0L);
     }
 
-    /** Prevents other transactions from admitting clusters or changing the program until this transaction ends. */
+    /**
+     * Prevents other transactions from starting clusters or changing the migration schedule until this transaction
+     * ends.
+     */
     public void lockProgram() {
         if (findById(ProgramRow.SINGLETON_ID, LockModeType.PESSIMISTIC_WRITE) == null) {
             // There is no row to lock yet. This table lock allows reads but stops others from inserting the first row.
@@ -78,7 +82,10 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
         }
     }
 
-    /** Like {@link #lockProgram}, but also blocks new holds, so that no run starts under a hold that is being set. */
+    /**
+     * Takes the same lock as {@link #lockProgram}, and also blocks changes to holds (pauses of clusters), so that no
+     * run starts while its cluster is concurrently being put on hold.
+     */
     public void lockForAdmission() {
         lockProgram();
         admissionLocks.lockRulesForRead();
@@ -105,7 +112,10 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
         return statuses;
     }
 
-    /** Reads the wave rows. A wave whose row is unreadable counts as not started, so it admits nothing. */
+    /**
+     * Reads the stored state of each wave. A wave whose row cannot be parsed counts as not started, so none of its
+     * clusters starts.
+     */
     private PartialReadResult<Map.Entry<String, WaveControlState>> readWaveRows() {
         return PartialReadResult.readRows(
                 "wave",
@@ -114,7 +124,10 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
                 row -> Map.entry(row.name, row.toStatus()));
     }
 
-    /** Returns the unreadable parts of the program, the wave states and the skip decisions. */
+    /**
+     * Lists the stored data that cannot be parsed: parts of the migration schedule, wave states, and decisions to skip
+     * or retry clusters.
+     */
     @Override
     public List<Unreadable> findUnreadableRows() {
         Stream<Unreadable> programProblems = getEntityManager()

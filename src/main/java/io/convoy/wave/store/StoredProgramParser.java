@@ -12,8 +12,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Parses the stored program. If it is unreadable, the last readable version from the audit log is used instead. If
- * there is none, the program is empty, so nothing starts and active runs continue.
+ * Parses the stored program, which is the schedule of the fleet's migration. If it cannot be parsed, the newest
+ * parsable version from the audit log is used instead. If there is none, an empty schedule is used, so no cluster
+ * starts but active runs continue.
  */
 @ApplicationScoped
 class StoredProgramParser {
@@ -77,7 +78,10 @@ class StoredProgramParser {
         return audit.listEntries(afterSequence, AuditLog.MAX_PAGE_SIZE, Optional.of("program"));
     }
 
-    /** Returns the program in an audit entry, or empty if the entry has none or it is unreadable. */
+    /**
+     * Returns the migration schedule that an audit entry recorded, or empty if the entry contains none or it cannot be
+     * parsed.
+     */
     private static Optional<Program> findProgramIn(AuditEntry entry) {
         try {
             String document =

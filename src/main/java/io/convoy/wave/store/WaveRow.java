@@ -34,7 +34,10 @@ class WaveRow {
     @Column(name = "changed_by")
     String changedBy;
 
-    /** The clusters for which the wave was started, separated by spaces. Null means all of its current clusters. */
+    /**
+     * The clusters that the wave contained when it was started, separated by spaces. Only these may start. Null means
+     * that any cluster in the wave may.
+     */
     @Column
     @Nullable
     String members;

@@ -1,6 +1,6 @@
 /**
- * Stores the program, holds and operators' decisions about waves and clusters in PostgreSQL. Start with {@link
- * ProgramStore} and {@link HoldStore}.
+ * Stores in PostgreSQL the schedule of the fleet's migration, holds (pauses), and operators' decisions about waves and
+ * clusters. Start with {@link ProgramStore} and {@link HoldStore}.
  */
 @NullMarked
 package io.convoy.wave.store;

@@ -15,15 +15,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * An event in the program's calendar.
+ * An event in the calendar of the fleet's migration.
  *
- * @param cluster the cluster that the event concerns; empty for windows, freezes and holds on several clusters
+ * @param cluster the cluster that the event concerns; empty for maintenance windows, change freezes and pauses of
+ *     several clusters
  * @param select the clusters to which a window or freeze applies; empty for all
  */
 public record CalendarEntry(
         Kind kind, String name, Optional<ClusterName> cluster, Optional<String> select, Span span, String detail) {
 
-    /** The kind of event. All cluster events except {@code MOVED} are forecasts. */
+    /**
+     * The kind of calendar event. {@code START}, {@code CUTOVER}, {@code NO_RETURN} and {@code END} are forecasts for
+     * one cluster, whereas {@code MOVED} is the actual end of its migration.
+     */
     public enum Kind {
         FREEZE("Freeze"),
         HOLD("Hold"),

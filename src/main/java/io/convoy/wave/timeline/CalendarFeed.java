@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Renders calendar entries as an iCalendar feed (RFC 5545). A cluster's event keeps its UID when its time changes. */
-@SuppressWarnings("JavaUtilDate") // The API of biweekly takes java.util.Date.
+@SuppressWarnings("JavaUtilDate") // The biweekly iCalendar library takes java.util.Date.
 public final class CalendarFeed {
 
     private static final DateTimeFormatter TIME_FORMAT =
@@ -52,7 +52,10 @@ public final class CalendarFeed {
         return event;
     }
 
-    /** Replaces control characters, which iCalendar forbids and biweekly passes through. The library escapes line feeds. */
+    /**
+     * Replaces control characters with spaces, because iCalendar forbids them and the biweekly library does not remove
+     * them. Line breaks are kept as line feeds, which the library escapes.
+     */
     private static String sanitize(String text) {
         return text.replaceAll("\\R", "\n").replaceAll("[\\p{Cntrl}&&[^\\n]]", " ");
     }

@@ -12,12 +12,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The past and forecast schedule of the program.
+ * The past and forecast schedule of the fleet's migration.
  *
  * @param now when the clusters' states were read
  * @param forecastAt when the expected times were simulated; empty while the simulation is running
- * @param end when the program is expected to end
- * @param windows the change windows within the requested time range
+ * @param end when the whole migration is expected to end
+ * @param windows the maintenance windows within the requested time range
  * @param freezes the change freezes
  */
 public record Timeline(
@@ -35,7 +35,7 @@ public record Timeline(
         MOVING,
         NEEDS_ATTENTION,
         EXPECTED,
-        /** The cluster would never migrate under the current program. */
+        /** The forecast shows that the cluster would never migrate under the current scheduling rules. */
         NEVER,
         ROLLED_BACK,
         SKIPPED;
@@ -90,10 +90,10 @@ public record Timeline(
      * One cluster on the timeline.
      *
      * @param start when it started or is expected to start
-     * @param cutover when its clients are expected to move to the target; empty once they have
+     * @param cutover when its clients are expected to move to the new nodes; empty once they have
      * @param noReturn when it is expected to pass its point of no return
-     * @param critical whether it is on the critical chain
-     * @param held whether a hold applies to it
+     * @param critical whether it is in the sequence of clusters that determines when the fleet's migration ends
+     * @param held whether it is paused by a hold
      * @param waitsFor why it has not started; empty if it has
      */
     public record Bar(
@@ -108,7 +108,7 @@ public record Timeline(
             Optional<Waits> waitsFor) {}
 
     /**
-     * A window or a change freeze with its time spans.
+     * One row of the timeline for a maintenance window or a change freeze, with the periods in which it applies.
      *
      * @param select the clusters to which it applies; empty for all
      */

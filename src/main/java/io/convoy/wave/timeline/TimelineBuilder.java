@@ -33,10 +33,13 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link Timeline} from a program's stored state and its forecast. */
+/** Builds a {@link Timeline} from the stored state of the fleet's migration and its forecast. */
 final class TimelineBuilder {
 
-    /** Windows are omitted for longer ranges, because a nightly window would produce too many spans. */
+    /**
+     * The longest time range for which the timeline includes maintenance windows. In a longer range, a nightly window
+     * would produce too many entries.
+     */
     private static final Duration MAX_RANGE_FOR_WINDOWS = Duration.ofDays(100);
 
     private final ProgramRoster roster;

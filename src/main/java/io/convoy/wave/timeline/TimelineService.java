@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Provides the timeline of the stored program. */
+/** Provides the timeline of the fleet's migration, with past and forecast times. */
 @ApplicationScoped
 public class TimelineService {
 
@@ -34,8 +34,8 @@ public class TimelineService {
     }
 
     /**
-     * Returns the program's expected end according to the latest forecast. It is unknown until the current program has
-     * a forecast.
+     * Returns the expected end of the fleet's migration according to the latest forecast. The result is {@code
+     * Outcome.UNKNOWN} if no forecast exists yet for the current schedule.
      *
      * @param timeout how long to wait for a forecast
      */
@@ -57,7 +57,7 @@ public class TimelineService {
     /**
      * Returns the current timeline.
      *
-     * @param range the time range for which windows are computed
+     * @param range the time range for which maintenance windows are computed
      * @param timeout how long to wait for a forecast if none is cached
      */
     public Timeline currentTimeline(Span range, Duration timeout) {

@@ -9,7 +9,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 
-/** Records the program's expected end and limit usage every ten minutes, even if no page is open. */
+/**
+ * Records the expected end of the fleet's migration and the usage of the concurrency limits every ten minutes, even if
+ * no console page is open.
+ */
 @ApplicationScoped
 class TrendMonitor {
 
@@ -40,7 +43,8 @@ class TrendMonitor {
             delayed = "10m",
             concurrentExecution = ConcurrentExecution.SKIP)
     void recordSample() {
-        // Skip an empty program. It ends immediately, so the first real forecast would appear to be months late.
+        // Record nothing while no cluster is scheduled. The forecast end would be the present, so the first real
+        // forecast would look like a delay of months.
         if (QuarkusTransaction.requiringNew().call(reports::currentRoster).size() > 0) {
             trendStore.recordSample(
                     clock.instant(), timelines.forecastEnd(FORECAST_TIMEOUT).likely(), progress.listLimitUsage());

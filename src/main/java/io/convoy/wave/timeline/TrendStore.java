@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import org.hibernate.Session;
 
-/** Stores hourly samples of the program's expected end and limit usage for the last week. */
+/**
+ * Stores the last week's hourly samples of the expected end of the fleet's migration and of the usage of the
+ * concurrency limits.
+ */
 @ApplicationScoped
 public class TrendStore {
 
@@ -31,11 +34,11 @@ public class TrendStore {
         this.entityManager = entityManager;
     }
 
-    /** The program's median expected end, as forecast in the given hour. */
+    /** The median forecast for the end of the fleet's migration, as made in the given hour. */
     public record EndSample(Instant hour, Instant likely) {}
 
     /**
-     * The highest observed usage of a limit in one hour. Hours without usage have no sample.
+     * The highest observed usage of a concurrency limit in one hour. Hours without usage have no sample.
      *
      * @param most the limit's maximum
      */

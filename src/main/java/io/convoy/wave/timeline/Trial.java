@@ -15,23 +15,24 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The predicted effect of a program change on end times. Nothing is stored.
+ * The predicted effect on end times of a proposed change to the fleet's migration schedule. Nothing is stored.
  *
- * @param changes the diff of the program, with a few lines of context
- * @param end the shift of the program's end
- * @param waves the shift of each wave that is in either program
+ * @param changes the diff of the schedule, with a few lines of context
+ * @param end the shift of the whole migration's end
+ * @param waves the shift of each wave that is in the current or the proposed schedule
  * @param clusters the clusters whose end changes, largest shift first
  * @param never the clusters that would never migrate, each with the reason
  */
 public record Trial(
         List<LineChange> changes, Shift end, List<Shift> waves, List<Shift> clusters, Map<String, String> never) {
 
-    /** Smaller shifts are simulation noise. */
+    /** The smallest change in a cluster's forecast end that is reported. Smaller changes are simulation noise. */
     private static final Duration MIN_SIGNIFICANT_SHIFT = Duration.ofHours(1);
 
     /**
-     * The end of a program, wave or cluster before ({@code now}) and after ({@code then}) the change. An end is unknown
-     * if it never comes or the item is not in that program.
+     * The forecast end of the whole migration, a wave or a cluster, before ({@code now}) and after ({@code then}) a
+     * proposed change to the schedule. An end is unknown if it never comes, or if that version of the schedule lacks
+     * the wave or cluster.
      */
     public record Shift(String name, Outcome now, Outcome then) {
 
@@ -97,7 +98,8 @@ public record Trial(
     }
 
     /**
-     * Returns the number of clusters whose end is later or not comparable, for example because they would never end.
+     * Returns the number of affected clusters that do not finish sooner under the proposed change. They finish later,
+     * or have a known end only before or only after the change.
      */
     public long later() {
         return clusters.size() - sooner();

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
-/** Simulates alternative programs to predict the effect of a change. */
+/** Simulates alternative migration schedules to predict the effect of a change. */
 @ApplicationScoped
 public class WhatIfService {
 
@@ -27,7 +27,10 @@ public class WhatIfService {
         this.programs = programs;
     }
 
-    /** Compares a changed program with the stored one. Throws if the result is invalid or a change cannot be parsed. */
+    /**
+     * Applies the changes to {@code program} and predicts how the resulting migration schedule would shift end times
+     * compared with the stored one. Throws if a change cannot be parsed or the resulting schedule is invalid.
+     */
     public Trial evaluate(Program program, List<String> changes) {
         Program proposed = applyChanges(program, changes);
         programs.validateProgram(proposed);
@@ -48,7 +51,10 @@ public class WhatIfService {
         return result;
     }
 
-    /** Returns the cost of each limit and rule of the stored program, most expensive first. */
+    /**
+     * Returns how much time each concurrency limit and other scheduling rule adds to the fleet's migration, largest
+     * first.
+     */
     public List<LimitCost> estimateRuleCosts() {
         return runExclusively(() -> {
             SimulationStart start = forecasts.readSimulationStart();

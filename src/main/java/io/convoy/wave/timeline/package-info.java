@@ -1,6 +1,6 @@
 /**
- * The program's timeline: past, current and forecast migrations, and what-if analyses. Start with {@link
- * TimelineService} and {@link WhatIfService}.
+ * The timeline of the fleet's migration: past, current and forecast cluster migrations, and what-if analyses. Start
+ * with {@link TimelineService} and {@link WhatIfService}.
  */
 @NullMarked
 package io.convoy.wave.timeline;

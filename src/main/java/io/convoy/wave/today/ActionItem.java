@@ -32,7 +32,7 @@ public record ActionItem(
 
     /** The kind of action that is needed. */
     public enum Kind {
-        /** A run waits for an answer to a gate. */
+        /** A run waits for an operator to answer a step's question. */
         ANSWER,
         /** A run waits for the operator to start, stop, reconfigure or delete nodes. */
         ACT,
@@ -46,9 +46,12 @@ public record ActionItem(
         PLAN,
         /** A wave needs to be started or resumed. */
         WAVE,
-        /** A hold without an end time is active. */
+        /** A hold (a pause of migrations) has no end time, so it lasts until an operator releases it. */
         HOLD,
-        /** Some clusters can never start under the current program. */
+        /**
+         * Some clusters can never start unless an operator changes the migration schedule, for example by raising a
+         * limit.
+         */
         PROGRAM,
         /** Events cannot be delivered to a webhook. */
         WEBHOOK

@@ -52,9 +52,9 @@ public class ActionItemService {
     }
 
     /**
-     * The open action items, with the cluster counts.
+     * The open action items, with the number of clusters in each migration state.
      *
-     * @param items ordered by how much they block, most first
+     * @param items ordered by the number of clusters that wait for each item, highest first
      */
     public record ActionItemList(Standings clusterCounts, List<ActionItem> items) {
         public ActionItemList {

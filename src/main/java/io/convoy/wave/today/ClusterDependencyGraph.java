@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The graph of which clusters must wait for which, because of dependencies, the order of waves, or a wave's pilots.
+ * The graph of which clusters must wait for which. A cluster may wait because of an explicit dependency, for an earlier
+ * wave, or for its wave's pilots, which are the clusters that migrate first.
  *
- * <p>It has one node per cluster and two per wave: "its pilots are migrated" and "it has ended".
+ * <p>The graph has one vertex per cluster and two per wave, which stand for "the wave's pilots have migrated" and "the
+ * wave has ended".
  */
 final class ClusterDependencyGraph {
 
@@ -62,7 +64,10 @@ final class ClusterDependencyGraph {
         return pilotsDoneNode(wave) + 1;
     }
 
-    /** Returns the work that waits for these clusters, including the clusters themselves if they have not started. */
+    /**
+     * Returns the number of unstarted clusters that directly or indirectly wait for the given clusters, and the
+     * duration of their longest chain of migrations. The given clusters are included if they have not started.
+     */
     BlockedWork computeBlockedWork(Collection<ProgramMember> members) {
         BitSet visited = new BitSet();
         Deque<Integer> queue = new ArrayDeque<>();

@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Creates the action items for clusters that cannot start until an operator changes a hold, a wave or the program.
- * Clusters with the same withhold reason share one item.
+ * Creates the action items for clusters that cannot start until an operator releases a hold, starts or resumes a wave,
+ * or changes the migration schedule. Clusters that wait for the same reason share one item.
  */
 final class ProgramActionItems {
 
     /**
-     * The templates by kind of withhold reason, or by wave state. Reasons that end by themselves or are reported
-     * elsewhere are not listed.
+     * The action item templates, keyed by the kind of reason for which a cluster waits or, if its wave is not running,
+     * by the wave's state. Reasons that end by themselves or that other classes report have no template.
      */
     private static final Map<String, ItemTemplate> TEMPLATES = Map.of(
             "HELD", new ItemTemplate(Kind.HOLD, "Release the hold, or give it an end", "get holds"),
@@ -72,8 +72,8 @@ final class ProgramActionItems {
     }
 
     /**
-     * Returns whether the wave's predecessors have ended. The operator is not asked to start a wave that would only
-     * wait.
+     * Returns whether all waves that precede this one have ended. Until then, no action item is created for its
+     * clusters, because they would have to wait anyway.
      */
     private boolean havePrecedingWavesEnded(Wave wave) {
         return wave.after().isEmpty()

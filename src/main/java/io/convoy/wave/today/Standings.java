@@ -5,11 +5,11 @@ import io.convoy.program.decide.Phase;
 import java.util.Collection;
 
 /**
- * The number of the program's clusters in each state.
+ * The number of scheduled clusters in each migration state.
  *
  * @param moved the migrated clusters
  * @param moving the migrating clusters, excluding those in {@code trouble}
- * @param trouble the migrating clusters that need attention
+ * @param trouble the migrating clusters that cannot continue without an operator
  * @param out the clusters that were rolled back or skipped
  */
 public record Standings(long clusters, long moved, long moving, long trouble, long waiting, long out) {

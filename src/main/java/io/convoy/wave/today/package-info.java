@@ -1,6 +1,6 @@
 /**
- * Determines what needs an operator's action, and what each item blocks. Start with {@link ActionItemService}; the
- * other classes are pure.
+ * Determines what needs an operator's action, and which clusters wait for each such action. Start with {@link
+ * ActionItemService}; the other classes perform no I/O.
  */
 @NullMarked
 package io.convoy.wave.today;
