@@ -72,6 +72,10 @@ final class AuditChainVerifier {
         return findTruncation();
     }
 
+    /**
+     * Returns an error message if a checkpoint was never matched with an entry, which shows that the end of the log is
+     * missing. Checkpoints at sequence 0 describe the empty log and are ignored.
+     */
     private Optional<String> findTruncation() {
         checkpoints.remove(0L);
         return checkpoints.values().stream()

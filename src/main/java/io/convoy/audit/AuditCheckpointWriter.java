@@ -57,6 +57,10 @@ public class AuditCheckpointWriter {
         return CheckpointSigningKey.loadOrCreate(directory.resolve("audit.key"));
     }
 
+    /**
+     * Writes a checkpoint if the log has a new entry other than the record of the last checkpoint. Two entries are
+     * read, because one of them may be that record.
+     */
     @Scheduled(
             every = "{convoy.audit.checkpoint-every:10m}",
             identity = "audit-checkpoint",

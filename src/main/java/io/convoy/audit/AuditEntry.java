@@ -6,6 +6,7 @@ import io.convoy.base.Digest;
  * One entry of the audit log's hash chain.
  *
  * @param sequence the position in the log, starting at 1
+ * @param act which actor did what to which object, and when
  * @param previous the hash of the previous entry; 64 zeros for the first entry
  * @param hash the hash over the sequence number, the action and the previous hash
  */

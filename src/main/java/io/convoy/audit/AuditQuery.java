@@ -30,6 +30,11 @@ public record AuditQuery(
     /** An SQL condition with its bind parameters. */
     record SqlCondition(String sql, List<Object> parameters) {}
 
+    /**
+     * Builds the WHERE condition for {@code audit_entry}. The column {@code actor} holds {@code person} or {@code
+     * person/token}, {@code act} the action's name, and {@code subject} the object of the action, in which a cluster
+     * appears as {@code NAME} or {@code cluster:NAME}.
+     */
     SqlCondition toSqlCondition() {
         List<String> clauses = new ArrayList<>(List.of("true"));
         List<Object> parameters = new ArrayList<>();

@@ -18,6 +18,10 @@ import javax.sql.DataSource;
 /**
  * Reads and writes the audit log's tables in the caller's transaction. It uses plain JDBC, because entries are written
  * after Hibernate has flushed everything else.
+ *
+ * <p>{@code audit_entry} holds the hash chain: {@code act} is the action's dotted name, {@code subject} its object, and
+ * {@code previous} the hash of the preceding entry. The single row of {@code audit_head} holds the sequence number and
+ * hash of the last entry.
  */
 @ApplicationScoped
 class AuditStore {
@@ -65,6 +69,10 @@ class AuditStore {
             limit ?
             """;
 
+    /**
+     * Reads only the start of the JSON details, which can be as large as a document. A summary needs only the comment,
+     * which comes first.
+     */
     private static final String LIST_SUMMARIES = """
             select sequence, at, actor, left(details, 4000)
             from audit_entry

@@ -19,6 +19,10 @@ import java.util.Map;
  * Renders the schedule of a fleet's migration as an SVG Gantt chart that is legible without colour. The bars of
  * migrated clusters are filled and those of migrating ones are striped. Forecast bars are outlined, with a whisker up
  * to their P90 end time. The clusters that determine the overall end date are underlined.
+ *
+ * <p>A <em>wave</em> is a group of clusters that are started together. A <em>lane</em> holds the periods of one
+ * maintenance window, in which migrations may proceed, or of one change freeze, in which they may not. For an end time,
+ * {@code likely} is the P50 and {@code latest} the P90. All sizes and offsets are in pixels.
  */
 public final class GanttChart {
 
@@ -38,6 +42,7 @@ public final class GanttChart {
     private final GanttView view;
     private final TimeAxis axis;
     private final SvgWriter svg = new SvgWriter();
+    /** The top edge of the next row to draw. */
     private int y = HEADER_HEIGHT;
 
     GanttChart(Timeline timeline, GanttView view, Map<ClusterName, List<Segment>> segments) {
@@ -141,7 +146,8 @@ public final class GanttChart {
     }
 
     /**
-     * Draws a label unless it would overlap the next one, and returns the x coordinate of the leftmost label so far.
+     * Draws a label unless it would overlap the next one, and returns the x coordinate of the leftmost label so far. A
+     * character is assumed to be 7 pixels wide.
      */
     private double drawLabelIfItFits(String cssClass, String text, double x, double baseline, double nextLabelX) {
         if (text.isEmpty() || x + text.length() * 7.0 > nextLabelX) {

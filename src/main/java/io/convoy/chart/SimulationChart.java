@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 /**
  * Renders the simulated migration of a fleet as a self-contained SVG file: a {@link GanttChart} whose bars are coloured
  * by activity, and a legend.
+ *
+ * <p>The <em>roster</em> lists the scheduled clusters, each in a <em>wave</em>, a group that is started together. The
+ * <em>soak</em> is the time for which a migrated cluster is observed before the schedule continues.
  */
 public final class SimulationChart {
 
@@ -39,6 +42,10 @@ public final class SimulationChart {
 
     private SimulationChart() {}
 
+    /**
+     * Returns the SVG document. The time axis extends 2 % beyond the last end, and the legend starts to the right of
+     * the title, with about 6 pixels for each character.
+     */
     public static String render(DetailedSimulation simulation) {
         SimulationResult result = simulation.result();
         Span span = new Span(
@@ -84,6 +91,10 @@ public final class SimulationChart {
         return new Timeline(now, Optional.empty(), Outcome.UNKNOWN, waves, List.of(), freezes, List.of());
     }
 
+    /**
+     * Converts a wave's simulated times into bars. A single simulation has no uncertainty, so the P50 and P90 of each
+     * end time are equal.
+     */
     private static Wave toWave(SimulationResult result, String name) {
         List<Bar> bars = result.roster().members().stream()
                 .filter(member -> member.wave().name().equals(name))
@@ -116,6 +127,10 @@ public final class SimulationChart {
         return Stream.concat(soak, steps).toList();
     }
 
+    /**
+     * Maps the name of a simulated step to its entry in the legend. The simulator also uses {@code back} for a
+     * rollback, {@code attention} for a wait for an operator, and an empty name for any other wait.
+     */
     private static String toActivity(String step) {
         return switch (step) {
             case "rebuild", "move-partitions" -> "copy";

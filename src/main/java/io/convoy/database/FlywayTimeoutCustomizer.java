@@ -23,6 +23,7 @@ class FlywayTimeoutCustomizer implements FlywayConfigurationCustomizer, Callback
 
     private int originalTimeoutMillis;
 
+    /** Registers this callback, and makes Flyway retry its lock without limit (-1). */
     @Override
     public void customize(FluentConfiguration configuration) {
         configuration.callbacks(this).lockRetryCount(-1);
@@ -53,6 +54,7 @@ class FlywayTimeoutCustomizer implements FlywayConfigurationCustomizer, Callback
         }
     }
 
+    /** Returns an arbitrary name, which Flyway uses only to order and identify callbacks. */
     @Override
     public String getCallbackName() {
         return "patience";

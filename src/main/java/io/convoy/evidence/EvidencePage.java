@@ -20,9 +20,17 @@ import java.util.stream.Stream;
  */
 public final class EvidencePage {
 
+    /** The Qute template of the complete HTML file around an already rendered body. */
     @CheckedTemplate(basePath = "evidence", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record FileTemplate(String cluster, RawString body) implements TemplateInstance {}
 
+    /**
+     * The Qute template of the report's content.
+     *
+     * @param overriddenSteps the number of steps that an operator has marked as done by hand
+     * @param leftovers what an abandoned run leaves for the operator to handle
+     * @param decisions the plan's approvals, followed by the operators' decisions during the run
+     */
     @CheckedTemplate(basePath = "evidence", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record BodyTemplate(
             Evidence evidence,

@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Builds the evidence report for a cluster's latest run. */
+/**
+ * Builds the evidence report for a cluster's latest run (one execution of its migration plan). The report tells
+ * customers and auditors what the run verified, who approved it and what operators decided along the way.
+ */
 @ApplicationScoped
 public class EvidenceReports {
 
@@ -52,6 +55,7 @@ public class EvidenceReports {
     private final RunService runs;
     private final PlanService plans;
     private final AuditLog audit;
+    /** Stores what a run's steps have recorded, such as measurements and accepted data losses. */
     private final NoteStore noteStore;
 
     EvidenceReports(RunService runs, PlanService plans, AuditLog audit, NoteStore noteStore) {
@@ -123,6 +127,11 @@ public class EvidenceReports {
         return decisions;
     }
 
+    /**
+     * Converts an audit entry into a decision for the report, or returns empty if it belongs to another run. {@code
+     * entry.act()} is the logged event, and its own {@code act()} is the action's name. The detail {@code overruled}
+     * lists the objections of checks that the operator has set aside.
+     */
     private static Optional<OperatorDecision> toDecision(AuditEntry entry, Run run) {
         JsonNode details = parseDetails(entry);
         if (!details.path("run").asText().equals(run.id().toString())) {

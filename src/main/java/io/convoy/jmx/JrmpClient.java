@@ -59,6 +59,10 @@ final class JrmpClient {
         }
     }
 
+    /**
+     * Calls a method of the remote object {@code object} over a new connection, and returns the port and id of the
+     * remote object that the method returns.
+     */
     RemoteReference callForReference(int port, ObjID object, Method method, @Nullable Object argument)
             throws IOException {
         try (Socket socket = sockets.open(port)) {
@@ -121,6 +125,10 @@ final class JrmpClient {
         }
     }
 
+    /**
+     * Reads an RMI response. It skips the codebase annotation that follows each class descriptor, so no class is loaded
+     * from a location that the server names.
+     */
     private static final class MarshalInputStream extends ObjectInputStream {
 
         MarshalInputStream(InputStream in) throws IOException {

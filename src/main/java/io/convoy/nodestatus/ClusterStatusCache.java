@@ -58,6 +58,7 @@ class ClusterStatusCache {
         this.config = config;
     }
 
+    /** Schedules the check for changed statuses, at the interval {@code config.feedEvery()}. */
     void startPolling(@Observes StartupEvent event, ScheduledExecutorService executor) {
         long intervalMillis = config.feedEvery().toMillis();
         ScheduledFuture<?> unused = executor.scheduleWithFixedDelay(
@@ -155,6 +156,11 @@ class ClusterStatusCache {
         }
     }
 
+    /**
+     * Reads the status again if it may be outdated, and otherwise marks it as confirmed.
+     *
+     * @param changeToken a value from the database that changes whenever the cluster's status may have changed
+     */
     private void refreshEntry(ClusterName cluster, StatusCacheEntry entry, String changeToken, long startedAt) {
         if (!entry.hasChangeToken(changeToken)
                 || entry.isOlderThan(config.timeToLive().dividedBy(2))

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class ClusterStatusEvaluator {
 
+    /** The minimum time between updates of a cluster's stored request time, so that most status reads write nothing. */
     private static final Duration REQUEST_TIME_RESOLUTION = Duration.ofSeconds(30);
 
     private final StatusStore store;
@@ -59,6 +60,11 @@ class ClusterStatusEvaluator {
         return evaluateAndVersion(cluster, stored, now);
     }
 
+    /**
+     * Assesses the cluster's availability and whether its schema may change (the verdict), and increments the stored
+     * version if the verdict's digest has changed. If another writer increments it first, the row is read and assessed
+     * again.
+     */
     private ClusterStatus evaluateAndVersion(ClusterName cluster, StatusStore.StoredStatus stored, Instant now) {
         Verdict verdict =
                 Verdict.of(stored.observation(), permissions.permissionFor(cluster), now, config.timeToLive());
@@ -126,6 +132,10 @@ class ClusterStatusEvaluator {
         storeObservation(cluster.name(), ClusterObservation.ofFailure(asOf, reason, merger.mergeFailure(reason)));
     }
 
+    /**
+     * Returns the datacenters that the cluster had before its last migration, or its current ones if it was never
+     * migrated; empty while the inventory names a migration target for it.
+     */
     private List<Datacenter> formerDatacenters(Cluster cluster) {
         return cluster.target().isPresent()
                 ? List.of()

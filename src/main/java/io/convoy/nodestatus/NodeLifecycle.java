@@ -1,6 +1,12 @@
 package io.convoy.nodestatus;
 
-/** The stage of a node's life cycle, from planned to deleted. */
+/**
+ * The stage of a node's life cycle, from planned to deleted.
+ *
+ * <p>{@code PLANNED} nodes exist only in the inventory's migration target. {@code REBUILDING} nodes are receiving their
+ * data. {@code DELETED} nodes have left the cluster. {@code FAILED} nodes could not join or leave it. {@code DEFERRED}
+ * is currently never reported.
+ */
 public enum NodeLifecycle {
     PLANNED,
     PROVISIONING,

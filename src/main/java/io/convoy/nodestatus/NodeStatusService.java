@@ -37,8 +37,8 @@ public class NodeStatusService {
     }
 
     /**
-     * Returns the current status. If the last observation is stale, this first waits a few seconds at most for a new
-     * probe.
+     * Returns the current status. If the last observation is stale, this first waits for a new probe, at most for the
+     * few seconds that {@code config.firstLook()} specifies.
      */
     public ClusterStatus readCurrent(Cluster cluster) {
         if (!evaluator.isFresh(cluster.name())) {

@@ -11,6 +11,8 @@ import java.util.Set;
 /**
  * Periodically starts a probe of every cluster that is being migrated or whose status was recently requested. It does
  * not wait for the probes, so that one slow cluster does not delay the other clusters.
+ *
+ * <p>{@code config.looksAtOnce()} is the maximum number of clusters that are probed at the same time.
  */
 @ApplicationScoped
 class StatusMonitor {

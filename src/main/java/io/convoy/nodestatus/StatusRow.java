@@ -7,7 +7,10 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code cluster_status}. */
+/**
+ * Stores the result of the last probe of one cluster's nodes, so that all Convoy instances report the same status to
+ * API clients.
+ */
 @Entity
 @Table(name = "cluster_status")
 class StatusRow {
@@ -15,9 +18,11 @@ class StatusRow {
     @Id
     String cluster;
 
+    /** The version of the status that clients see, which increases whenever that status changes. */
     @Column
     long version;
 
+    /** When the last stored probe started; null if the cluster was never probed. */
     @Column(name = "as_of")
     @Nullable
     Instant asOf;
@@ -33,6 +38,9 @@ class StatusRow {
     @Column
     String shown;
 
+    /**
+     * Roughly when a client last requested the status; null if none has. A recent request keeps the cluster monitored.
+     */
     @Column(name = "asked_at")
     @Nullable
     Instant askedAt;

@@ -12,7 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Stores cluster observations and their versions in PostgreSQL. Every method joins the caller's transaction. */
+/**
+ * Stores in PostgreSQL each cluster's observation, which is the result of the last probe of its nodes, and the version
+ * of the status that clients see. The column {@code shown} holds the digest (fingerprint) of that status, and {@code
+ * askedAt} the time when a client last requested it. Every method joins the caller's transaction.
+ */
 @ApplicationScoped
 class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
 

@@ -17,6 +17,10 @@ import java.util.function.Function;
  * Checks the preconditions for deleting nodes, whichever provisioner deletes them. The {@link NodeMembershipCheck} must
  * confirm that the cluster no longer uses the nodes. In addition, an operator must have accepted every change to the
  * cluster that its plan does not explain (drift).
+ *
+ * <p>The guard does more than read. Once every check has passed, it withdraws the nodes from their cluster: for Kafka,
+ * it removes them from the quorum's voters and stops the brokers, keeping their disks. A membership check may also
+ * start moving remaining data off the nodes. The guard never deletes a node itself.
  */
 @Singleton
 public class NodeDeletionGuard {
@@ -32,8 +36,9 @@ public class NodeDeletionGuard {
     }
 
     /**
-     * Returns the result that the step must report while its nodes may not be deleted, such as waiting or blocked, or
-     * empty if they may be deleted.
+     * Checks that the cluster no longer uses the step's nodes and has no unaccepted drift, and then withdraws the
+     * nodes, which may stop them. Returns the result that the step must report while its nodes may not be deleted, such
+     * as waiting or blocked, or empty if they may be deleted.
      */
     public Optional<Outcome> checkStep(RetireNodes step, StepContext context) {
         return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, step.nodes()))
@@ -42,8 +47,9 @@ public class NodeDeletionGuard {
     }
 
     /**
-     * Checks the given subset of the step's nodes. Returns the result that the step must report while the cluster still
-     * uses any of them, or empty if it uses none.
+     * Checks the given subset of the step's nodes and, if the cluster no longer uses them, withdraws them, which may
+     * stop them. Drift is not checked. Returns the result that the step must report while any of them may not be
+     * deleted, or empty if all may.
      */
     Optional<Outcome> checkNodes(RetireNodes step, StepContext context, List<PlannedNode> nodes) {
         return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, nodes)

@@ -31,6 +31,8 @@ final class NodeTally {
     /**
      * Returns the result of one poll of the step: done if every node is in the desired state, a retry if any node has
      * failed, and otherwise a wait for the nodes or for an operator.
+     *
+     * @param verb the words that complete the summary "2 of 3 nodes", such as {@code run} or {@code are gone}
      */
     Outcome toOutcome(Class<? extends ProvisionState> desiredState, String verb, Duration pollInterval) {
         String failures = describeFailures();

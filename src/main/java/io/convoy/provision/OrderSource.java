@@ -7,6 +7,9 @@ import java.util.Optional;
 /**
  * Supplies the configuration that a step gives to existing nodes, so that the operator can prepare the files in
  * advance.
+ *
+ * <p>The description of a node with its settings is called an order. Implementations cover the steps that restart nodes
+ * with new settings, and express those settings as a {@code ProvisionNodes} step, which is not executed.
  */
 public interface OrderSource {
 

@@ -27,6 +27,11 @@ class ProvisionNodesHandler implements StatelessHandler<ProvisionNodes> {
         return ProvisionNodes.class;
     }
 
+    /**
+     * Performs one poll. {@code provide} takes a node's description (its order), performs the next action that is
+     * needed for that node to run, and is safe to repeat. {@code askAgain()} is the poll interval, and {@code "run"}
+     * completes the progress text "2 of 3 nodes run".
+     */
     @Override
     public Outcome advance(ProvisionNodes step, StepContext context) {
         Provisioner provisioner = provisioners.provisionerFor(context.cluster());

@@ -4,7 +4,7 @@ import io.convoy.inventory.model.Cluster;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Finds the provisioner of a cluster. */
+/** Finds a cluster's provisioner, which is the operator or external program that creates and deletes its nodes. */
 public final class ProvisionerSelector {
 
     private final Function<Cluster, Provisioner> byCluster;

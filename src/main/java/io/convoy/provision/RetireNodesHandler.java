@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  * node that its {@link NodeMembershipCheck} reports as in use is left untouched. No node is deleted while the cluster
  * has changes that its plan does not explain and no operator has accepted. A node that is deleted by hand counts as
  * gone only when it has stopped and the operator has confirmed the deletion.
+ *
+ * <p>The guard's checks may also remove the nodes from a quorum and stop them, keeping their disks. A {@code NodeOrder}
+ * describes one node to the provisioner, and {@code askAgain()} is the poll interval.
  */
 @Singleton
 class RetireNodesHandler implements StatelessHandler<RetireNodes> {

@@ -118,6 +118,10 @@ public final class DemoCommand implements OptionalCommand {
                 "inventory", k8ssandra ? "demo-k8ssandra.yaml" : bank ? "demo-bank.yaml" : "demo.yaml");
     }
 
+    /**
+     * Returns the inventory names of the clusters to start. {@code --k8ssandra} and {@code --bank} each select a demo
+     * with one cluster of its own.
+     */
     private Set<String> selectClusters() {
         if (k8ssandra && bank) {
             throw new ParameterException(spec.commandLine(), "--k8ssandra and --bank are two demos: choose one");

@@ -23,6 +23,10 @@ import java.util.stream.Stream;
 /**
  * The Cassandra cluster of {@code inventory/demo-bank.yaml}, which has mutual TLS, lightweight transactions, a view, an
  * index and stale replicas.
+ *
+ * <p>The {@code Lab} runs its nodes as local processes. A layout gives a datacenter's name, the first three octets of
+ * its loopback addresses and its node count; {@code orders()} returns the specifications from which its nodes are
+ * created.
  */
 public final class BankDemoCluster implements DemoCluster {
 
@@ -70,6 +74,10 @@ public final class BankDemoCluster implements DemoCluster {
         return inventory.replace("/etc/convoy/bank.p12", key.keyStoreFile().toString());
     }
 
+    /**
+     * Creates the TLS key and starts the old nodes. The machine image holds the default settings of every node that is
+     * created later, here the secrets for TLS.
+     */
     @Override
     public void start() {
         key.generate(Stream.concat(SOURCE_LAYOUT.addresses().stream(), TARGET_LAYOUT.addresses().stream())
@@ -82,6 +90,10 @@ public final class BankDemoCluster implements DemoCluster {
         LabAccounts.createRoles(operatorClientConfig());
     }
 
+    /**
+     * Fills the keyspace {@code statements}, which has three replicas, and creates the tables that the bank's clients
+     * use.
+     */
     @Override
     public void loadData(ByteSize dataSize) {
         DataLoader.load(

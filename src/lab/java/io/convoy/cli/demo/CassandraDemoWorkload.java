@@ -34,6 +34,10 @@ final class CassandraDemoWorkload implements DemoWorkload {
     /** The time between table drops. It is long, because each drop makes every node flush every table. */
     private static final Duration DROP_INTERVAL = Duration.ofSeconds(12);
 
+    /**
+     * The application. It writes numbered rows and reads them back, and reports at the end whether every acknowledged
+     * row still exists.
+     */
     private final CassandraWitness witness;
     private final TableDropper dropper;
     private final CqlClientConfig sourceConfig;

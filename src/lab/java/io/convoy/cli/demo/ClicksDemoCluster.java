@@ -14,12 +14,20 @@ import java.util.Map;
 /**
  * The Kafka cluster {@code clicks} of {@code inventory/demo.yaml}. Its three brokers share a ZooKeeper ensemble with
  * another cluster, {@code views}, which is not migrated.
+ *
+ * <p>The {@code Lab} runs the servers as local processes. A layout gives their cluster, their datacenter, the first
+ * three octets of their loopback addresses and their number; {@code orders()} returns the specifications from which
+ * they are created.
  */
 public final class ClicksDemoCluster implements DemoCluster {
 
     public static final ClusterName CLUSTER = new ClusterName("clicks");
 
     private static final int BROKER_COUNT = 3;
+    /**
+     * The partition count of the topics of the witnesses, the demo's clients that write numbered records and check that
+     * none is lost.
+     */
     private static final int WITNESS_PARTITIONS = 6;
     private static final ZooKeeperLayout ENSEMBLE =
             new ZooKeeperLayout(new ClusterName("shared"), "zk_old", "127.31.9", 1);
@@ -58,7 +66,17 @@ public final class ClicksDemoCluster implements DemoCluster {
         lab.defineKafkaCluster(VIEWS_LAYOUT.cluster(), VIEWS_LAYOUT.orders()).start();
     }
 
-    /** Creates topics of several kinds and loads records into them. */
+    /**
+     * Creates topics of several kinds and loads records into them.
+     *
+     * <ul>
+     * <li>Two {@code history} topics of three partitions each hold the data. Every broker has a replica, so the size is
+     * divided by the broker count.
+     * <li>{@code two-zones} and {@code compacted} are empty and have three partitions, with two and three replicas
+     * respectively.
+     * <li>The other cluster gets two small {@code seen} topics of one partition each.
+     * </ul>
+     */
     @Override
     public void loadData(ByteSize dataSize) {
         String servers = SOURCE_LAYOUT.bootstrapServers();

@@ -13,6 +13,8 @@ import java.util.Optional;
  *
  * @param software the server software, such as Cassandra, for messages
  * @param lostWrites the number of acknowledged rows or records that are missing, duplicated or out of order
+ * @param phases the requests, errors and latency that the demo's test client (the witness) measured in each phase, in
+ *     chronological order
  */
 record ClientImpact(String software, long lostWrites, List<WitnessReport.Phase> phases) {
 

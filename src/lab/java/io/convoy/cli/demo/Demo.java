@@ -23,6 +23,10 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Runs the demo: it starts real clusters and a Convoy server, migrates the clusters under client load, and verifies
  * that nothing was lost.
+ *
+ * <p>The {@code Lab} runs the Cassandra and Kafka servers as local processes, and the {@code Narrator} prints the
+ * progress. The <em>program</em> is the migration schedule, and a <em>hold</em> is a pause of it, which the demo shows
+ * once.
  */
 public final class Demo {
 

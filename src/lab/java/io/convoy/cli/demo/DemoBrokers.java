@@ -15,7 +15,10 @@ import java.util.stream.IntStream;
  */
 record DemoBrokers(KafkaLayout source, KafkaLayout target) {
 
-    /** Creates the topics to which the demo's clients write. */
+    /**
+     * Creates the topics of the witnesses, the demo's clients that write numbered records and check that none is lost.
+     * One of them uses transactions.
+     */
     void createWitnessTopics(int partitions) {
         KafkaWitness.createTopic(source.bootstrapServers(), partitions);
         TransactionWitness.createTopic(source.bootstrapServers(), partitions);

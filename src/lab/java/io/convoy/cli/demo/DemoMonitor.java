@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Polls the demo's runs until all have ended, or until one needs an operator's action that the demo does not perform.
+ * Polls the demo's runs until all have ended, or until one needs an operator's action that the demo does not perform. A
+ * run is the migration of one cluster. Its <em>driver</em> answers the steps that wait for a person.
  */
 final class DemoMonitor {
 
@@ -19,7 +20,12 @@ final class DemoMonitor {
     private static final String INITIAL_STATUS = "The program begins";
 
     private final Narrator narrator;
+    /** Pauses all runs once, midway, to demonstrate that feature. */
     private final DemoHold hold;
+    /**
+     * The demo's migration schedule. Its concurrency limit applies to the real clusters, which are in the tier {@code
+     * gold}.
+     */
     private final DemoProgram program;
     private volatile String status = INITIAL_STATUS;
 

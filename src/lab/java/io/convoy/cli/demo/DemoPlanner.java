@@ -25,6 +25,10 @@ final class DemoPlanner {
         this.narrator = narrator;
     }
 
+    /**
+     * Plans the cluster's migration, writes the plan as a YAML and a Markdown file, prints the path of the latter, and
+     * approves the plan. Returns the plan revision as the API sent it.
+     */
     JsonNode planAndApprove(String cluster) throws IOException {
         client.post("/clusters/" + cluster + "/plans", Map.of());
         JsonNode latestRevision = client.get("/clusters/" + cluster + "/plans/latest");

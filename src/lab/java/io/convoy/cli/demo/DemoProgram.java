@@ -62,7 +62,11 @@ final class DemoProgram {
                 .isPresent();
     }
 
-    /** Sends the program (the waves and concurrency limits) to the server, and returns its waves. */
+    /**
+     * Sends the program (the waves and concurrency limits) to the server, and returns its waves. In the demo's
+     * inventory, the real clusters are in the tier {@code gold} and the simulated ones belong to the team {@code
+     * neighbours}. The overall limit allows two simulated clusters in addition to the real ones.
+     */
     private List<Map<String, Object>> saveProgram() {
         List<Map<String, Object>> waves = new ArrayList<>(List.of(Map.of("name", "pilot", "clusters", realClusters)));
         if (!simulatedClusters.isEmpty()) {

@@ -22,6 +22,11 @@ final class DemoRunDriver {
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
+    /**
+     * The kinds of step that wait for a person: a {@code gate} waits for a confirmation, {@code leave-clients} for
+     * Kafka clients to leave the old brokers, and {@code point-of-no-return} for consent to the part that cannot be
+     * rolled back.
+     */
     private static final Set<String> INTERACTIVE_STEP_KINDS = Set.of("gate", "leave-clients", "point-of-no-return");
 
     private final ConvoyClient client;
@@ -95,6 +100,12 @@ final class DemoRunDriver {
         }
     }
 
+    /**
+     * Does what the step asks for: it stops the clients or switches them to the other nodes, and then confirms the
+     * step. A rollback demo requests the rollback at the point of no return instead.
+     *
+     * @param undoing whether the run is rolling this step back, which reverses what the clients must do
+     */
     private void answerStep(String runId, StepView step, boolean undoing) {
         if (step.kind().equals("point-of-no-return") && rollBack) {
             client.post("/runs/" + runId + "/rollback", Map.of());

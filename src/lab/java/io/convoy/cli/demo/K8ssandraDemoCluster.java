@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster of {@code inventory/demo-k8ssandra.yaml}: a K8ssandra cluster that is migrated from one Kubernetes
- * cluster to another.
+ * cluster to another. The {@code Lab} runs its Cassandra nodes as local processes.
  */
 public final class K8ssandraDemoCluster implements DemoCluster {
 
@@ -81,6 +81,10 @@ public final class K8ssandraDemoCluster implements DemoCluster {
                 "/etc/convoy/kubeconfig", kubernetes().kubeconfig().toString());
     }
 
+    /**
+     * Starts the Kubernetes API servers and creates the source cluster. The machine image holds the default settings of
+     * every node, here one that saves work on schema changes.
+     */
     @Override
     public void start() {
         lab.directory().setMachineImage(CLUSTER, LabCluster.SKIP_SCHEMA_FLUSH_SETTINGS);
@@ -91,6 +95,10 @@ public final class K8ssandraDemoCluster implements DemoCluster {
         LabAccounts.createApplication(operatorClientConfig());
     }
 
+    /**
+     * Fills the keyspace {@code shop}, and creates the schemas of the two demo clients: the witness, which writes rows
+     * and checks that none is lost, and the job that creates and drops tables.
+     */
     @Override
     public void loadData(ByteSize dataSize) {
         Map<String, Integer> replicationFactors =
@@ -121,6 +129,7 @@ public final class K8ssandraDemoCluster implements DemoCluster {
         return LabAccounts.applicationLogin(kubernetes().findNodeAddresses(datacenter), datacenter);
     }
 
+    /** Reports the K8ssandra resources that remain in the old Kubernetes cluster after a completed migration. */
     @Override
     public List<String> verifyIndependently(boolean rolledBack) {
         return rolledBack ? List.of() : kubernetes().listOldSideResources();

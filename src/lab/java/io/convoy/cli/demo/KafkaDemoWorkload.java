@@ -10,7 +10,8 @@ import java.util.Optional;
 
 /**
  * The clients of a demo Kafka cluster: an idempotent producer, a consumer group that commits its offsets, and a
- * transactional producer.
+ * transactional producer. They are called <em>witnesses</em>, because they number their records and report at the end
+ * whether each acknowledged record exists exactly once and in order.
  */
 final class KafkaDemoWorkload implements DemoWorkload {
 

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 
 /**
  * The Cassandra cluster {@code orders} of {@code inventory/demo.yaml}: three nodes in three racks, with data in several
- * keyspaces.
+ * keyspaces. The {@code Lab} runs the nodes as local processes.
  */
 public final class OrdersDemoCluster implements DemoCluster {
 
@@ -41,6 +41,10 @@ public final class OrdersDemoCluster implements DemoCluster {
         this.lab = lab;
     }
 
+    /**
+     * Starts the old nodes and creates the CQL roles. The machine image holds the default settings of every node, here
+     * one that saves work on schema changes.
+     */
     @Override
     public void start() {
         lab.directory().setMachineImage(CLUSTER, LabCluster.SKIP_SCHEMA_FLUSH_SETTINGS);
@@ -49,6 +53,10 @@ public final class OrdersDemoCluster implements DemoCluster {
         LabAccounts.createRoles(cluster, SOURCE_DATACENTER);
     }
 
+    /**
+     * Fills two keyspaces that have a replica on every node, and creates the schemas of the two demo clients: the
+     * witness, which writes rows and checks that none is lost, and the job that creates and drops tables.
+     */
     @Override
     public void loadData(ByteSize dataSize) {
         DataLoadSpec loadSpec = new DataLoadSpec(
@@ -129,6 +137,10 @@ public final class OrdersDemoCluster implements DemoCluster {
                 .toList();
     }
 
+    /**
+     * Returns the specifications from which the old nodes are created. A {@code NodeOrder} is a request for one node,
+     * and is unrelated to this cluster's name.
+     */
     static List<NodeOrder> nodeOrders() {
         return IntStream.rangeClosed(1, NODE_COUNT)
                 .mapToObj(OrdersDemoCluster::createNodeOrder)

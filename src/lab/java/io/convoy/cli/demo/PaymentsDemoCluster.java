@@ -10,12 +10,22 @@ import io.convoy.lab.nodes.Lab;
 import java.util.List;
 import java.util.Map;
 
-/** The Kafka cluster {@code payments} of {@code inventory/demo.yaml}. Its two brokers also form the KRaft quorum. */
+/**
+ * The Kafka cluster {@code payments} of {@code inventory/demo.yaml}. Its two brokers also form the KRaft quorum.
+ *
+ * <p>The {@code Lab} runs the brokers as local processes. A layout gives their cluster, their datacenter, the first
+ * three octets of their loopback addresses and their number; {@code orders()} returns the specifications from which
+ * they are created.
+ */
 public final class PaymentsDemoCluster implements DemoCluster {
 
     public static final ClusterName CLUSTER = new ClusterName("payments");
 
     private static final int BROKER_COUNT = 2;
+    /**
+     * The partition count of the topics of the witnesses, the demo's clients that write numbered records and check that
+     * none is lost.
+     */
     private static final int WITNESS_PARTITIONS = 2;
     private static final Map<String, String> TWO_REPLICA_SETTINGS = Map.of(
             "default.replication.factor", "2",
@@ -44,6 +54,11 @@ public final class PaymentsDemoCluster implements DemoCluster {
         lab.defineKafkaCluster(SOURCE_LAYOUT.cluster(), SOURCE_LAYOUT.orders()).start();
     }
 
+    /**
+     * Fills one {@code history} topic of four partitions, and creates the witnesses' topics. Both brokers hold a
+     * replica, so one division by the broker count gives the size of a single copy. The second halves it again, so that
+     * the cluster stores half of {@code dataSize}.
+     */
     @Override
     public void loadData(ByteSize dataSize) {
         String servers = SOURCE_LAYOUT.bootstrapServers();

@@ -17,6 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class BankClient {
 
+    /**
+     * Claims a number for an owner. The initial insert uses the owner {@code first} and every repeated one uses {@code
+     * second}, so a row with {@code second} shows that an acknowledged transaction was lost.
+     */
     private static final String CLAIM = "INSERT INTO bank.claims (id, owner) VALUES (?, ?) IF NOT EXISTS";
     private static final long PAUSE_MILLIS = 300;
 

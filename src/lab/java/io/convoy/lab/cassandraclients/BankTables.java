@@ -12,13 +12,19 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Lab tables that a careless migration would damage silently: one with a materialized view and an index, and one with
- * stale replicas.
+ * Creates and verifies Cassandra test tables that a careless migration would damage silently: {@code bank.accounts}
+ * with a materialized view and an index, and {@code stale.receipts} with stale replicas. The table {@code bank.claims}
+ * is for a test client's lightweight transactions.
  */
 public final class BankTables {
 
     public static final int STALE_ROWS = 300;
+    /**
+     * The number of accounts that the test client keeps updating. The table has twice as many, so half of its rows
+     * never change.
+     */
     static final int ACCOUNTS = 100;
+    /** The number of distinct values in the column {@code branch}, on which the index and the view are built. */
     static final int BRANCHES = 7;
 
     private static final Duration VIEW_TIMEOUT = Duration.ofMinutes(1);

@@ -20,8 +20,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lab client that writes numbered rows and reads them back throughout a migration, at {@code LOCAL_QUORUM} and with
- * an unprivileged role. At the end it reports whether every acknowledged row still exists.
+ * A test client, called a witness, that writes numbered rows and reads them back throughout a migration, at {@code
+ * LOCAL_QUORUM} and with an unprivileged role. At the end it reports whether every acknowledged row still exists.
  */
 public final class CassandraWitness implements AutoCloseable {
 
@@ -34,6 +34,7 @@ public final class CassandraWitness implements AutoCloseable {
     private final int writesPerSecond;
     private final AcknowledgedRows rows = new AcknowledgedRows();
     private final ErrorTally errors = new ErrorTally();
+    /** The number of reads during the migration that did not find an acknowledged row intact. */
     private final AtomicLong missedReads = new AtomicLong();
     private final WitnessPhases phases = new WitnessPhases();
     private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);

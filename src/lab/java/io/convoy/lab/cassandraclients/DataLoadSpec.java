@@ -31,6 +31,10 @@ public record DataLoadSpec(List<KeyspaceLayout> keyspaces, ByteSize totalSize) {
                 totalSize);
     }
 
+    /**
+     * Returns the number of rows that give the keyspace an equal share of the total size, counting every replica of a
+     * row.
+     */
     long countRowsOf(KeyspaceLayout keyspace) {
         return Math.max(1, totalSize.bytes() / keyspaces.size() / keyspace.totalReplicas() / ROW_BYTES);
     }

@@ -37,7 +37,9 @@ public final class TableDropper implements AutoCloseable {
     private final AtomicLong created = new AtomicLong();
 
     private final AtomicLong dropped = new AtomicLong();
+    /** The number of schema changes that were postponed because no permit was granted. */
     private final AtomicLong deferred = new AtomicLong();
+    /** The drops that Cassandra rejected because of a guardrail or a missing permission. */
     private final ErrorTally refusals = new ErrorTally();
     private final ErrorTally errors = new ErrorTally();
     private final CountDownLatch stopSignal = new CountDownLatch(1);

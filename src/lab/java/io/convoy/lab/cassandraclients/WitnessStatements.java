@@ -17,7 +17,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table and the prepared statements of a {@link CassandraWitness} for one session. All statements are idempotent.
+ * The table and one session's prepared statements for a {@link CassandraWitness}, the test client that writes numbered
+ * rows during a migration and reads them back to detect data loss. All statements are idempotent.
  */
 final class WitnessStatements {
 
@@ -50,6 +51,10 @@ final class WitnessStatements {
         adminSession.execute("GRANT SELECT, MODIFY ON KEYSPACE " + keyspace.name() + " TO " + LabAccounts.APPLICATION);
     }
 
+    /**
+     * Derives a row's content from its number, so that a reader can verify it. The multiplier only scrambles the
+     * number.
+     */
     static String payloadOf(int number) {
         return "row " + number + " was here " + Integer.toHexString(number * 0x9E3779B9);
     }

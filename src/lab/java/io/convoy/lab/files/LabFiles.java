@@ -18,8 +18,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the files through which independent processes share a lab. Writes are atomic, so a reader never sees
- * a partial file.
+ * Reads and writes the files through which independent processes share the state of a lab, which is a set of local test
+ * servers. Writes are atomic, so a reader never sees a partial file.
  */
 public final class LabFiles {
 

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The directory that holds all files of one lab node. */
+/**
+ * The directory that holds all files of one lab node, which is a Cassandra, Kafka or other server that runs as a local
+ * process for tests or the demo.
+ */
 public record LabNodeDirectory(Path path) {
 
     private static final int TAIL_LINES = 12;
@@ -16,6 +19,7 @@ public record LabNodeDirectory(Path path) {
         path = path.toAbsolutePath().normalize();
     }
 
+    /** Returns {@code cluster/node}, the last two segments of the path, to name the node in messages. */
     public String label() {
         int nameCount = path.getNameCount();
         return path.subpath(Math.max(0, nameCount - 2), nameCount).toString();

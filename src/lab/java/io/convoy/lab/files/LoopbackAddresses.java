@@ -17,8 +17,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Assigns loopback addresses of the form {@code 127.k.d.n}, where {@code k} identifies the cluster, {@code d} the
- * datacenter and {@code n} the node.
+ * Assigns loopback addresses to the local test servers (the lab), and checks whether their ports are in use. An address
+ * has the form {@code 127.k.d.n}, where {@code k} identifies the cluster, {@code d} the datacenter and {@code n} the
+ * node.
  */
 public final class LoopbackAddresses {
 
@@ -50,6 +51,10 @@ public final class LoopbackAddresses {
                 .orElseThrow(() -> new LabException("No address is free in " + prefix + "0"));
     }
 
+    /**
+     * Returns the second octet that the cluster's nodes or seeds already use. A new cluster gets the first free one,
+     * searching from a position that the hash of its name determines.
+     */
     private int chooseClusterOctet(String cluster, Collection<String> seeds) {
         Optional<Integer> existingOctet = Stream.concat(
                         nodesInCluster(cluster).map(NodeDescription::address), seeds.stream())

@@ -13,6 +13,7 @@ import java.util.Optional;
  */
 public final class ServerLaunchStore {
 
+    /** The text that is written to the pid file, in place of a pid, to cancel a launch. */
     private static final String CANCELLED_MARKER = "void";
 
     private final LabNodeDirectory directory;

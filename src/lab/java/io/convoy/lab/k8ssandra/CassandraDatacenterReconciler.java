@@ -23,6 +23,10 @@ import java.util.Optional;
 /**
  * Simulates how cass-operator reconciles a CassandraDatacenter that is not being deleted: its nodes, pods, superuser
  * and status.
+ *
+ * <p>Each pod is backed by a real Cassandra process in the lab, the set of local test servers. {@code pod.order()}
+ * specifies that process, and {@code spec.ringName()} names the Cassandra cluster that it belongs to. An empty address
+ * means that the pod does not serve clients.
  */
 final class CassandraDatacenterReconciler {
 

@@ -17,6 +17,9 @@ import java.util.Optional;
 /**
  * Simulates how cass-operator deletes a CassandraDatacenter. The nodes leave the ring only if the resource has the
  * {@code decommission-on-delete} annotation. Otherwise they are stopped and remain in the ring as dead nodes.
+ *
+ * <p>Each pod is backed by a real Cassandra process in the lab, the set of local test servers. {@code pod.order()}
+ * specifies that process.
  */
 final class DatacenterRemoval {
 
@@ -77,6 +80,10 @@ final class DatacenterRemoval {
         return true;
     }
 
+    /**
+     * Starts the node's decommission unless its job is still pending, and returns true once the node has left the ring.
+     * The Management API reports a job as {@code WAITING} until it ends.
+     */
     private boolean decommissionNode(LabNode node) {
         if (new LabCassandraProbe(node.address())
                 .readOperationMode()
@@ -95,6 +102,10 @@ final class DatacenterRemoval {
         return false;
     }
 
+    /**
+     * Stops the pod's process and, unless {@code keepData} is set, deletes its files. Returns true once the process has
+     * ended.
+     */
     private boolean shutDownPod(CassandraPod pod, boolean keepData) {
         ProvisionState state = keepData ? provisioner.stop(pod.order()) : provisioner.retire(pod.order());
         return state instanceof ProvisionState.Absent || state instanceof ProvisionState.Stopped;

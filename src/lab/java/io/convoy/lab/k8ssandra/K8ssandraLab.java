@@ -24,8 +24,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A lab of two Kubernetes clusters with simulated operators. A small K8ssandraCluster can be created on the old one as
- * the source of a migration.
+ * A local test environment (lab) of two Kubernetes clusters, the old and the new side of a migration, with simulated
+ * K8ssandra operators. A small K8ssandraCluster can be created on the old one as the source of a migration. It is
+ * applied under the field manager {@code the-team}, which stands for the cluster's owners.
  */
 public final class K8ssandraLab implements AutoCloseable {
 

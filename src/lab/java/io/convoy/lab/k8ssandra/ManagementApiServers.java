@@ -5,10 +5,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Holds the Management API server of every pod whose node has been up at some point. */
+/**
+ * Holds a simulated K8ssandra Management API server for every test pod whose Cassandra node has been up at some point.
+ */
 final class ManagementApiServers implements AutoCloseable {
 
     private final Map<String, ManagementApiServer> byAddress = new ConcurrentHashMap<>();
+    /**
+     * The pods whose next rebuild a test has asked to fail. That rebuild removes the entry, so that a retry can
+     * succeed.
+     */
     private final Set<String> podsWithFailingRebuild = ConcurrentHashMap.newKeySet();
 
     void ensureStarted(String pod, String address) {

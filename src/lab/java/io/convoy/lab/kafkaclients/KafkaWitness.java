@@ -9,9 +9,9 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * A test client that produces and consumes numbered records throughout a migration. At the end it reports whether every
- * acknowledged record exists exactly once and in order. Run only one instance per cluster, because it assumes that no
- * other client writes to its topic.
+ * A test client, called a witness, that produces and consumes numbered records throughout a migration. At the end it
+ * reports whether every acknowledged record exists exactly once and in order. Run only one instance per cluster,
+ * because it assumes that no other client writes to its topic.
  */
 public final class KafkaWitness implements AutoCloseable {
 

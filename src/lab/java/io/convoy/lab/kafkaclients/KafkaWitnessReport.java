@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The observations of a {@link KafkaWitness} during a migration.
+ * The results of a {@link KafkaWitness}, the test client that produces and consumes numbered records during a migration
+ * to detect loss, duplication and reordering.
  *
  * @param acknowledged the number of records that the cluster acknowledged
  * @param slowestCommitMillis the duration of the consumer group's slowest offset commit

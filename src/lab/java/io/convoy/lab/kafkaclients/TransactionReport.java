@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The observations of a {@link TransactionWitness} during a migration.
+ * The results of a {@link TransactionWitness}, the test client that commits and aborts Kafka transactions during a
+ * migration and then checks which records are readable.
  *
  * @param committed the number of committed transactions
  * @param aborted the number of transactions that were aborted after their records had reached the log

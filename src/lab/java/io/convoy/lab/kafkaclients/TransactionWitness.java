@@ -19,8 +19,9 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.TimeoutException;
 
 /**
- * A lab client that sends numbered records in transactions throughout a migration and aborts every fifth transaction.
- * Aborted records are sent again, so an aborted record that becomes visible shows up as a duplicate.
+ * A Kafka test client, called a witness, that sends numbered records in transactions throughout a migration and aborts
+ * every fifth transaction. Aborted records are sent again, so an aborted record that becomes visible shows up as a
+ * duplicate.
  */
 public final class TransactionWitness implements AutoCloseable {
 
@@ -31,11 +32,16 @@ public final class TransactionWitness implements AutoCloseable {
     private static final Duration COMMIT_TIMEOUT = Duration.ofMinutes(1);
 
     private final ErrorTally errors = new ErrorTally();
+    /** The numbers of the committed records, indexed by partition. */
     private final List<AcknowledgedRows> acknowledged;
     private final Duration pause;
     private final Thread worker = new Thread(this::runUntilStopped, "transaction-witness");
     private LabKafkaClientFactory clientFactory;
     private Producer<byte[], byte[]> producer;
+    /**
+     * The number of records in committed transactions. An abort does not advance it, so the next transaction repeats
+     * the same records.
+     */
     private long sent;
     private long committed;
     private long aborted;

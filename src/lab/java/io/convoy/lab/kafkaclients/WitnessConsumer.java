@@ -21,7 +21,8 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * The consumer of a {@link KafkaWitness}. It is the only member of its group and commits the offsets that it has read.
+ * The consumer of a {@link KafkaWitness}, the test client that sends and reads numbered records during a migration to
+ * detect loss, duplication and reordering. It is the only member of its group and commits the offsets that it has read.
  */
 final class WitnessConsumer {
 

@@ -18,8 +18,8 @@ import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The producer of a {@link KafkaWitness}. It sends numbered records at a steady rate, round-robin across all
- * partitions.
+ * The producer of a {@link KafkaWitness}, the test client that checks during a migration that no acknowledged record is
+ * lost. It sends numbered records at a steady rate, round-robin across all partitions.
  */
 final class WitnessProducer {
 

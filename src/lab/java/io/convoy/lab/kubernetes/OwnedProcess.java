@@ -18,6 +18,10 @@ import java.util.function.BooleanSupplier;
  */
 final class OwnedProcess implements AutoCloseable {
 
+    /**
+     * Runs its arguments as the server and exits with the server's status. A background job reads the JVM's pipe, which
+     * is kept as file descriptor 3, and kills the server at end of input.
+     */
     private static final String WATCHDOG_SCRIPT = """
             exec 3<&0
             "$@" </dev/null 3<&- & server=$!

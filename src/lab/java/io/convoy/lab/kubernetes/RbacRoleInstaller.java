@@ -11,14 +11,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 
-/** Restricts Convoy's user on a lab Kubernetes cluster to the roles in {@code k8s/rbac}. */
+/** Restricts Convoy's user on a local test Kubernetes cluster to the roles that ship in {@code k8s/rbac}. */
 public final class RbacRoleInstaller {
 
     private static final String GROUP = "apis/rbac.authorization.k8s.io/v1";
+    /** The example namespace in the shipped role files, which is replaced with the test's namespace. */
     private static final String SAMPLE_NAMESPACE = "orders";
 
     private RbacRoleInstaller() {}
 
+    /**
+     * Applies the role file that is named after the cluster's context, and then deletes the binding that initially
+     * makes Convoy's user a cluster administrator.
+     */
     public static void installRoles(LabKubernetesCluster cluster, String namespace) {
         Path file = Installation.resolve("k8s", "rbac", cluster.context() + ".yaml");
         try (MappingIterator<JsonNode> documents = new YAMLMapper()
@@ -34,6 +39,10 @@ public final class RbacRoleInstaller {
         cluster.api().delete(LabResourceKind.ROLE_BINDING.clusterScopedPath("convoy-may-do-everything"));
     }
 
+    /**
+     * Applies one role or binding, after replacing a binding's subjects with the user {@code convoy}. {@code
+     * the-administrators} is the field manager of the server-side apply.
+     */
     private static void applyManifest(LabKubernetesCluster cluster, JsonNode document) {
         if (document instanceof ObjectNode binding && binding.has("subjects")) {
             binding.putArray("subjects")

@@ -105,6 +105,10 @@ final class ClassArchive {
                         settings));
     }
 
+    /**
+     * Starts a throwaway node, waits until it is ready and stops it gracefully, because the JVM writes the archive at
+     * exit. The argument {@code 1} is the number of the launch attempt.
+     */
     private void runNodeOnce(
             ServerSoftware software, NodeDescription node, LabNodeDirectory directory, Path temporaryArchive) {
         LOG.infof(

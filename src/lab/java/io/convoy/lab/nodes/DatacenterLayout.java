@@ -63,6 +63,10 @@ public record DatacenterLayout(
         return nodeNumbers().mapToObj(this::addressOf).toList();
     }
 
+    /**
+     * Returns one provisioning request ({@code NodeOrder}) per node, with its name, rack, address, version and
+     * settings.
+     */
     public List<NodeOrder> orders() {
         return nodeNumbers().mapToObj(this::buildOrder).toList();
     }

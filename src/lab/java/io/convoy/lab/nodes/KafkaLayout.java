@@ -185,6 +185,7 @@ public record KafkaLayout(
                 .collect(Collectors.joining(","));
     }
 
+    /** Returns one specification per node, from which that node is provisioned. */
     public List<NodeOrder> orders() {
         return brokers.nodeNumbers().mapToObj(this::buildOrder).toList();
     }

@@ -19,8 +19,10 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Provisions nodes as local processes on loopback addresses. Its state is in the lab's directory, so another process
- * can continue its work, for example after a crash.
+ * Provisions nodes as local processes on loopback addresses, for tests and the demo (the lab). A {@code NodeOrder}
+ * specifies one node. Callers repeat a call while it returns {@code Underway}.
+ *
+ * <p>The state is in the lab's directory, so another process can continue the work, for example after a crash.
  */
 public final class LabProvisioner implements Provisioner {
 
@@ -45,6 +47,7 @@ public final class LabProvisioner implements Provisioner {
         return node.isEmpty() ? new ProvisionState.Absent() : stateOf(node.get());
     }
 
+    /** Creates and starts the node unless it is running, after fetching its software in the background if necessary. */
     @Override
     public ProvisionState provide(NodeOrder order) {
         return ServerKind.find(order.software())

@@ -33,6 +33,10 @@ public record ZooKeeperLayout(
         this(cluster, datacenter, addressPrefix, serverCount, Map.of());
     }
 
+    /**
+     * Returns one specification per server, from which that server is provisioned. The datacenter's name also serves as
+     * its rack.
+     */
     public List<NodeOrder> orders() {
         return serverIds().mapToObj(this::buildOrder).toList();
     }

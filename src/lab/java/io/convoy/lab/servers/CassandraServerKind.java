@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Defines how the lab runs Apache Cassandra. */
+/** Defines how Apache Cassandra is configured, started and checked in local test clusters (the lab). */
 public record CassandraServerKind() implements ServerKind {
 
     public static final int NATIVE_PORT = 9042;
@@ -51,6 +51,10 @@ public record CassandraServerKind() implements ServerKind {
                 .split("\\s*,\\s*"));
     }
 
+    /**
+     * Returns the settings of a throwaway single-node cluster, named {@code alone}, that is started once to create a
+     * JVM class data sharing archive.
+     */
     @Override
     public Optional<Map<String, String>> standaloneSettings(String address) {
         return Optional.of(TestClusterSettings.of("alone", List.of(address)));

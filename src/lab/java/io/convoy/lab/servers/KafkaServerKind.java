@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Defines how the lab runs Apache Kafka: KRaft brokers, controllers and combined nodes, and brokers in ZooKeeper mode.
+ * Defines how local test clusters (the lab) run Apache Kafka: KRaft brokers, controllers and combined nodes, and
+ * brokers in ZooKeeper mode.
  */
 public record KafkaServerKind() implements ServerKind {
 
@@ -55,6 +56,10 @@ public record KafkaServerKind() implements ServerKind {
                 .toList();
     }
 
+    /**
+     * Returns the settings of a throwaway single-node cluster that is started once to create a JVM class data sharing
+     * archive.
+     */
     @Override
     public Optional<Map<String, String>> standaloneSettings(String address) {
         Map<String, String> settings = new TreeMap<>(Map.of(

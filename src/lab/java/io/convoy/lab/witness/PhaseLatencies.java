@@ -10,6 +10,7 @@ public final class PhaseLatencies {
     private static final long MAX_LATENCY_MICROS = TimeUnit.MINUTES.toMicros(10);
 
     private final String name;
+    /** The latencies in microseconds, with a precision of three significant digits. */
     private final ConcurrentHistogram histogram = new ConcurrentHistogram(MAX_LATENCY_MICROS, 3);
     private final AtomicLong errors = new AtomicLong();
 
@@ -36,6 +37,7 @@ public final class PhaseLatencies {
                 toMillis(histogram.getMaxValue()));
     }
 
+    /** Converts microseconds to milliseconds, rounded to one decimal place. */
     private static double toMillis(long micros) {
         return Math.round(micros / 100.0) / 10.0;
     }

@@ -7,7 +7,9 @@ import java.time.Instant;
 /**
  * The JSON form of one audit log entry.
  *
+ * @param sequence the position in the log, starting at 1
  * @param act the action as a dotted name, such as {@code inventory.imported}
+ * @param subject the object of the action, such as {@code cluster:orders}
  * @param details a JSON object
  * @param previous the hash of the previous entry
  * @param hash the hash over this entry and {@code previous}

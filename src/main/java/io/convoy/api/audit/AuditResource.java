@@ -24,11 +24,16 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the audit log: listing, search, verification of its hash chain, and signed checkpoints. */
+/**
+ * Serves the audit log: listing, search, verification of its hash chain, and signed checkpoints. A checkpoint is a
+ * signed line of text with the sequence number and hash of an entry. Stored elsewhere, it proves later that the log up
+ * to that entry was not rewritten.
+ */
 @Path("/api/v1/audit")
 @Tag(name = "Audit")
 class AuditResource {
 
+    /** The maximum number of entries returned for one decision and the events that resulted from it. */
     private static final int MAX_CONSEQUENCES = 500;
 
     private final AuditLog auditLog;
@@ -47,6 +52,12 @@ class AuditResource {
         this.historyVerifier = historyVerifier;
     }
 
+    /**
+     * Lists entries, oldest first.
+     *
+     * @param after the sequence number of the last entry that the client has received
+     * @param last starts the list this many entries before the end of the whole log; overrides {@code after}
+     */
     @GET
     @RequiresPermission(Permission.AUDIT_READ)
     @Operation(

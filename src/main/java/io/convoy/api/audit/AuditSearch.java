@@ -11,6 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The query parameters of an audit log search. An empty parameter counts as absent, because HTML forms send empty
  * fields.
+ *
+ * @param who the person who acted, with any of the person's API tokens
+ * @param act a dotted action name or its prefix, such as {@code run.}
+ * @param text a text to find in the entry's subject or details, ignoring case
  */
 public record AuditSearch(
         @QueryParam("who") @Nullable String who,

@@ -76,7 +76,13 @@ class EventsResource {
                 .build();
     }
 
-    /** The payload of one event. The {@code details} are JSON text. */
+    /**
+     * The payload of one event, which is one audit log entry.
+     *
+     * @param act the action as a dotted name, such as {@code inventory.imported}
+     * @param subject the object of the action, such as {@code cluster:orders}
+     * @param details a JSON object, as text
+     */
     public record EventView(
             long sequence, java.time.Instant at, String actor, String act, String subject, String details) {
         static EventView of(AuditEntry entry) {

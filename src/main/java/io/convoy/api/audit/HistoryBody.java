@@ -9,6 +9,7 @@ import java.util.List;
  * The result of checking that the events in the audit log obeyed the migration program's scheduling rules.
  *
  * @param kept whether no rule was violated
+ * @param entries the number of audit entries that were checked
  * @param starts the number of cluster migrations that were allowed to start
  * @param steps the number of step attempts that were started
  * @param leases the number of temporary measures that were recorded: schema freezes, permits to change a schema, and

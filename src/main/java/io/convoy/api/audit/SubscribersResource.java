@@ -17,7 +17,10 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the event subscribers with their backlogs, and redelivers events on request. */
+/**
+ * Lists the subscribers, which are the webhooks that receive audit log entries as events, with their undelivered
+ * backlogs. It also redelivers events on request.
+ */
 @Path("/api/v1/subscribers")
 @Blocking
 class SubscribersResource {

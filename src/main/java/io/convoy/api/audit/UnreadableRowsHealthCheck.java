@@ -11,9 +11,9 @@ import org.eclipse.microprofile.health.HealthCheckResponseBuilder;
 import org.eclipse.microprofile.health.Readiness;
 
 /**
- * Reports database rows whose content cannot be parsed as data of the readiness check. If the server requires API
- * tokens, only the number of rows is shown; otherwise each row is named. The check's status stays UP, because all other
- * work continues.
+ * A readiness check, named "Set aside", that reports the database rows that Convoy skips because it cannot parse their
+ * content. If the server requires API tokens, only the number of rows is shown; otherwise each row is named. Such rows
+ * leave the status UP, because all other work continues.
  */
 @Readiness
 @Singleton

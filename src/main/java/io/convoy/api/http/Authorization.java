@@ -23,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * Lets a request pass if the caller has the permission in the operation's {@link RequiresPermission} annotation for the
  * object that the path names. If none of the caller's roles covers the requested cluster or run, the response is 404,
  * as if it did not exist.
+ *
+ * <p>A role is granted for a scope: a tenant, an environment, a wave (a group of clusters that migrate together) or the
+ * whole fleet ({@code FleetLocation.FLEET}). An operation without the annotation requires {@code TOKEN_MANAGE}, which
+ * restricts it to administrators.
  */
 class Authorization {
 
@@ -73,6 +77,10 @@ class Authorization {
         return null;
     }
 
+    /**
+     * Looks up the database-issued token that the authentication filter left unresolved, and authenticates the caller
+     * as its holder. Returns false only if there is such a token and it has no holder.
+     */
     private boolean resolvePendingToken() {
         Optional<TokenText> pendingToken = caller.pendingToken();
         Optional<TokenHolder> holder = pendingToken.flatMap(token -> unknownTokens.findHolder(token, caller.address()));

@@ -8,7 +8,12 @@ import jakarta.enterprise.context.RequestScoped;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the caller's permissions for individual clusters, for responses that cover several clusters. */
+/**
+ * Checks the caller's permissions for individual clusters, for responses that cover several clusters. A role applies to
+ * a scope: a tenant, an environment, a wave (a group of clusters that migrate together) or the whole fleet. A {@code
+ * FleetLocation} is the set of scopes that contain a cluster; {@code FleetLocation.FLEET} is matched only by fleet-wide
+ * roles.
+ */
 @RequestScoped
 public class CallerPermissions {
 

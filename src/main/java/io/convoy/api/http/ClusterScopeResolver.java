@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Resolves the scopes that a cluster belongs to: its tenant, environment and wave. Roles are bound to these scopes. */
+/**
+ * Resolves the scopes that a cluster belongs to: its tenant, environment and wave (the group of clusters with which it
+ * migrates). Roles are bound to these scopes. A {@code FleetLocation} holds the scopes of one cluster.
+ */
 @ApplicationScoped
 public class ClusterScopeResolver {
 

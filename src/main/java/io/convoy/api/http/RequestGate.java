@@ -95,7 +95,8 @@ class RequestGate {
 
     /**
      * Lets only one request with a large body proceed at a time, because processing one may take two fifths of the
-     * server's memory. Concurrent large requests get 503.
+     * server's memory. Concurrent large requests get 503. The lowest bit of the timestamp is set so that it is never 0,
+     * which means that no body is being read.
      */
     private void admitLargeBody(RoutingContext context) {
         long now = System.nanoTime() | 1;

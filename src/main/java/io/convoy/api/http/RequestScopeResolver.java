@@ -17,7 +17,8 @@ import java.util.Optional;
 /**
  * Resolves the scopes (tenant, environment, wave) of the object that a request's path names, so that they can be
  * compared with the scopes of the caller's roles. The object is a cluster, run, wave or hold (a pause of migrations). A
- * cluster or run that the caller may not see is rejected as if it did not exist.
+ * cluster or run that the caller may not see is rejected as if it did not exist. The result {@code FleetLocation.FLEET}
+ * means that only a fleet-wide role applies.
  */
 @ApplicationScoped
 class RequestScopeResolver {

@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Checks that, for each human decision that a cluster's migration needs, at least one holder of an API token is allowed
- * to make it.
+ * to make it. The decisions are the approval of the plan and the answers to its gates, the steps that wait for an
+ * operator.
  *
  * @param holders all holders of a valid token
  * @param clusterScopes the tenant, environment and wave of the cluster

@@ -36,6 +36,10 @@ class TokenHolderCoverageCheck implements OperatorCoverageCheck {
         return tokenHolders.isTokenRequired() ? findMissingTokenHolder(cluster) : Optional.empty();
     }
 
+    /**
+     * Returns a message that names the next decision that no token holder may make: the approval of the latest plan or,
+     * once a plan is approved, the answer to one of its manual steps (gates).
+     */
     private Optional<String> findMissingTokenHolder(ClusterName cluster) {
         EligibleOperators operators = new EligibleOperators(
                 tokenHolders.listHolders(),

@@ -14,7 +14,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import java.util.Set;
 
-/** Runs inventory imports on behalf of the caller, for the API and the console. */
+/**
+ * Imports inventory files, which describe the fleet's clusters, on behalf of the caller of the API or the web console.
+ */
 @ApplicationScoped
 public class CallerImports {
 
@@ -44,6 +46,11 @@ public class CallerImports {
         return importer.importFleet(caller.actor(), sources, fleet, removal);
     }
 
+    /**
+     * Rejects an import that would make Convoy send cluster credentials to a new host outside the configured address
+     * ranges. A caller with the fleet-wide {@code INVENTORY_DISCOVER} permission is exempt. A cluster that ever had an
+     * approved plan needs extra protection, because Convoy also logs in to it with its own superuser.
+     */
     private void checkCredentialDestinations(ImportSources sources, Optional<String> fleet) {
         if (!caller.grants().allows(Permission.INVENTORY_DISCOVER, FleetLocation.FLEET)) {
             Set<ClusterName> plannedClusters = plans.findPlannedClusters();

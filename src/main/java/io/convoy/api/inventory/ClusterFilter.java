@@ -17,6 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The query parameters that filter and sort the list of clusters. An empty parameter matches all clusters, and {@value
  * #NONE} matches clusters that have no such value.
+ *
+ * @param kind {@code cassandra} or {@code kafka}
+ * @param wave the name of the group of clusters that migrate together
+ * @param state the state of the cluster's latest migration run
+ * @param select a selector such as {@code tier=gold; kind=kafka}
+ * @param text a text to search in names, tiers, versions, owners, strategies and labels
+ * @param sort a column name, with a leading minus for descending order
  */
 public record ClusterFilter(
         @QueryParam("kind") @Nullable String kind,

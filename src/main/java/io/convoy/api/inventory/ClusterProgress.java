@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Looks up the wave and the latest run state of each cluster. */
+/**
+ * Looks up each cluster's wave (the group of clusters with which it migrates) and the state of its latest run (an
+ * execution of its migration plan).
+ */
 final class ClusterProgress {
 
     static final String NOT_STARTED = "NOT_STARTED";
@@ -20,6 +23,7 @@ final class ClusterProgress {
     /**
      * Indexes the waves and run states by cluster.
      *
+     * @param members the clusters that are scheduled for migration, each with its wave
      * @param runs the latest run of each cluster
      */
     ClusterProgress(List<ProgramMember> members, Collection<Run> runs) {

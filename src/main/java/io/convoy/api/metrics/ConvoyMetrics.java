@@ -17,7 +17,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
 
-/** Registers Convoy's own metrics. Every instance reports the values for all instances that share its database. */
+/**
+ * Registers Convoy's own metrics. Every instance reports the values for all instances that share its database.
+ *
+ * <p>A run is one execution of a cluster's migration plan. Workers poll each run repeatedly; the metric {@code
+ * convoy.looks} counts these polls. A hold is a pause of migrations that an operator or an outside system has set.
+ */
 @Singleton
 class ConvoyMetrics implements MeterBinder {
 
@@ -46,6 +51,12 @@ class ConvoyMetrics implements MeterBinder {
     /**
      * All values that the metrics need from the database. They are read together, so that an unavailable database
      * causes only one timeout.
+     *
+     * @param runs the run statistics, looked up by metric name and by run state or attempt result; the second key is
+     *     empty for a metric with a single value
+     * @param holds the number of active holds
+     * @param limitsReached the number of limits on concurrent migrations that are fully used
+     * @param unreadable the number of database rows that cannot be parsed
      */
     private record MetricsSnapshot(
             RunStatistics.Figures runs,

@@ -3,7 +3,12 @@ package io.convoy.api.plans;
 import io.convoy.plan.review.Approval;
 import java.time.Instant;
 
-/** The JSON form of a reviewer's approval of one plan revision. */
+/**
+ * The JSON form of a reviewer's approval of one revision of a cluster's migration plan.
+ *
+ * @param digest the SHA-256 of the approved plan's content
+ * @param by the reviewer
+ */
 public record ApprovalBody(String cluster, int revision, String digest, String comment, String by, Instant at) {
 
     static ApprovalBody of(Approval approval) {

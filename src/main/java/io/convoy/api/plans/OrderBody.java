@@ -10,6 +10,7 @@ import io.convoy.provision.orders.PlanOrders.PlannedOrder;
  *
  * @param blocked whether planning found problems that prevent the plan's approval, in which case the order may be
  *     incomplete
+ * @param step the id of the plan step that needs the node
  * @param action {@code start}, or {@code reconfigure} for a node that an earlier step has started
  */
 public record OrderBody(

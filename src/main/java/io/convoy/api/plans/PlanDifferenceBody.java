@@ -25,6 +25,7 @@ public record PlanDifferenceBody(
     /**
      * One changed value.
      *
+     * @param pointer the JSON pointer to the value
      * @param then the old value as JSON, or null if it was absent
      * @param now the new value as JSON, or null if it was removed
      */

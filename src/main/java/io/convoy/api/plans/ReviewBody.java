@@ -11,11 +11,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A plan as readable text, with its approval and comments. Texts may contain {@code `code`} and {@code *emphasis*}.
+ * A cluster's migration plan as readable text for reviewers, with its approval and comments. Texts may contain {@code
+ * `code`} and {@code *emphasis*}.
  *
+ * @param blocked whether planning found a problem that prevents the approval
+ * @param expected the expected duration of the whole plan
+ * @param waitingForPeople the part of that duration that is spent waiting for operators
+ * @param pointOfNoReturn the id of the step after which there is no rollback
  * @param approval the cluster's active approval, which may be of another revision; null if there is none
  * @param openComments the number of comments that must be resolved before the plan can be approved
+ * @param rollback the ids of the steps that a rollback undoes, in rollback order
  * @param effectsOnClients what clients will notice during the migration
+ * @param notProtectedFrom the risks that the plan does not protect against
  */
 record ReviewBody(
         String cluster,
@@ -40,7 +47,11 @@ record ReviewBody(
     /**
      * One step of the plan.
      *
+     * @param result the state that the step establishes
+     * @param why what would go wrong without the step, or in another order
      * @param command the command with which an operator would do the step without Convoy
+     * @param expected the expected duration
+     * @param limit the duration after which the step needs an operator's attention
      * @param undo the state after the step's undo; absent if the step has no undo, in which case {@code undoNote} says
      *     why
      * @param approved whether the approved revision contains the same step

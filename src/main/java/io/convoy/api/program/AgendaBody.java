@@ -9,7 +9,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The action items that currently need an operator, limited to those that the caller may see. */
+/**
+ * The tasks that currently wait for an operator, limited to those that the caller may see.
+ *
+ * @param standings the number of clusters in each migration state
+ */
 public record AgendaBody(Standings standings, List<Item> items) {
 
     private static final int MAX_LISTED_CLUSTERS = 10;
@@ -17,11 +21,17 @@ public record AgendaBody(Standings standings, List<Item> items) {
     /**
      * One task that waits for an operator.
      *
-     * @param kind ANSWER, ACT, REPAIR, RESUME, REVIEW, PLAN, WAVE, HOLD, PROGRAM or WEBHOOK
+     * @param kind ANSWER (a step's question), ACT (on nodes), REPAIR (a failed or blocked run), RESUME (a paused run),
+     *     REVIEW (a plan), PLAN (a cluster without one), WAVE (start or resume a group of clusters), HOLD (a pause
+     *     without an end), PROGRAM (change the schedule) or WEBHOOK
      * @param act what the operator has to do
+     * @param why the reason in one sentence
      * @param instructions the full manual instructions
+     * @param command the command that resolves the task, or that shows what to check first
      * @param clusters the first ten clusters that the task concerns
      * @param count the total number of clusters that it concerns
+     * @param run the id of the migration run that it concerns, if any
+     * @param since when the task began to wait, if known
      * @param heldUp the number of clusters whose migrations cannot start until the task is done
      * @param work the duration of the longest sequence of those blocked migrations that must run one after another
      */

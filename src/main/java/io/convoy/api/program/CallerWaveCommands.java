@@ -11,8 +11,9 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
 /**
- * Starts, pauses, resumes and aborts waves on behalf of the caller, for the API and the console. It enforces the
- * four-eyes rule.
+ * Starts, pauses, resumes and aborts waves on behalf of the caller, for the API and the console. A wave is a group of
+ * clusters whose migrations are started together. The class enforces the four-eyes rule, under which the approver of a
+ * cluster's plan may not start its migration.
  */
 @ApplicationScoped
 public class CallerWaveCommands {

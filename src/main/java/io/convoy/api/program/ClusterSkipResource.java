@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Skips the migration of one cluster so that its wave continues without it, or starts the migration of a skipped or
- * rolled-back cluster again.
+ * rolled-back cluster again. A wave is a group of clusters whose migrations are started together. Both operations first
+ * call {@code inventory.get}, only to reject an unknown cluster.
  */
 @Path("/api/v1/clusters/{name}")
 @Blocking

@@ -11,6 +11,8 @@ import java.util.Optional;
 /**
  * The forecast of when the migration of the whole fleet will end, computed by repeated simulation.
  *
+ * @param end when the last migration ends
+ * @param waves when each wave (a group of clusters that migrate together) ends, by its name
  * @param criticalChain the critical path: the sequence of migrations and waits that determines the end if every step
  *     takes its expected time
  * @param runs the number of simulations

@@ -8,6 +8,8 @@ import java.util.Optional;
 /**
  * The JSON form of an active hold, which pauses the migrations of the clusters in its scope.
  *
+ * @param scope {@code program} (all clusters), {@code wave:NAME}, {@code cluster:NAME} or {@code
+ *     region:PROVIDER/REGION}
  * @param clusters the number of clusters that the hold pauses
  * @param until the end of the hold; absent if it lasts until it is removed
  */

@@ -41,6 +41,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves and replaces the program, the document that schedules the migration of the whole fleet. It defines concurrency
  * limits, maintenance windows, change freezes, waves, dependencies and failure thresholds. See {@code docs/program.md}.
+ *
+ * <p>A wave is a group of clusters that migrate together. A selector, such as {@code tier=gold}, chooses the clusters
+ * to which a wave or rule applies. Calendars are imported iCalendar files whose events become maintenance windows or
+ * change freezes. Version 0 means that no program has been stored yet.
  */
 @Path("/api/v1/program")
 @Blocking

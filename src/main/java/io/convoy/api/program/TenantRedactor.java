@@ -19,6 +19,16 @@ final class TenantRedactor {
     /**
      * The kinds of reason for a waiting migration whose text mentions only the cluster itself, its wave and its plan.
      * They reveal nothing about other tenants and need no redaction.
+     *
+     * <ul>
+     * <li>WAVE_STANDS, JOINED_LATER, WAVE_BEGINS: the wave is not running, was started before the cluster was added, or
+     * has a later start time.
+     * <li>CLOSED: no maintenance window is open for long enough.
+     * <li>UNREADY, BLOCKED, STALE: the plan is missing or not approved, has blocking findings, or is outdated.
+     * <li>NOBODY: no API token may make a decision that the plan needs.
+     * <li>OVER_LIMIT: the cluster alone exceeds a concurrency limit.
+     * <li>PAUSED, NEEDS_ATTENTION, ASKS: the run is paused, is stuck, or waits for an operator's answer.
+     * </ul>
      */
     private static final Set<String> CLUSTER_LOCAL_REASONS = Set.of(
             "WAVE_STANDS",
@@ -74,10 +84,15 @@ final class TenantRedactor {
                         .toList());
     }
 
+    /**
+     * Keeps the timeline rows (lanes) of windows or freezes that have no cluster selector, and so apply to all
+     * clusters.
+     */
     private static List<Timeline.Lane> keepFleetWideLanes(List<Timeline.Lane> lanes) {
         return lanes.stream().filter(lane -> lane.select().isEmpty()).toList();
     }
 
+    /** Returns the wave without its forecast and with only the Gantt bars of the clusters that the caller may see. */
     private static Timeline.Wave redactTimelineWave(Timeline.Wave wave, CallerPermissions permissions) {
         List<Timeline.Bar> visibleBars = wave.clusters().stream()
                 .filter(bar -> permissions.canSeeCluster(bar.cluster()))

@@ -5,7 +5,10 @@ import io.convoy.wave.today.ActionItem;
 import io.convoy.wave.today.ActionItemService;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Lists the action items that the caller may see, for the API and the console. */
+/**
+ * Lists the action items that the caller may see, for the API and the console. An action item is a task that waits for
+ * an operator, such as approving a plan or repairing a failed run (one execution of a cluster's migration plan).
+ */
 @ApplicationScoped
 public class VisibleActionItems {
 
@@ -17,6 +20,7 @@ public class VisibleActionItems {
         this.permissions = permissions;
     }
 
+    /** Returns the visible action items, with the number of visible clusters in each migration state. */
     public AgendaBody loadAgenda() {
         ActionItemService.ActionItemList itemList = actionItemService.listActionItems(permissions::canSeeCluster);
         return new AgendaBody(

@@ -24,6 +24,10 @@ public class VisibleExplanations {
         this.permissions = permissions;
     }
 
+    /**
+     * Returns the explanation, redacted unless the caller may see the whole fleet. The inventory lookup only rejects an
+     * unknown cluster.
+     */
     public Explanation explainCluster(ClusterName name) {
         inventory.get(name);
         Explanation explanation = explainer.explain(name);

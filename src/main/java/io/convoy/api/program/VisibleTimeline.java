@@ -57,6 +57,10 @@ public class VisibleTimeline {
                 .toList();
     }
 
+    /**
+     * Returns whether a caller without fleet-wide access may see the entry. An entry that is not about one cluster is
+     * visible only if it has no cluster selector and is not a hold (a pause of migrations).
+     */
     private boolean isVisible(CalendarEntry entry) {
         return entry.cluster()
                 .map(cluster -> permissions.hasPermission(Permission.CALENDAR_READ, cluster))

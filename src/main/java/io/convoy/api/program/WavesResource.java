@@ -15,7 +15,10 @@ import jakarta.ws.rs.PathParam;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Serves and controls the waves of the program. */
+/**
+ * Serves and controls waves. A wave is a group of clusters whose migrations are started and tracked together; the
+ * program is the fleet's migration schedule, which defines the waves.
+ */
 @Path("/api/v1/waves")
 @Blocking
 class WavesResource {

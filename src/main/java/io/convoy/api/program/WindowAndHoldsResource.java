@@ -34,6 +34,10 @@ class WindowAndHoldsResource {
         this.permissions = permissions;
     }
 
+    /**
+     * Returns the cluster's {@code Standing}: the state of its maintenance window and the holds that apply to it. The
+     * inventory lookup only rejects an unknown cluster.
+     */
     @GET
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(summary = "Whether the cluster's window is open, when that changes, and which holds stop it")

@@ -41,11 +41,22 @@ public class CallerOverrideCommands {
         this.fourEyes = fourEyes;
     }
 
+    /**
+     * Marks a step as done by hand.
+     *
+     * @param acceptedLosses the names of the possible data losses that the operator accepts, as the step's safety
+     *     checks report them
+     */
     public void overrideStep(RunId run, StepId step, @Nullable List<String> acceptedLosses, @Nullable String reason) {
         overrides.overrideStep(
                 run, step, checkNames(acceptedLosses, "/lose"), authorizeWithReason(run, reason), caller.actor());
     }
 
+    /**
+     * Excludes clients, consumer groups or tables from the run's checks.
+     *
+     * @param names the names under which a step reports them as obstacles (objections), such as {@code group:reports}
+     */
     public void waiveObjections(RunId run, @Nullable List<String> names, @Nullable String reason) {
         Set<String> validNames = checkNames(names, "/names");
         if (validNames.isEmpty()) {

@@ -12,7 +12,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 
 /**
  * Pauses, resumes, retries and rolls back runs and confirms their steps on behalf of the caller, for the API and the
- * console.
+ * console. A run is one execution of a cluster's migration plan.
  */
 @ApplicationScoped
 public class CallerRunCommands {

@@ -20,7 +20,10 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the webhook messages that were sent for a run, with their responses. */
+/**
+ * Lists the deliveries of a run (one execution of a cluster's migration plan). A delivery is one attempt to send a
+ * webhook message, with the receiver's response, which the JSON calls {@code said}.
+ */
 @Path("/api/v1/runs/{id}/deliveries")
 @Blocking
 class DeliveriesResource {

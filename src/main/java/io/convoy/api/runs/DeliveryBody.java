@@ -12,7 +12,12 @@ import java.util.Optional;
  *
  * @param number increases with each delivery and serves as the {@code after} cursor
  * @param message the {@code webhook-id} header, which is the same in every attempt
+ * @param type the event type, such as {@code io.convoy.step.asked}
+ * @param subject the cluster or wave that the message is about
+ * @param step the id of the plan step that sent the message, if any
  * @param receiver the secret reference to the URL, never the URL itself
+ * @param attempt how often this message has been sent to this receiver, starting at 1
+ * @param took the duration of the request
  * @param verdict AGREED, NOT_YET, REFUSED or FAILED; absent while the response is pending, and permanently if Convoy
  *     crashed before storing it
  * @param status the HTTP status; absent if there was no response

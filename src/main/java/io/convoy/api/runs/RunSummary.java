@@ -5,8 +5,9 @@ import io.convoy.execution.run.Run;
 import java.time.Instant;
 
 /**
- * One row of the list of runs.
+ * One row of the list of runs. A run is one execution of a cluster's migration plan.
  *
+ * @param wave the group of clusters with which this cluster migrates
  * @param state PENDING, RUNNING, WAITING, PAUSED, ROLLING_BACK, NEEDS_ATTENTION, SUCCEEDED, ROLLED_BACK or ABANDONED
  * @param reason an explanation of the state; may be empty
  */

@@ -23,7 +23,11 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.jspecify.annotations.Nullable;
 
-/** Serves runs and accepts the operators' commands for them. */
+/**
+ * Serves runs and accepts the operators' commands for them. A run is one execution of a cluster's migration plan. In
+ * the API descriptions, a guard is a safety check before a deletion, and a lease is a cluster setting that the run has
+ * changed temporarily.
+ */
 @Path("/api/v1/runs")
 @Blocking
 class RunsResource {

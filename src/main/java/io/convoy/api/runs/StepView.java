@@ -17,6 +17,8 @@ import java.util.Optional;
  * @param status PENDING, UNDER_WAY, DONE, FAILED, UNDOING or UNDONE
  * @param seconds the time from the first attempt in the current direction (forward or rollback) until the step ended,
  *     or until now
+ * @param expected the planned duration
+ * @param limit the duration after which the step needs an operator's attention
  * @param progress the progress of the running attempt
  * @param evidence what Convoy observed when the step finished
  */

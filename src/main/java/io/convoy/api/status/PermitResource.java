@@ -34,7 +34,10 @@ import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Grants, renews and releases permits: the time-limited rights of client jobs to change a schema. */
+/**
+ * Grants, renews and releases permits: the time-limited rights of client jobs to change a Cassandra schema. While a
+ * permit is open (neither returned nor expired), a migration starts nothing that a schema change could break.
+ */
 @Path("/api/v1/clusters/{name}/schema-permits")
 @Tag(name = "For automation")
 class PermitResource {

@@ -21,7 +21,8 @@ import javax.net.ssl.SSLException;
 
 /**
  * Diagnoses at which layer a connection to a node failed (DNS, route, port, TLS, certificate or login), and advises how
- * to fix it.
+ * to fix it. Each instance pairs a symptom (a test on an exception) with advice. The advice is built from a {@code
+ * NodeListener}: the node's CQL or JMX port and the inventory key that holds its settings.
  */
 public final class ConnectionDiagnosis {
 

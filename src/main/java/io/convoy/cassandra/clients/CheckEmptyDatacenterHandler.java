@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
  * <p>The nodes' request counters are cumulative, so one poll normally suffices. If there were requests, the step waits
  * for a short period without any. If the new nodes have only just begun to accept logins, it also waits until drivers
  * that may use all datacenters have had time to reconnect.
+ *
+ * <p>Each sending client is reported as an objection, a named reason not to continue. The operator can waive a client,
+ * which excludes it from the check.
  */
 @Singleton
 final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDatacenter> {
@@ -102,6 +105,10 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
                         ClientCheckIntervals.POLL_INTERVAL));
     }
 
+    /**
+     * Waits for {@code reconnectWait} if the new nodes have only just begun to accept logins and clients elsewhere have
+     * drivers that may use all datacenters. Returns empty if no wait is needed.
+     */
     private Optional<Outcome> awaitDrivers(CheckEmptyDatacenter step, ClientActivityLog log, StepContext context) {
         Duration elapsed = Duration.between(log.begun(), context.now());
         Duration requiredWait = step.followsLoginRepair() ? reconnectWait : Duration.ZERO;

@@ -127,6 +127,9 @@ record ClientActivity(
         return new ClientActivity(requests, activeSenders, hasUnknownSender, restartedAddresses, scannedTables);
     }
 
+    /**
+     * Two successive samples of one node. For a node that is new or was restarted, {@code before} has zero counters.
+     */
     private record NodeInterval(String address, NodeSample before, NodeSample after, boolean isRestarted) {
 
         static NodeInterval of(String address, ClientSample previousSample, NodeSample currentSample) {
@@ -139,6 +142,13 @@ record ClientActivity(
                     isRestarted);
         }
 
+        /**
+         * Returns the node's new requests by table. Conditional writes may appear in no table's counter, so they are
+         * reported under their possible keyspaces if nothing else was counted.
+         *
+         * @param tablesWithOwnReads the tables whose reads may be Convoy's own and are left out
+         * @param preparedKeyspaces the keyspaces that had Paxos prepares in the interval
+         */
         Map<String, Long> countRequests(Set<String> tablesWithOwnReads, Set<String> preparedKeyspaces) {
             Map<String, Long> requests = computeIncrease(NodeSample::reads);
             computeIncrease(NodeSample::scans).forEach((table, count) -> requests.merge(table, count, Long::sum));

@@ -194,6 +194,12 @@ record ClientActivityLog(
         return Duration.between(lastRequest.orElse(begun), latest.taken());
     }
 
+    /**
+     * Renders the log as a table for the run's report. A waived client is one that the operator has excluded from the
+     * check.
+     *
+     * @param blindSpots sentences about what this method of observation cannot see
+     */
     Measurement toMeasurement(String title, StepContext context, List<String> blindSpots) {
         List<List<String>> rows = new ArrayList<>();
         List<String> unobserved = new ArrayList<>(blindSpots);

@@ -7,13 +7,20 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The message texts that the client checks share. */
+/**
+ * The texts for operators and run reports that are shared by the steps that check whether clients use a Cassandra
+ * datacenter.
+ */
 final class ClientMessages {
 
     static final String MEASUREMENT_METHOD =
             "Each node's connections (system_views.clients) and its cumulative counters of coordinated requests for"
                     + " the tables of applications (system_views.coordinator_*_latency), compared between samples.";
 
+    /**
+     * A caveat for the run's report: Convoy's own row comparison between datacenters raises the same read counters as
+     * clients do, and so can hide client reads.
+     */
     static final String COMPARISON_BLIND_SPOT =
             "Convoy's comparison scans tables too. From a scan of a table until it has had no read for two minutes, its reads count only if a"
                     + " client was connected at a sample and had sent far more than heartbeats. Writes always count.";
@@ -47,6 +54,11 @@ final class ClientMessages {
                         .toList());
     }
 
+    /**
+     * Blocks the step because the clients of these nodes could not be read.
+     *
+     * @param reasonsByNode the cause of the failure, by node address
+     */
     static Outcome blockOnUnreadNodes(Map<String, String> reasonsByNode) {
         return new Outcome.Blocked(
                 "Convoy cannot tell which clients use " + String.join(", ", reasonsByNode.keySet()) + ": "

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param name the client's name as defined by {@link ClientName}
  * @param addresses the first few addresses from which the client connects
  * @param messages the number of messages sent on these connections, including heartbeats
+ * @param isTool whether the client is an operational tool, such as Reaper, rather than an application
  */
 record ConnectedClient(
         String name, String driver, List<String> addresses, int connections, long messages, boolean isTool) {

@@ -23,6 +23,10 @@ import java.util.stream.Stream;
  * Warns about clients that use a new datacenter while its data is incomplete: from when the first user keyspace is
  * replicated there until its rows have been verified against the old datacenter. It does not stop the run, because
  * these clients miss rows until the rebuild has ended, so stopping would prolong the harm.
+ *
+ * <p>A {@code Position} is the run's current step and direction in its plan. The client log accumulates samples of the
+ * datacenter's connections and request counters. It holds an alert until the operator acknowledges (waives) the
+ * requests.
  */
 @Singleton
 final class EmptyDatacenterWatcher implements RunWatcher {
@@ -100,6 +104,10 @@ final class EmptyDatacenterWatcher implements RunWatcher {
                 .toList();
     }
 
+    /**
+     * Returns whether the first comparison of the datacenter's rows with the old datacenter is the current step or a
+     * later one.
+     */
     private static boolean isVerificationAhead(Position position, String datacenter) {
         return listFirstVerifications(position, position.step())
                 .anyMatch(step -> step.datacenter().equals(datacenter));

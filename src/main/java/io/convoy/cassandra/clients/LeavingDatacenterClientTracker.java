@@ -75,6 +75,7 @@ final class LeavingDatacenterClientTracker {
         context.notes().put(logKey(), log);
     }
 
+    /** Adds to the run's report the clients and requests that were seen during the {@code ProveNoClients} step. */
     void recordProofEvidence(ClientActivityLog log) {
         context.notes()
                 .putMeasurement(
@@ -85,6 +86,7 @@ final class LeavingDatacenterClientTracker {
                                 List.of(INACTIVE_CLIENT_BLIND_SPOT)));
     }
 
+    /** Adds to the run's report the clients and requests that were seen after the {@code ProveNoClients} step. */
     void recordEvidenceSinceProof(ClientActivityLog log) {
         context.notes()
                 .putMeasurement(

@@ -23,6 +23,9 @@ import java.util.TreeMap;
  * specifies. Quiet means that no application was connected at any poll and that no node coordinated a request for an
  * application's table, even for a short-lived client. The last counter values are stored, so that {@link
  * ReturnedClientsGuard} can detect later requests.
+ *
+ * <p>The step's {@code apart} is the length of the quiet period. A connected application is reported as an objection, a
+ * named reason not to continue. The operator can waive a client, which excludes it from the check.
  */
 @Singleton
 final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNoClientsHandler.Memory> {
@@ -35,6 +38,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
      * @param taken when the current period without client activity began
      * @param requests unused; earlier Convoy releases stored their counters here, and a step begun by one of them
      *     starts its wait again
+     * @param log the clients and request counters that the samples have shown so far
      * @param hasUnknownSender whether the last requests before this period could not be attributed to a connected
      *     client
      */

@@ -25,6 +25,9 @@ import java.util.Optional;
  * Guards the conversion of a keyspace from SimpleStrategy to NetworkTopologyStrategy when that moves replicas to other
  * nodes. Only one of a row's current replicas may remain a replica, so each of them must have every write. The guard
  * therefore requires a full repair, and that no hint has been lost since that repair began; otherwise it repairs again.
+ *
+ * <p>A {@code HintLossSnapshot}, which messages call a "mark", holds the nodes' start times and lost-hint counters. The
+ * baseline is the snapshot from when the repair began.
  */
 @Singleton
 final class ConversionGuard implements DeletionGuard {

@@ -54,6 +54,11 @@ final class DatacenterUseGuard implements DeletionGuard {
                 : Optional.of(DatacenterDependencies.datacenterLoss(String.join("+", leavingDatacenters)));
     }
 
+    /**
+     * Returns the datacenters whose nodes the step removes or, for the point of no return, that later steps will
+     * remove. {@code DeleteCluster} deletes the new K8ssandraCluster; {@code RetireCluster} and {@code ClearCluster}
+     * delete the old one.
+     */
     private static List<String> listLeavingDatacenters(Step step, ChangePlan plan) {
         if (step instanceof DecommissionNode decommission) {
             return List.of(decommission.datacenter());
@@ -125,6 +130,10 @@ final class DatacenterUseGuard implements DeletionGuard {
                 .sorted();
     }
 
+    /**
+     * Returns whether a remaining step removes the keyspace from the datacenter, and every datacenter with nodes
+     * already has the replication factor that this step sets.
+     */
     private static boolean isMovedLater(
             String keyspace, String datacenter, GuardClusterAccess.ReplicaLayout layout, Position position) {
         return PlanQueries.findStepsFrom(position.plan(), position.step(), SetReplication.class)

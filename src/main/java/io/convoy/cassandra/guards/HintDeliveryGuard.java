@@ -69,6 +69,11 @@ final class HintDeliveryGuard implements DeletionGuard {
                 .findFirst();
     }
 
+    /**
+     * Returns a waiting outcome while a live node holds hints for a live node in another datacenter, or has written a
+     * hint too recently for it to be listed as pending. Otherwise it records the counts in the run's report and returns
+     * empty.
+     */
     private Optional<Outcome> checkDatacenter(
             String datacenter, Ring ring, List<String> downAddresses, StepContext context) {
         List<String> liveAddresses = ring.peersIn(datacenter).stream()

@@ -18,6 +18,7 @@ final class PlanQueries {
         return findStepsFrom(plan, 0, stepType);
     }
 
+    /** Returns the forward steps of a type, starting at a zero-based index in the plan. Undo steps are not included. */
     static <S extends Step> Stream<S> findStepsFrom(ChangePlan plan, int index, Class<S> stepType) {
         return plan.steps().stream()
                 .skip(index)
@@ -42,6 +43,7 @@ final class PlanQueries {
                 .toList();
     }
 
+    /** Returns the old datacenters whose nodes the plan decommissions. */
     static List<String> listRetiredDatacenters(ChangePlan plan) {
         return findSteps(plan, DecommissionNode.class)
                 .map(DecommissionNode::datacenter)

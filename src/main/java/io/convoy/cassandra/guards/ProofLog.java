@@ -21,6 +21,13 @@ final class ProofLog {
 
     private ProofLog() {}
 
+    /**
+     * The justification for removing one keyspace's replicas.
+     *
+     * @param checked when the safety check passed
+     * @param proof a sentence that states why the removal was allowed, such as that an earlier row comparison is still
+     *     valid
+     */
     record Entry(String keyspace, Instant checked, String proof) {}
 
     static void recordProof(StepContext context, ReplicaRemoval removal, String proof) {

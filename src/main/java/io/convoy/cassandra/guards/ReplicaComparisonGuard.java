@@ -33,6 +33,10 @@ import java.util.stream.Collectors;
  * <li>Otherwise the guard compares the rows again. It repeats this if the datacenter being removed meanwhile took
  * writes that may have been missed.
  * </ol>
+ *
+ * <p>A baseline is the {@code HintLossSnapshot} (node start times and hint counters) from when the last comparison
+ * began; messages call such snapshots "marks". An objection is a named reason not to continue, which an operator can
+ * overrule by accepting the loss. {@code ProofLog} records for the run's report why each removal was allowed.
  */
 @Singleton
 final class ReplicaComparisonGuard implements DeletionGuard {

@@ -115,6 +115,12 @@ record ReplicaRemoval(
                 .toList();
     }
 
+    /**
+     * Returns whether the run has passed every initial comparison of the new datacenter, so that clients may have been
+     * directed there.
+     *
+     * @param furthestStep the index of the last step that the run has started
+     */
     private boolean wasOpenedToClients(ChangePlan plan, int furthestStep) {
         return PlanQueries.findStepsFrom(plan, furthestStep, VerifyDatacenter.class)
                 .noneMatch(comparison -> isInitialComparison(comparison)

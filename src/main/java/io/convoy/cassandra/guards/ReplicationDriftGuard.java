@@ -62,6 +62,11 @@ final class ReplicationDriftGuard implements DeletionGuard {
                         POLL_INTERVAL));
     }
 
+    /**
+     * Returns whether the step must not overwrite the current replication. That is so if the strategy would change
+     * while new nodes are in the ring, or if the replication differs from the one recorded at planning time (the plan's
+     * facts) and has more replicas in a datacenter than any step gives it.
+     */
     private static boolean isUnplannedReplication(
             SetReplication change,
             Replication currentReplication,

@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
 /**
  * The base class for restoring one kind of setting that a run changed temporarily, such as stream limits. Each original
  * value is stored in {@link Leases} as a lease. All settings of one run are restored together.
+ *
+ * <p>A recurring job calls {@code read} to find the leases, grouped by the run that holds them, and calls {@code
+ * restore} when that run no longer needs the temporary values.
  */
 public abstract class LeaseRestorer implements LeaseKind<List<Lease>> {
 

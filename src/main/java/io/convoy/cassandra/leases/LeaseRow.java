@@ -21,15 +21,18 @@ class LeaseRow {
     @Id
     String cluster;
 
+    /** The address of the node, or the name of the tool (such as Reaper), that has the setting. */
     @Id
     String place;
 
     @Id
     String setting;
 
+    /** The value before the change, which will be restored. */
     @Column
     String original;
 
+    /** The id of the migration run that changed the setting. */
     @Column
     UUID run;
 

@@ -13,7 +13,8 @@ import java.util.Map;
 
 /**
  * Stores leases, the original values of temporarily changed settings, in PostgreSQL. Each call commits its own
- * transaction, so that the original value is durable before the setting is changed.
+ * transaction, so that the original value is durable before the setting is changed. The column {@code place} holds the
+ * address of the node, or the name of the tool, that has the setting.
  */
 @ApplicationScoped
 class LeaseStore implements PanacheRepositoryBase<LeaseRow, LeaseRow.Key>, Leases {

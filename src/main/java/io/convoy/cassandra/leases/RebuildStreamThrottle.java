@@ -24,12 +24,14 @@ import java.util.stream.Collectors;
 /**
  * Throttles the streams of old nodes while a datacenter is rebuilt: to the rate in the plan, and further while client
  * latency is high. A change takes effect immediately, even on a rebuild call that runs for hours. The original limits
- * are restored when the step ends or the run pauses.
+ * are restored when the step ends or the run pauses. Until then each original value is stored as a {@code Lease}, so
+ * that it can be restored after a crash.
  */
 @Singleton
 public class RebuildStreamThrottle extends LeaseRestorer {
 
     private static final long CHECK_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
+    /** The difference in MiB/s below which two limits count as equal. */
     private static final double TOLERANCE = 0.01;
 
     private final CassandraConnections connections;
@@ -85,6 +87,10 @@ public class RebuildStreamThrottle extends LeaseRestorer {
         }
     }
 
+    /**
+     * Sets one node's stream limits to the target, after recording their original values as leases. Returns the number
+     * of limits that were changed.
+     */
     private int applyNodeLimits(
             ClusterConnections clusterConnections,
             ClusterName cluster,

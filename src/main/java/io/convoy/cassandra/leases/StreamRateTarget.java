@@ -22,6 +22,10 @@ record StreamRateTarget(Optional<Long> plannedMebibytes, double share) {
      */
     private static final double DEFAULT_MEBIBYTES = 24;
 
+    /**
+     * Derives the rate from the plan's limit and from the adaptive concurrency limit, which falls while client latency
+     * is high. A concurrency of at least 4 allows the full rate, at least 2 half of it, and less a quarter.
+     */
     static StreamRateTarget of(Optional<Long> bytesPerSecond, AdaptiveConcurrencyLimit concurrencyLimit) {
         double share = concurrencyLimit.concurrency() >= FULL_RATE_CONCURRENCY
                 ? 1
@@ -33,7 +37,11 @@ record StreamRateTarget(Optional<Long> plannedMebibytes, double share) {
         return plannedMebibytes.isEmpty() && share == 1;
     }
 
-    /** Returns the stream limits that a node should have, given its original limits. */
+    /**
+     * Returns the stream limits in MiB/s that a node should have, given its original limits; 0 means unlimited. The
+     * inter-datacenter limits do the throttling. The general limits also apply to these streams, so they are raised to
+     * the planned rate if they are lower.
+     */
     Map<String, Double> computeLimits(Map<String, Double> originalLimits) {
         Map<String, Double> limits = new HashMap<>(originalLimits);
         NodeStreamLimits.INTER_DC_ATTRIBUTES.forEach(

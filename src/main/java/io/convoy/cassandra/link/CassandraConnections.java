@@ -122,6 +122,10 @@ public final class CassandraConnections implements AutoCloseable {
         return sockets;
     }
 
+    /**
+     * Returns why Convoy may not send credentials to the node's host, or empty if it may. The allowed address ranges
+     * are configured in {@code convoy.secrets.addresses}.
+     */
     private static Optional<String> findRouteViolation(NodeSockets sockets) {
         return CredentialsPolicy.fromConfig()
                 .findObjection(sockets.listener().endpoint().host());

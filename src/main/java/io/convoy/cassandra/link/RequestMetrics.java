@@ -21,6 +21,10 @@ public final class RequestMetrics {
 
     private static final String METRICS_DOMAIN = "org.apache.cassandra.metrics:";
 
+    /**
+     * The scopes of the ClientRequest metrics to read: transactions, and reads and writes at each consistency level
+     * that spans datacenters.
+     */
     private static final List<String> SCOPES = Stream.concat(
                     Stream.of("CASRead", "CASWrite"),
                     Arrays.stream(CrossDatacenterLevel.values())
@@ -29,6 +33,10 @@ public final class RequestMetrics {
 
     private RequestMetrics() {}
 
+    /**
+     * Reads the request counts by consistency level and by keyspace. The counters cannot be read atomically, so the
+     * counts by keyspace and the logins are read both before and after the counts by level.
+     */
     static RequestCounts readCounts(JmxNode jmx, NodeLocalTables views) {
         Map<String, Long> countsBeforeLevels = countByKeyspace(views);
         countsBeforeLevels.put(RequestCounts.LOGINS, jmx.call(RequestMetrics::countLogins));

@@ -18,7 +18,7 @@ import java.util.Set;
 /**
  * Stores in PostgreSQL, for each keyspace and datacenter, the nodes' hint counters from the start of the last
  * successful row comparison between datacenters. Later counters are checked against this baseline to tell whether a
- * write may have been lost since.
+ * write may have been lost since. The database calls such a snapshot a "mark".
  */
 @ApplicationScoped
 class ComparisonBaselineStore implements PanacheRepositoryBase<MarkRow, MarkRow.Key>, ComparisonBaselines {

@@ -21,9 +21,12 @@ import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 
 /**
- * One node's contribution to a {@link HintLossSnapshot}.
+ * One node's hint and write counters, read over JMX and CQL. The counters of all nodes form a {@link HintLossSnapshot},
+ * which shows whether a replica may have permanently missed a write.
  *
+ * @param startMillis when the node's process started, in epoch milliseconds
  * @param lostHints the number of hints that the node did not store, by the address of their target
+ * @param keepsHints whether hinted handoff is enabled and the node counts every hint that it drops
  * @param writes the number of writes that the node has coordinated, by {@link HintLossSnapshot#writesKey}
  * @param undelivered the hints that the node has written minus those that it has delivered
  */

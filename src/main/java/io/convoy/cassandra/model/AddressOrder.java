@@ -16,6 +16,7 @@ public final class AddressOrder {
 
     private AddressOrder() {}
 
+    /** Pads each number in the text with zeros to nine digits, so that alphabetical order equals numerical order. */
     private static String padNumbers(String text) {
         return NUMBER.matcher(text)
                 .replaceAll(number -> "0".repeat(Math.max(0, 9 - number.group().length())) + number.group());

@@ -85,7 +85,9 @@ public record ClientConsistencyUsage(
     /**
      * Returns an upper bound for the lightweight transactions of operational tools such as Reaper, to be subtracted
      * from the requests at SERIAL. Coordinators do not count transactions by keyspace, so the bound uses the Paxos
-     * prepares in the tools' keyspaces: at least one replica counts a prepare for each transaction.
+     * prepares in the tools' keyspaces: at least one replica counts a prepare for each transaction. If only tools and
+     * system keyspaces have prepares, the result is {@code Long.MAX_VALUE}, so that no request counts as an
+     * application's.
      */
     private long maxToolTransactions(CrossDatacenterLevel level, Map<String, RequestCounts> countsByNode) {
         if (level != CrossDatacenterLevel.SERIAL) {

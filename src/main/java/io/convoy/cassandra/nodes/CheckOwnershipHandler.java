@@ -51,6 +51,12 @@ final class CheckOwnershipHandler implements StatelessHandler<CheckOwnership> {
         return evaluateOwnership(step, rackByNode, Ring.readTokens(node), OperatorAcceptance.of(context));
     }
 
+    /**
+     * Compares the fullest node's share of the data with its share under balanced tokens, and blocks the step if it
+     * exceeds the tolerance.
+     *
+     * @param acceptance the operator's decision, if any, to continue despite an imbalance
+     */
     static Outcome evaluateOwnership(
             CheckOwnership step,
             Map<String, String> rackByNode,

@@ -9,7 +9,7 @@ import jakarta.inject.Singleton;
 
 /**
  * Grants access to the new datacenter to every Cassandra role whose {@code ACCESS TO DATACENTERS} restricts it to the
- * old datacenter.
+ * old datacenter. The step's {@code source} is the old datacenter and its {@code datacenter} the new one.
  */
 @Singleton
 final class ExtendRolesHandler implements StatelessHandler<ExtendRoles> {

@@ -23,7 +23,10 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Waits until every node of the cluster sees the nodes of a new datacenter as full members. */
+/**
+ * Waits until every node of the cluster sees the nodes of a new datacenter as full members. In messages, a node's
+ * "order" is the specification that Convoy gave to the operator or tool that created the node.
+ */
 @Singleton
 final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
 

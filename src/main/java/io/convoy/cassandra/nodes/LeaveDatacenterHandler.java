@@ -73,6 +73,10 @@ final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Depar
         return removeFirstMember(step, clusterConnections, members, memory);
     }
 
+    /**
+     * Starts or advances the removal of the first listed node: a forced decommission if it is up, or {@code removenode}
+     * if it is down. The step is done only when a later poll finds no member left.
+     */
     private Outcome removeFirstMember(
             LeaveDatacenter step,
             ClusterConnections clusterConnections,

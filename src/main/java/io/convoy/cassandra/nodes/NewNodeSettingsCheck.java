@@ -11,7 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Decides which settings of new nodes are compared and which differences stop the run. It does no I/O. */
+/**
+ * Compares the Cassandra settings of a new datacenter's nodes with the expected ones, and decides which differences
+ * stop the run. It does no I/O.
+ *
+ * <p>The expected settings are those of the old (source) datacenter, overridden first by the values that the plan sets
+ * ({@code planned}) and then by those that the inventory specifies ({@code chosen}). A critical difference stops the
+ * run.
+ */
 final class NewNodeSettingsCheck {
 
     private final VerifySettings step;

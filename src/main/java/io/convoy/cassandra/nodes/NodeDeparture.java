@@ -36,6 +36,10 @@ final class NodeDeparture {
     // running.
     private static final String STILL_DECOMMISSIONING_ERROR = "still decommissioning";
 
+    /**
+     * The latest decommission or removenode call that this process made for each node. A finished future holds the
+     * node's error message, if any.
+     */
     private final Map<String, Future<Optional<String>>> callsByAddress = new ConcurrentHashMap<>();
 
     /**

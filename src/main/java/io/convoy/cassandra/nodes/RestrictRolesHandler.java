@@ -7,7 +7,11 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.plan.model.CassandraStep.RestrictRoles;
 import jakarta.inject.Singleton;
 
-/** Revokes the datacenter access that {@link ExtendRolesHandler} has granted. */
+/**
+ * Revokes the datacenter access that {@link ExtendRolesHandler} has granted, during a rollback. Cassandra roles whose
+ * {@code ACCESS TO DATACENTERS} includes the old datacenter (the step's {@code source}) lose their access to the new
+ * one.
+ */
 @Singleton
 final class RestrictRolesHandler implements StatelessHandler<RestrictRoles> {
 

@@ -21,7 +21,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Compares the effective settings of new nodes with the current settings of the source datacenter and with the plan.
+ * Compares the effective Cassandra settings of new nodes with the current settings of the old (source) datacenter and
+ * with the plan.
+ *
+ * <p>A step marked {@code beforeRoles} runs before system_auth is replicated to the new nodes. Convoy cannot log in to
+ * them yet, so for a node that requires a login it only records that fact. In messages, a node's "order" is the
+ * specification from which the node was created.
  */
 @Singleton
 final class VerifySettingsHandler implements StatelessHandler<VerifySettings> {

@@ -114,6 +114,10 @@ public final class AddDatacenterPlanBuilder {
                 migration.observedTopology().map(Topology::sizeByKeyspace).orElse(Map.of()));
     }
 
+    /**
+     * Returns the plan's facts: the cluster properties that it relies on, which are compared with the cluster later to
+     * detect a stale plan.
+     */
     List<Fact> collectFacts(CassandraClusterMigration clusterMigration) {
         return PlanFacts.collectFacts(clusterMigration, policy);
     }

@@ -21,7 +21,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jboss.logging.Logger;
 
-/** Observes a Cassandra cluster once and plans the addition of its new datacenters from that snapshot. */
+/**
+ * Observes a Cassandra cluster once and plans the addition of its new datacenters from that snapshot.
+ *
+ * <p>A plan's facts are the cluster properties that it relies on; {@code readFacts} reads them again to detect a stale
+ * plan. {@code PlatformPhases} supplies the steps for nodes that a platform such as Kubernetes starts and stops.
+ */
 @Singleton
 final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
 

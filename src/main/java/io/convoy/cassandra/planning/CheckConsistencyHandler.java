@@ -26,6 +26,10 @@ import java.util.stream.Collectors;
 /**
  * Samples the clients' requests twice, and stops the run if their consistency levels or lightweight transactions make
  * the cutover unsafe.
+ *
+ * <p>The cutover is the move of the clients to the new datacenter. Lightweight transactions are safe only if all
+ * clients move together ({@code allAtOnce}). Otherwise each keyspace with transactions stops the run until the operator
+ * waives it, which excludes it from the check.
  */
 @Singleton
 final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency> {

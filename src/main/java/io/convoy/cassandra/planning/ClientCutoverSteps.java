@@ -20,6 +20,9 @@ import java.util.Optional;
  * lightweight transactions. At LOCAL_SERIAL each datacenter runs Paxos on its own, so conflicting transactions could
  * succeed in both. No client that uses transactions may therefore start in the new datacenter while another remains in
  * the old one.
+ *
+ * <p>A {@code StepDraft} is a plan step that has no number yet. A "proof" is a step that checks that no client is left
+ * in a datacenter.
  */
 final class ClientCutoverSteps {
 
@@ -55,6 +58,13 @@ final class ClientCutoverSteps {
                         "The datacenters are compared before the clients stop, to keep their downtime short."));
     }
 
+    /**
+     * Creates a step that compares the rows of both datacenters again, covering only the ranges in which a replica may
+     * have missed a write since the last comparison.
+     *
+     * @param areClientsStopped whether the step runs during the downtime, in which case counter tables and materialized
+     *     views are left to a later comparison
+     */
     private VerifyDatacenter createComparison(boolean areClientsStopped) {
         return new VerifyDatacenter(
                 target,
@@ -188,6 +198,10 @@ final class ClientCutoverSteps {
                 .withTimeLimit(CutoverPhase.OPERATOR_TIME_LIMIT);
     }
 
+    /**
+     * Returns a call to the cutover webhook if the inventory configures one, and otherwise a gate: a step that waits
+     * for an operator to confirm the question.
+     */
     private Step createGateOrWebhook(String purpose, String question) {
         return migration
                 .cluster()

@@ -10,7 +10,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates the steps that check to which datacenter clients send their requests. */
+/**
+ * Creates the steps that check to which datacenter clients send their requests. A "proof" is a {@code ProveNoClients}
+ * step, which waits until a datacenter has had no clients for the duration {@code apart}. A {@code StepDraft} is a plan
+ * step that has no number yet.
+ */
 final class ClientSteps {
 
     private static final Duration TIME_LIMIT = Duration.ofDays(1);
@@ -70,7 +74,7 @@ final class ClientSteps {
     /**
      * Returns the step that checks that a datacenter receives no client requests for a period. The period from the
      * inventory applies only if the migration replaces a datacenter. Otherwise no client was moved, and a short period
-     * suffices.
+     * suffices. A driver that connects to all nodes may stay connected as long as it sends no request.
      */
     static ProveNoClients createNoClientsProof(String datacenter, DatacenterMigration migration) {
         Duration quietPeriod = migration

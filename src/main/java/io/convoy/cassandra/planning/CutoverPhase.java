@@ -26,7 +26,9 @@ final class CutoverPhase {
     /** The time between two samples of the request counters. */
     static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(10);
 
+    /** The estimated duration of a step that waits for an operator. */
     static final Duration EXPECTED_OPERATOR_TIME = Duration.ofMinutes(15);
+    /** The time after which a step that waits for an operator counts as overdue. */
     static final Duration OPERATOR_TIME_LIMIT = Duration.ofDays(7);
 
     private final DatacenterMigration migration;

@@ -22,6 +22,9 @@ import java.util.stream.Collectors;
  * Collects the facts of a plan: the cluster properties that it relies on, such as nodes and replication. They are
  * compared with the cluster later to detect that the plan is stale. Tables are not included, because customers' jobs
  * create and drop them constantly. Values that change in normal operation are left out or rounded.
+ *
+ * <p>A fact's weight is the effect of a change on an approved plan: INFORMATIVE has none, REVIEW requires a new
+ * approval, and BINDING requires a new plan.
  */
 public final class PlanFacts {
 

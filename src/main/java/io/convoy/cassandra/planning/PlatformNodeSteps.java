@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * Supplies the steps for nodes that a platform such as Kubernetes starts and stops. The platform stops nodes without
- * decommissioning them, so a rollback removes them from the ring afterwards.
+ * decommissioning them, so a rollback removes them from the ring afterwards. In this class, "the operator" is
+ * k8ssandra-operator, and to "fill" a datacenter is to copy the existing data to it.
  */
 final class PlatformNodeSteps implements NodeLifecycleSteps {
 
@@ -157,6 +158,9 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
         return migration.observedTopology().stream().flatMap(topology -> topology.keyspaces().stream());
     }
 
+    /**
+     * Returns a step that clears the new nodes' record of streamed ranges, so that the real rebuild does not skip them.
+     */
     private StepDraft draftForgetRebuild(String target) {
         return StepDraft.of(
                         "rebuild",
@@ -170,6 +174,10 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
                 .notUndone("The nodes and their notes are deleted in a rollback.");
     }
 
+    /**
+     * Returns a step that removes any nodes that an earlier attempt left in the ring under the new datacenter's name.
+     * Its undo does the same for the nodes that this run has started and the platform has stopped.
+     */
     private static StepDraft draftNoNodesCheck(String target) {
         return StepDraft.of(
                         ProvisionPhase.PHASE,
@@ -184,6 +192,10 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
                         "Nodes on Kubernetes are stopped without leaving the ring. They are removed from it here.");
     }
 
+    /**
+     * Returns a step that sets a keyspace's replication to the old datacenters only. It exists for its undo, which
+     * removes the new datacenter that k8ssandra-operator adds to the keyspace by itself.
+     */
     private StepDraft draftReplicationHold(KeyspaceMigration keyspace) {
         SetReplication replicationStep = new SetReplication(keyspace.name(), keyspace.preparedReplication());
         return StepDraft.of(

@@ -19,7 +19,8 @@ import java.util.Optional;
 
 /**
  * Creates the steps that copy the existing data to the new datacenter while DROP and TRUNCATE are blocked, and then
- * compare its rows with those of the old datacenter.
+ * compare its rows with those of the old datacenter. This block is called the schema freeze. It first waits for open
+ * permits, which are client jobs' time-limited rights to change the schema.
  */
 final class RebuildPhase {
 

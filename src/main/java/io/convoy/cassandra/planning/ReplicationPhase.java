@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 
 /**
  * Creates the steps that add the new datacenter to the replication of each keyspace, so that writes begin to reach it.
+ * A keyspace's "prepared" replication lists only the existing datacenters; its "expanded" replication also includes the
+ * new one.
  */
 final class ReplicationPhase {
 

@@ -17,6 +17,9 @@ import java.util.Optional;
  * Creates the steps that remove the old datacenter. Cassandra refuses to remove a datacenter with active nodes from
  * system_auth, which dictates the order: system_auth is reduced to one replica there, all other keyspaces lose their
  * replicas, the nodes are decommissioned, and only then is the datacenter removed from system_auth.
+ *
+ * <p>A keyspace's "expanded" replication includes both the old (source) and the new (target) datacenter; its "final"
+ * replication omits the old one.
  */
 final class RetirementPhase {
 

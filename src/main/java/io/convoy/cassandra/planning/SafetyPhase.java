@@ -23,9 +23,14 @@ import java.util.List;
  * Creates the steps that prepare a Cassandra cluster before the first new node starts. They pause Reaper, repeat the
  * preflight checks, create a superuser role for Convoy, verify the SSTables' checksums, and convert keyspaces to
  * NetworkTopologyStrategy.
+ *
+ * <p>A keyspace's "prepared" replication has an explicit factor for each existing datacenter. The steps that set it
+ * have ids that begin with {@code settle-}. If that change moves rows to other nodes, the keyspace is repaired before
+ * and after it.
  */
 final class SafetyPhase {
 
+    /** The estimated duration of a short step, such as a check that only reads the cluster. */
     static final Duration CHECK_DURATION = Duration.ofSeconds(10);
 
     private static final String PREFLIGHT_PHASE = "preflight";

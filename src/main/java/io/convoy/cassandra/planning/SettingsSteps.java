@@ -72,6 +72,12 @@ final class SettingsSteps {
                 .notUndone(READ_ONLY_NOTE);
     }
 
+    /**
+     * Returns a step that compares the new nodes' settings with those of the old datacenter and the plan.
+     *
+     * @param beforeRoles whether the step runs before system_auth is replicated to the new nodes, so that Convoy cannot
+     *     yet log in to those that require a login
+     */
     private static StepDraft draftVerification(
             DatacenterMigration migration, String phase, String stepIdPrefix, String title, boolean beforeRoles) {
         TargetSettings settings = new TargetSettings(migration);

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
  *
  * <p>Request rates appear only in results that block the plan. A plan is approved by the digest of its content, so an
  * approvable plan must not contain values that change with the clients' traffic.
+ *
+ * <p>Each result is a finding: a note, a warning, or a blocker that prevents the plan's approval. A waiver is an
+ * inventory entry that exempts a keyspace from the check for transactions.
  */
 public final class ClientChecks {
 

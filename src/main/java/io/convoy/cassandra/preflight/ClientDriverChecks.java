@@ -51,6 +51,10 @@ final class ClientDriverChecks {
         return findings.stream();
     }
 
+    /**
+     * Returns the finding for one client's connections. If they use several drivers, the family that {@code
+     * ClientDriver} declares first determines the advice.
+     */
     private static Finding describeClient(
             DatacenterMigration migration, List<ClientConnection> connections, KnownTools tools) {
         ClientConnection client = connections.get(0);

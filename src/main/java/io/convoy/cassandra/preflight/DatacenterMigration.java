@@ -326,6 +326,7 @@ public record DatacenterMigration(
                 .sum();
     }
 
+    /** Estimates the source datacenter's data as its nodes' share of the cluster size that the inventory states. */
     private long inventoryBytes() {
         long totalBytes = cluster.dataSize().map(ByteSize::bytes).orElse(0L);
         return totalBytes / cluster.nodeCount() * sourceNodes().size();

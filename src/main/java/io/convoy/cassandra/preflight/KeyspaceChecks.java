@@ -17,7 +17,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks that every keyspace can be replicated to the new datacenter with its current definition. */
+/**
+ * Checks that every keyspace can be replicated to the new datacenter with its current definition.
+ *
+ * <p>Each check returns findings: notes, warnings, or blockers that prevent the plan's approval. The source is the old
+ * datacenter and the target is the new one. A keyspace's "prepared" replication has explicit factors for the existing
+ * datacenters; its "expanded" replication also includes the target.
+ */
 final class KeyspaceChecks {
 
     private static final int MAX_TABLES_LISTED = 5;
@@ -181,6 +187,12 @@ final class KeyspaceChecks {
                                 + " every node), then plan again."));
     }
 
+    /**
+     * Warns of tables whose tombstones may be purged before a deletion that a new replica missed is repaired.
+     *
+     * @param catchUpDuration the expected time from the first write in the new datacenter to the verification of its
+     *     data
+     */
     private static Stream<Finding> checkGcGraceSeconds(
             DatacenterMigration migration, Topology topology, Duration catchUpDuration) {
         Map<String, String> tableListByKeyspace = new TreeMap<>();

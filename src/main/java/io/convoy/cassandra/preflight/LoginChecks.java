@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 /**
  * Checks that Convoy can log in throughout the migration, and that no client is a superuser. Superusers bypass the
  * guardrails with which Convoy blocks DROP and TRUNCATE while data is copied.
+ *
+ * <p>Messages call that period "the freeze". A permit is a client job's time-limited right to change the schema, which
+ * the job requests from Convoy.
  */
 final class LoginChecks {
 

@@ -4,7 +4,11 @@ import io.convoy.cassandra.ring.Topology;
 import io.convoy.plan.model.Finding;
 import java.util.stream.Stream;
 
-/** One check of a running Cassandra cluster that is made before it is migrated. */
+/**
+ * One check of a running Cassandra cluster that is made before it is migrated. It returns findings for the plan's
+ * reviewer. Each has a subject (such as {@code keyspace orders}), a message and a remedy; only a blocker prevents the
+ * plan's approval.
+ */
 @FunctionalInterface
 interface PreflightCheck {
 

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks that all nodes of the ring are up, in mode NORMAL, idle and in schema agreement, and that the ring matches the
- * inventory.
+ * inventory. They run while a plan is created that replaces a source datacenter with a new one. A blocker prevents the
+ * plan's approval; a warning does not.
  */
 public final class RingChecks {
 
@@ -31,6 +32,10 @@ public final class RingChecks {
             RingChecks::checkNodesIdle,
             RingChecks::checkInventoryMatchesRing);
 
+    /**
+     * The mode that Convoy records for a node whose JMX does not answer, and the key under which such nodes are listed
+     * in place of a schema version.
+     */
     private static final String UNREACHABLE = "UNREACHABLE";
     private static final Set<String> STABLE_MODES = Set.of("NORMAL");
     private static final Set<String> CONFLICTING_ACTIVITIES = Set.of(
@@ -206,6 +211,7 @@ public final class RingChecks {
                         + " ring says."));
     }
 
+    /** Returns the label that says which node a finding is about. */
     static String formatNodeSubject(RingMember member) {
         return "node " + member.address();
     }

@@ -10,11 +10,14 @@ import java.util.stream.Stream;
 
 /**
  * Checks that the snitches of both old and new nodes will place the new nodes in their planned datacenter and racks.
+ * The <em>chosen</em> settings are those that the operator has set for the new nodes in the inventory's {@code
+ * target.settings}.
  */
 final class SnitchChecks {
 
     static final PreflightCheck SOURCE_SNITCH_CHECK = SnitchChecks::checkSourceSnitch;
 
+    /** The label that says what a finding is about. */
     private static final String SUBJECT = "snitch";
 
     /** The snitches that would place the new nodes in the wrong datacenter, each with the reason. */

@@ -53,6 +53,10 @@ final class SoftwareChecks {
                                 + " different cluster name cannot join."));
     }
 
+    /**
+     * Blocks the plan if the nodes run different Cassandra versions, and warns if their common version is not the
+     * inventory's. New nodes that run the version that the inventory requests for them are left out.
+     */
     private static Stream<Finding> checkVersionsMatch(DatacenterMigration migration, Topology topology) {
         Optional<String> targetVersion = Provisioning.of(migration.cluster()).version();
         List<String> versions = migration

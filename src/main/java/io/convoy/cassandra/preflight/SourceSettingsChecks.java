@@ -11,7 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Checks that the settings of the source nodes are readable and uniform enough to be copied to the new nodes. */
+/**
+ * Checks that the settings of the source nodes are readable and uniform enough to be copied to the new nodes. The
+ * source nodes are those of the datacenter that is being replaced.
+ */
 final class SourceSettingsChecks {
 
     static final List<PreflightCheck> ALL =
@@ -32,6 +35,11 @@ final class SourceSettingsChecks {
                                 "Convoy needs CQL on every node, and the right to read system_views. Correct that, then plan again."));
     }
 
+    /**
+     * Reports each critical setting (one that affects access, requests or data placement) on which the source nodes
+     * disagree. It skips {@code num_tokens} and the settings that the operator has chosen in the inventory's {@code
+     * target.settings}.
+     */
     private static Stream<Finding> checkSettingsUniform(DatacenterMigration migration, Topology topology) {
         EffectiveSettings commonSettings = migration.sourceSettings();
         Map<String, String> chosenSettings = new TargetSettings(migration).chosenSettings();

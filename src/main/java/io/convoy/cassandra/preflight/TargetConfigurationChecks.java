@@ -18,6 +18,11 @@ import java.util.stream.Stream;
 /**
  * Checks that nodes with the inventory's {@code target.version} and {@code target.settings} can start, join the ring
  * and be reached.
+ *
+ * <p>The <em>source</em> settings are those of the datacenter that is being replaced. The <em>chosen</em> settings are
+ * the operator's {@code target.settings}, and the <em>expected</em> settings are what a new node will report once these
+ * are applied. An <em>order</em> is Convoy's request to provision a node. An <em>operator-managed</em> cluster is run
+ * by k8ssandra-operator.
  */
 final class TargetConfigurationChecks {
 

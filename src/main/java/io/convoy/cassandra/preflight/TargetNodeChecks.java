@@ -85,6 +85,10 @@ final class TargetNodeChecks {
                                 + " racks in the inventory, or accept this by approving the" + " plan."));
     }
 
+    /**
+     * Warns if racks of unequal size make the fullest new node store more than the tolerated multiple of the average
+     * node's share of the data.
+     */
     private static Stream<Finding> checkRackBalance(DatacenterMigration migration, Topology topology) {
         TargetSettings target = new TargetSettings(migration);
         double meanShare = Math.min(

@@ -54,8 +54,8 @@ public final class TargetSettings {
     }
 
     /**
-     * Returns the {@code cassandra.yaml} settings for all new nodes. The key {@code seeds} represents the seed
-     * provider's parameter.
+     * Returns the {@code cassandra.yaml} settings that all new nodes share, for the request (the order) that provisions
+     * them. The key {@code seeds} represents the seed provider's parameter.
      */
     public Map<String, String> settingsToOrder() {
         Map<String, String> settings = new TreeMap<>();
@@ -241,6 +241,10 @@ public final class TargetSettings {
                 .orElseGet(this::sourceTokensPerNode);
     }
 
+    /**
+     * Returns the most common token count among the source nodes, the smaller one in a tie, or Cassandra's default if
+     * none is known.
+     */
     private int sourceTokensPerNode() {
         Map<Integer, Long> nodesByTokens = migration.membersIn(migration.source()).stream()
                 .filter(member -> member.tokens() > 0)

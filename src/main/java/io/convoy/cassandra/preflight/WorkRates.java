@@ -37,6 +37,7 @@ public record WorkRates(
             Duration.ofMinutes(1));
 
     private static final Duration MAX_GRADUAL_REBUILD = Duration.ofHours(8);
+    /** The lowest estimate for one batch of concurrent rebuilds, and for a check of the SSTables. */
     private static final Duration MIN_REBUILD_DURATION = Duration.ofSeconds(10);
     private static final Duration MIN_COMPARISON_DURATION = Duration.ofSeconds(30);
 
@@ -109,14 +110,17 @@ public record WorkRates(
     /**
      * Estimates the duration of the second comparison of the datacenters' rows, which precedes the removal of the old
      * datacenter. It covers only data for which a write may have been missed since the first comparison, which is
-     * usually very little.
+     * usually very little, so the estimate is a twentieth of the first.
      */
     public Duration estimateSecondComparison(DatacenterMigration migration) {
         return roundLongDuration(
                 max(MIN_COMPARISON_DURATION, estimateComparison(migration).dividedBy(20)));
     }
 
-    /** Estimates the time to read all SSTables once, which is faster than building Merkle trees of their rows. */
+    /**
+     * Estimates the time to read all SSTables once, which is taken to be four times as fast as building Merkle trees of
+     * their rows.
+     */
     public Duration estimateFileCheck(DatacenterMigration migration) {
         return roundLongDuration(max(
                 MIN_REBUILD_DURATION,
@@ -168,6 +172,7 @@ public record WorkRates(
         return first.compareTo(second) < 0 ? second : first;
     }
 
+    /** Rounds a duration of more than 59 minutes up to whole minutes, and returns a shorter one unchanged. */
     private static Duration roundLongDuration(Duration duration) {
         long minutes = divideRoundingUp(duration.toSeconds(), 60);
         return minutes < 60 ? duration : Duration.ofMinutes(minutes);

@@ -62,6 +62,7 @@ final class ReaperHttpClient {
                 .or(() -> Optional.of(get("/jwt").text().strip()).filter(ReaperHttpClient::isToken));
     }
 
+    /** Returns whether the text has the form of a JSON Web Token. */
     private static boolean isToken(String text) {
         return text.matches("[A-Za-z0-9_=-]+\\.[A-Za-z0-9_=-]+\\.[A-Za-z0-9_.+/=-]*");
     }

@@ -22,6 +22,7 @@ import java.util.Optional;
 @Singleton
 class ReaperPauseLeases extends LeaseRestorer {
 
+    /** Marks the leases of this class. Other leases have a node's address or another tool's name as their location. */
     private static final String LEASE_LOCATION = "reaper";
 
     private final CassandraConnections connections;
@@ -63,7 +64,10 @@ class ReaperPauseLeases extends LeaseRestorer {
                         .map(reference -> connections.logins().credentials().resolveLogin(reference))));
     }
 
-    /** Pauses all active schedules and running repairs of the cluster, and returns their number. */
+    /**
+     * Pauses all active schedules and running repairs of the cluster, and returns their number. Each lease stores the
+     * job as its setting. Its original value, "at work", is only a description and is not needed to resume the job.
+     */
     int pauseActiveJobs(Cluster cluster, RunId run, ReaperClient reaper, String reaperClusterName) {
         List<ReaperClient.ReaperJob> activeJobs = reaper.listActiveJobs(reaperClusterName);
         leases.acquireLeases(

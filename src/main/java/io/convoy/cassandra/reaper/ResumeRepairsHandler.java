@@ -19,6 +19,8 @@ import java.util.Set;
 
 /**
  * Points Reaper at a live node of the step's datacenter, then resumes the schedules and repair runs that Convoy paused.
+ * Reaper is Cassandra's repair scheduler. A migration that goes forward uses the new Reaper if the inventory names one;
+ * a rollback uses the original Reaper.
  */
 @Singleton
 public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepairs> {

@@ -36,10 +36,14 @@ import java.util.stream.Collectors;
  * Finds damaged SSTables before they are copied. A rebuild streams whole files without verifying them, and up to
  * Cassandra 5.0.9 the receiver does not verify them either (CASSANDRA-21694). Damage on one disk would therefore be
  * copied to a second.
+ *
+ * <p>Each node verifies its keyspaces in name order, so its progress is the name of the last keyspace found intact, or
+ * an empty string before the first. That progress is stored between polls in the step's memory.
  */
 @Singleton
 public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedFiles> {
 
+    /** The time for which one poll starts and awaits checks before it returns. */
     private static final Duration POLL_BUDGET = Duration.ofSeconds(3);
     private static final Duration ACTIVE_POLL_INTERVAL = Duration.ofMillis(300);
     private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(5);

@@ -21,8 +21,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Clears each node's record of streamed ranges in a datacenter. If a node is still rebuilding, the step waits for that
- * rebuild to end.
+ * Clears the rebuild history of every node in a datacenter, which is the node's record of streamed ranges in {@code
+ * system.available_ranges_v2}. A later rebuild would otherwise skip these ranges or fail. If a node is still
+ * rebuilding, the step waits for that rebuild to end.
  */
 @Singleton
 public final class ClearRebuildHistoryHandler implements StatelessHandler<ForgetRebuild> {

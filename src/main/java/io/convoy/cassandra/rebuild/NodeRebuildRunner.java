@@ -29,6 +29,7 @@ final class NodeRebuildRunner {
     private static final Duration LONG_CALL_THRESHOLD = Duration.ofMinutes(1);
 
     private final StorageService jmx;
+    /** Reads the new node's own system tables and virtual tables over CQL. */
     private final NodeLocalTables views;
     private final String sourceDatacenter;
     private final RebuildCallTracker callTracker;
@@ -144,6 +145,12 @@ final class NodeRebuildRunner {
         }
     }
 
+    /**
+     * Determines the call's status from the node's system tables. A call of which they have no record is {@code LOST}
+     * and will be repeated, unless its JMX response has arrived, in which case it has failed.
+     *
+     * @param unanswered whether the JMX call has not returned yet
+     */
     private RebuildCallStatus evaluateCall(
             OpenRebuildCall openCall, List<StreamPlan> rebuildStreams, boolean unanswered) {
         RebuildCallStatus status = RebuildCallStatus.evaluate(

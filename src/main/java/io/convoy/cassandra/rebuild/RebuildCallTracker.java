@@ -17,6 +17,12 @@ final class RebuildCallTracker {
 
     private final Map<String, TrackedCall> latestCallByNode = new ConcurrentHashMap<>();
 
+    /**
+     * A started call and its pending JMX response.
+     *
+     * @param answer completes when the call returns, with the node's error message or empty if it succeeded or its
+     *     result is unknown
+     */
     private record TrackedCall(OpenRebuildCall call, Future<Optional<String>> answer) {
 
         boolean isFor(OpenRebuildCall openCall) {

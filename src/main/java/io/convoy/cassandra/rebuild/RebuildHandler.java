@@ -42,6 +42,9 @@ import java.util.function.Function;
  *
  * <p>Every call is safe to repeat, so Convoy may crash at any time and resume from the progress stored between polls.
  * The calls run on the nodes and are not affected by such a crash.
+ *
+ * <p>In the code, a <em>target</em> is the address of a new node, an <em>open</em> call is one that has started and not
+ * ended, and the <em>ledger</em> records the ranges that have been streamed.
  */
 @Singleton
 public final class RebuildHandler implements StepHandler<RebuildDatacenter, RebuildMemory> {

@@ -14,8 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The result of one poll of a rebuild, from which the step's outcome is derived without any I/O.
+ * The result of one poll of a datacenter rebuild, from which the step's outcome is derived without any I/O. Each new
+ * node (a <em>target</em>) is rebuilt by a series of JMX {@code rebuild} calls; a call is <em>open</em> until it ends.
  *
+ * @param snapshot the ring and keyspaces as this poll read them
+ * @param state the open calls and the failures of each new node
  * @param remainingPlan the ranges that are still to be streamed
  * @param reports the reports of the nodes that were polled
  * @param backloggedNodes the new nodes that get no further ranges for now, because they drop writes or have too many
@@ -68,6 +71,7 @@ record RebuildPollResult(
                 .plus(POLL_DELAY_PER_NODE.multipliedBy(reports.results().size()));
     }
 
+    /** Returns the sentences for the run's report that state what the finished rebuild has and has not proved. */
     private List<String> describeEvidence(RebuildDatacenter step) {
         List<String> evidence = new ArrayList<>();
         snapshot.hostIds()

@@ -9,7 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
-/** Computes the progress of a rebuild in bytes, which are estimated from the keyspace sizes. It performs no I/O. */
+/**
+ * Computes the progress of a rebuild in bytes, which are estimated from the keyspace sizes. It performs no I/O.
+ *
+ * <p>A <em>target</em> is the address of a new node. A <em>read</em> is one token range that it streams from one old
+ * node, and its <em>open call</em> is the JMX {@code rebuild} call that it is running.
+ */
 final class RebuildProgress {
 
     private final RebuildPlan plan;

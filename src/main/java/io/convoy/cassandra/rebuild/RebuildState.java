@@ -17,9 +17,13 @@ import java.util.TreeSet;
 /**
  * The mutable state of a datacenter rebuild during one poll. It starts from the progress that the previous poll stored,
  * and is updated with what each new node reports in this poll.
+ *
+ * <p>A <em>target</em> is the address of a new node. It is rebuilt by a series of JMX {@code rebuild} calls, each for
+ * some ranges of one keyspace; a call is <em>open</em> until it ends.
  */
 final class RebuildState {
 
+    /** The token ranges that each new node has finished streaming. */
     private final StreamedRanges ledger;
     private final Map<String, String> hostIds;
     private final Map<String, OpenRebuildCall> openCallsByNode = new TreeMap<>();
@@ -106,6 +110,7 @@ final class RebuildState {
                         reason -> failuresByNode.put(target, failuresOf(target).withFailure(reason, now)));
     }
 
+    /** Returns the progress to store for the next poll. */
     RebuildMemory toMemory() {
         return new RebuildMemory(
                 List.of(),

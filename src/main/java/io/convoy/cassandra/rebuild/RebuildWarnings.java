@@ -14,7 +14,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Builds the messages that explain why a rebuild is delayed, stalled or failing. It performs no I/O. */
+/**
+ * Builds the messages that explain why a rebuild is delayed, stalled or failing. It performs no I/O.
+ *
+ * <p>A <em>target</em> is the address of a new node, and its <em>open call</em> is the JMX {@code rebuild} call that it
+ * is running. A range is <em>uncovered</em> if so many of its old replicas are down that the others might lack a write
+ * that reached a quorum.
+ */
 final class RebuildWarnings {
 
     private RebuildWarnings() {}

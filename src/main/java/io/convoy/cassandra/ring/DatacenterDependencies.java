@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /**
  * Finds the keyspaces that still have replicas in a datacenter, and describes the data that would be lost if the
  * datacenter were removed anyway.
+ *
+ * <p>A step that would lose data stops with an <em>objection</em>. If an operator accepts the loss, a <em>waiver</em>
+ * is stored in the run's <em>notes</em>, the state that lasts for the whole run.
  */
 public final class DatacenterDependencies {
 

@@ -22,6 +22,11 @@ record NodeSystemViews(
         Map<String, ByteSize> sizeByKeyspace,
         EffectiveSettings settings) {
 
+    /**
+     * Reads the current contents over CQL.
+     *
+     * @param views the reader of one node's local tables
+     */
     static NodeSystemViews read(NodeLocalTables views) {
         return new NodeSystemViews(
                 readIfSupported(() -> views.readStreams().stream()

@@ -38,6 +38,10 @@ record PartitionKey(List<String> hexValues) implements Comparable<PartitionKey> 
         return Arrays.compareUnsigned(serialized(), other.serialized());
     }
 
+    /**
+     * Returns the key as Cassandra serialises it. In a composite key, each value has a two-byte length before it and a
+     * zero byte after it.
+     */
     private byte[] serialized() {
         if (hexValues.size() == 1) {
             return HexFormat.of().parseHex(hexValues.get(0));

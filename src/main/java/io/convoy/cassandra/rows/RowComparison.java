@@ -15,6 +15,10 @@ import org.jspecify.annotations.Nullable;
  * Compares a table between two datacenters row by row, including write times and TTLs. Both datacenters are read at
  * LOCAL_QUORUM at the same moment. {@link SuspectRow} distinguishes a real difference from a write that is still in
  * flight.
+ *
+ * <p>The two datacenters are called <em>left</em> and <em>right</em>. A <em>suspect</em> is a row that differed when it
+ * was last read. The table is compared one token subrange at a time, over several short polls; the scan pauses while it
+ * is <em>full</em>, that is, while it holds the maximum number of suspects.
  */
 public final class RowComparison {
 

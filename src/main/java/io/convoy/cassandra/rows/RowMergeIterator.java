@@ -30,6 +30,9 @@ final class RowMergeIterator implements Iterator<RowPair> {
     private final RowCursor right;
     private final Deque<RowPair> readyPairs = new ArrayDeque<>();
     private Optional<PartitionKey> resumedPartition;
+    /**
+     * The first row of the partition that is being merged, which identifies that partition; null between partitions.
+     */
     private @Nullable RowValues currentPartition;
 
     /**
@@ -194,6 +197,11 @@ final class RowMergeIterator implements Iterator<RowPair> {
         return new RowPair(leftRow, rightRow, false, true);
     }
 
+    /**
+     * Queues a pair for a row that only one side has.
+     *
+     * @param resumable whether all earlier rows have been queued too, so that a later scan can resume after this one
+     */
     private void emitUnmatched(RowCursor side, RowValues row, boolean resumable) {
         readyPairs.add(
                 side == left ? new RowPair(row, null, false, resumable) : new RowPair(null, row, false, resumable));

@@ -34,6 +34,10 @@ final class RowReader implements RowSource {
     /**
      * Returns the rows of the token subrange that have not been compared yet. The page size is halved for each
      * consecutive failed read, because a smaller page is less likely to exceed Cassandra's timeout or tombstone limit.
+     *
+     * @param subrange the tokens from {@code after} (exclusive) to {@code until} (inclusive)
+     * @param progress the position that the comparison of two datacenters has reached: the last compared row, if any,
+     *     and its token
      */
     @Override
     public Iterator<RowValues> readRows(TokenSubrange subrange, SubrangeProgress progress) {

@@ -2,7 +2,13 @@ package io.convoy.cassandra.rows;
 
 import io.convoy.cassandra.model.CassandraVersion;
 
-/** A column as {@code system_schema.columns} describes it. */
+/**
+ * A column as {@code system_schema.columns} describes it.
+ *
+ * @param kind {@code partition_key}, {@code clustering}, {@code static} or {@code regular}
+ * @param type the CQL type
+ * @param descending whether it is a clustering column in descending order
+ */
 record SchemaColumn(String name, String kind, String type, boolean descending) {
 
     boolean hasKind(String expectedKind) {
@@ -17,6 +23,12 @@ record SchemaColumn(String name, String kind, String type, boolean descending) {
         return !type.equals("empty");
     }
 
+    /**
+     * Describes how this column is read when rows are compared: with which CQL function its write time is selected
+     * (none for a multi-cell column before Cassandra 5.0), and whether the later write wins.
+     *
+     * @param position the index of the column's value in the SELECT statement
+     */
     DataColumn toDataColumn(int position, CassandraVersion version) {
         if (isMultiCell()) {
             return new DataColumn(name, position, version.isBefore(5, 0) ? "" : "maxwritetime", false);

@@ -86,6 +86,10 @@ record TableRowLayout(
                 .toList();
     }
 
+    /**
+     * Returns a text that sorts key columns by their position and all others by name. The schema gives non-key columns
+     * the position -1, so 1 is added.
+     */
     private static String sortKey(Row row) {
         return "%03d %s".formatted(row.getInt("position") + 1, row.getString("column_name"));
     }

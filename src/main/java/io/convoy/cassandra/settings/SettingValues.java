@@ -21,6 +21,10 @@ import java.util.regex.Pattern;
 public final class SettingValues {
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    /**
+     * Matches a value such as {@code 24MiB/s}. Its groups are the number, the unit (which may be empty) and an optional
+     * {@code /s}.
+     */
     private static final Pattern QUANTITY = Pattern.compile("(-?\\d{1,20}(?:\\.\\d{1,20})?)(\\p{L}*)(/s)?");
     private static final Pattern CASSANDRA_PACKAGE =
             Pattern.compile("^org\\.apache\\.cassandra\\.(auth|dht|locator)\\.");

@@ -29,6 +29,10 @@ public final class TokenLayout {
      */
     public static final double TOLERANCE = 1.25;
 
+    /**
+     * Each node's offset within a segment, counted in slots. A segment is divided into {@code slotsPerSegment} equal
+     * slots.
+     */
     private final Map<String, BigInteger> slotByNode;
     private final BigInteger slotsPerSegment;
     private final double largestShare;

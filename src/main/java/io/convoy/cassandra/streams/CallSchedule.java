@@ -29,6 +29,10 @@ import java.util.TreeMap;
  * <li>A call is limited in bytes, because all of it is streamed again if it fails. Each source sends the same fraction
  * of its remaining data, so that none has to wait for the next call.
  * </ol>
+ *
+ * <p>In the code, a <em>target</em> is the address of a new node, a <em>read</em> is one range streamed from one
+ * source, and an {@code int} range is an index into the ring's ranges. The <em>default</em> reads are those planned for
+ * the case that all sources are up.
  */
 public final class CallSchedule {
 
@@ -56,6 +60,7 @@ public final class CallSchedule {
     /**
      * Creates the schedule for one poll.
      *
+     * @param ledger the ranges that each new node has already streamed
      * @param openCalls the calls that nodes are currently running
      */
     public CallSchedule(RebuildPlan plan, StreamedRanges ledger, Collection<RebuildCall> openCalls, long bytesPerCall) {

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>Computing it takes time proportional to the size of the ring, so it is done once for each ring. Each new node's
  * (range, source) pairs, called its default reads, are numbered, and the stored progress of a rebuild refers to them by
- * index.
+ * index. A <em>target</em> is the address of a new node.
  */
 public final class DefaultSourceAssignment {
 
@@ -53,6 +53,11 @@ public final class DefaultSourceAssignment {
         this.fingerprint = Digest.of(fingerprintInput.toString()).brief();
     }
 
+    /**
+     * Chooses the sources of one range and records them as default reads. The {@code QuorumCover} holds the range's old
+     * and new replicas and decides which choices keep every quorum write. A chosen pair is the bit {@code target *
+     * sourceCount + source}, by the replicas' positions in the cover.
+     */
     private void assignRange(int range, StringBuilder fingerprintInput) {
         OwnedRange ownedRange = ring.ranges().get(range);
         indexByRange.put(ownedRange.range(), range);
@@ -126,6 +131,10 @@ public final class DefaultSourceAssignment {
         return shares[range];
     }
 
+    /**
+     * Chooses the (new replica, source replica) pairs of one range again, from the sources that are up and including
+     * the pairs already streamed. The result is empty if too many sources are down.
+     */
     Optional<BitSet> selectReads(QuorumCover cover, Set<String> liveSources, BitSet completedReads) {
         return selectionCache.selectReads(cover, rebuildNodes.racks(), liveSources, completedReads);
     }

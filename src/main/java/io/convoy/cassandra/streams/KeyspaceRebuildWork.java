@@ -17,6 +17,9 @@ import java.util.Set;
  * <p>The remaining work is normally the default reads (those planned for the case that all sources are up) minus the
  * completed ones. A range's sources are chosen again only if one of its default sources is down, or if it was earlier
  * streamed from another source instead.
+ *
+ * <p>A <em>target</em> is the address of a new node, and the <em>ledger</em> records the completed reads. A range is
+ * <em>uncovered</em> if its live sources might lack a write that reached a quorum, so that it cannot be streamed now.
  */
 final class KeyspaceRebuildWork {
 
@@ -55,6 +58,13 @@ final class KeyspaceRebuildWork {
         return completedReads(target).map(defaultReads::without).orElse(defaultReads);
     }
 
+    /**
+     * Chooses the remaining reads of one range again from the sources that are up, or records the range as uncovered.
+     * The {@code QuorumCover} holds the range's old and new replicas, and a read is the bit {@code target * sourceCount
+     * + source}, by the replicas' positions in it.
+     *
+     * @param range the index of the range in the ring
+     */
     private void reassignRange(int range) {
         OwnedRange ownedRange = keyspaceToRebuild.defaultAssignment().ranges().get(range);
         QuorumCover cover = keyspaceToRebuild

@@ -20,6 +20,10 @@ public record ReplicaRing(int sourceFactor, int targetFactor, List<OwnedRange> r
                 .toList();
     }
 
+    /**
+     * Creates the check of whether one range's new replicas stream from enough old replicas to keep every write that
+     * reached a quorum.
+     */
     QuorumCover createQuorumCover(OwnedRange ownedRange, RebuildNodes nodes) {
         return new QuorumCover(
                 ownedRange.replicas().stream().filter(nodes.sources()::contains).toList(),

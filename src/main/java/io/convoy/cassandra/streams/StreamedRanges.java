@@ -13,6 +13,10 @@ import java.util.TreeMap;
 /**
  * Records the token ranges that each new node has streamed from each source node, as observed by Convoy. Stored entries
  * are discarded if the ring has changed or the new node has been replaced.
+ *
+ * <p>A <em>target</em> is the address of a new node, and a <em>read</em> is one range streamed from one source. A
+ * keyspace's <em>default assignment</em> lists the reads that are planned for the case that all sources are up. A
+ * <em>call</em> is one JMX {@code rebuild} invocation.
  */
 public final class StreamedRanges {
 

@@ -17,9 +17,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Turns the state of a datacenter comparison into a step outcome with its messages and evidence. It performs no I/O.
+ * Turns the state of a datacenter comparison into a step outcome with its messages and evidence (the sentences for the
+ * run's report). It performs no I/O.
+ *
+ * <p>The comparison first checks Merkle trees. Each <em>part</em> (a token subrange of one table) whose trees differ is
+ * then compared row by row, and is <em>open</em> until its rows prove equal. A part is <em>at rest</em> if further
+ * polls would learn nothing new about it, and <em>untouched</em> if its scan has not started.
  *
  * @param keyspaces the compared keyspaces that still exist
+ * @param memory the progress of the comparison, as it is stored between polls
  * @param failures the reasons why the Merkle trees of some keyspaces could not be compared
  */
 record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, ComparisonMemory memory, List<String> failures) {
@@ -168,6 +174,10 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
+    /**
+     * States what was proved for one keyspace, including whether only a random sample was compared, or only the ranges
+     * of nodes that may have missed a write since an earlier comparison.
+     */
     private String describeKeyspaceEvidence(String keyspace, ComparedRows rows) {
         PartSelection selection = PartSelection.of(step, memory.scope(), keyspace);
         int comparedParts = Optional.ofNullable(memory.trees().get(keyspace))
@@ -210,6 +220,10 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
         return count == 1 ? "1 range" : count + " ranges";
     }
 
+    /**
+     * Reports the progress so far. The Merkle trees count as the first half of the work and the row comparison as the
+     * second.
+     */
     private Outcome createWaitingOutcome(Duration pollDelay) {
         double treesFraction = keyspaces.stream()
                 .mapToDouble(keyspace -> Optional.ofNullable(memory.trees().get(keyspace))

@@ -27,6 +27,12 @@ record ComparisonScope(
         fullyComparedKeyspaces = Set.copyOf(fullyComparedKeyspaces);
     }
 
+    /**
+     * Derives the scope from the nodes' hint counters now and at the start of the earlier comparison. All data is
+     * compared if there was no earlier one, or if any node may have missed a write. Otherwise the stored counts of
+     * undelivered hints are capped at the earlier ones, so that hints that went undelivered in between still show as an
+     * increase later.
+     */
     static ComparisonScope of(
             HintLossSnapshot currentSnapshot,
             Optional<HintLossSnapshot> previousSnapshot,

@@ -34,7 +34,8 @@ import java.util.stream.IntStream;
  *
  * <p>Preview repairs first compare the replicas' Merkle trees. Trees also differ while writes are in flight, so each
  * part (a token subrange of one table) whose trees differ is then compared row by row. Such a part is called open until
- * its rows prove equal.
+ * its rows prove equal. A <em>command</em> is one preview repair of some ranges, and a keyspace's <em>ledger</em>
+ * tracks which of its commands are pending, running or completed.
  */
 final class DatacenterComparison {
 
@@ -58,10 +59,12 @@ final class DatacenterComparison {
     private final ReadCoordinatorSelector coordinatorSelector;
     private final Executor executor;
     private final Instant now;
+    /** The progress of the Merkle tree comparison, by keyspace. */
     private final Map<String, KeyspaceRepairProgress> trees;
     private final Map<TablePart, SubrangeProgress> openParts;
     private final Map<String, ComparedRows> equalRows;
     private final Map<String, Instant> downSince;
+    /** Says whether all data is compared, or only what may have diverged since an earlier comparison. */
     private final Optional<ComparisonScope> scope;
     private final List<String> failures = new ArrayList<>();
     private final Map<String, List<String>> counterTablesByKeyspace = new HashMap<>();
@@ -152,6 +155,10 @@ final class DatacenterComparison {
                 partSelectionOf(keyspace));
     }
 
+    /**
+     * Schedules the preview repairs that involved this node again, because it has been down for longer than the hint
+     * window and has missed writes.
+     */
     private void reopenRangesOf(String node) {
         for (Keyspace keyspace : existingKeyspaces()) {
             RepairLedger ledger = createLedger(keyspace);

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * datacenter.
  *
  * <p>The applications are down during this step, so it repairs only keyspaces in which a node has coordinated
- * transactions.
+ * transactions. Each keyspace's repair is split into commands for some ranges, and its <em>ledger</em> tracks which of
+ * them are pending, running or completed.
  */
 @Singleton
 public final class FinishTransactionsHandler

@@ -27,7 +27,11 @@ import java.util.stream.Stream;
 
 /**
  * The state of a cluster as one poll of a repair or comparison step reads it: the ring, the live nodes and the
- * keyspaces.
+ * keyspaces. It also splits a keyspace's repair into commands, each of which repairs some ranges through one
+ * coordinator.
+ *
+ * @param node the node from which the ring and the schema were read
+ * @param commandCache keeps the repair commands between polls
  */
 record RepairClusterSnapshot(
         ClusterConnections clusterConnections,

@@ -21,6 +21,9 @@ import java.util.concurrent.Executor;
  * <p>A command is started again if its coordinator restarted. A failed command is retried a few times, because
  * applications may create and drop tables during a repair. Cassandra forgets a command's status after a day; such a
  * command counts as running for as long as the node is still working on it.
+ *
+ * <p>A <em>command</em> is one repair of some ranges of a keyspace. A keyspace's <em>ledger</em> tracks which of its
+ * commands are pending, running, failed or completed.
  */
 final class RepairCommandRunner {
 
@@ -179,6 +182,7 @@ final class RepairCommandRunner {
         };
     }
 
+    /** Starts the repair on its coordinator. Cassandra returns the command number 0 if there is nothing to repair. */
     private CommandStatus startCommand(LedgerCommand entry) {
         RepairCommand command = entry.command();
         StorageService node = clusterConnections.storageService(command.coordinator());
@@ -210,6 +214,10 @@ final class RepairCommandRunner {
         completed.add(new CompletedCommand(entry.command(), statusText));
     }
 
+    /**
+     * Counts a failed attempt. A preview repair that has used up its attempts while the keyspace's tables changed is
+     * completed without a result, so that its ranges are compared row by row instead.
+     */
     private void recordFailure(LedgerCommand entry, String reason, List<CompletedCommand> completed) {
         RepairAttempts attempts = entry.ledger()
                 .attemptsOf(entry.index())

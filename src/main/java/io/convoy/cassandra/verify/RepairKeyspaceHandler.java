@@ -18,7 +18,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Runs a full repair of every range of a keyspace between the replicas in the step's datacenters. */
+/**
+ * Runs a full repair of every range of a keyspace between the replicas in the step's datacenters. The repair is split
+ * into commands for some ranges each, and the <em>ledger</em> tracks which of them are pending, running or completed.
+ *
+ * <p>For a SimpleStrategy keyspace, it also stores a <em>baseline</em> with the run: the nodes' hint counters from the
+ * start of the repair. They show later whether a replica may have missed a write since.
+ */
 @Singleton
 public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, KeyspaceRepairProgress> {
 

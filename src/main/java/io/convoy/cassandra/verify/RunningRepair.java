@@ -4,6 +4,7 @@ package io.convoy.cassandra.verify;
  * A repair command that is running on its coordinator.
  *
  * @param number the command number that the coordinator assigned
- * @param nodeStarted the coordinator's start time; a restarted node numbers its commands from one again
+ * @param nodeStarted the coordinator's start time in epoch milliseconds; a restarted node numbers its commands from one
+ *     again
  */
 record RunningRepair(int number, long nodeStarted) {}

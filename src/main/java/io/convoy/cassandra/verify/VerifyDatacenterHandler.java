@@ -31,6 +31,10 @@ import java.util.stream.Stream;
  * compared at all if applications keep creating and dropping tables. Only in these parts, the rows that a quorum of
  * each datacenter returns are compared one by one.
  * </ol>
+ *
+ * <p>A part is <em>open</em> until its rows prove equal. A step with {@code again} repeats an earlier comparison, whose
+ * <em>baseline</em> is the nodes' counters of lost hints at its start. A table is <em>waived</em> if an operator has
+ * agreed to leave it out.
  */
 @Singleton
 public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacenter, ComparisonMemory> {
@@ -103,6 +107,10 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         return objection.orElse(outcome);
     }
 
+    /**
+     * Returns an outcome that offers the operator to leave out the tables that cannot be compared, or empty if there
+     * are none.
+     */
     private static Optional<Outcome> offerWaivers(StepContext context, Outcome outcome, ComparisonReport report) {
         String summary = outcome instanceof Outcome.Blocked blocked
                 ? blocked.reason()
@@ -150,6 +158,10 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                         context.cluster().name(), step.datacenter(), comparedKeyspaces, scope.startSnapshot()));
     }
 
+    /**
+     * Returns whether the clients are stopped during this comparison. Counter tables and materialized views, which
+     * lightweight transactions never read, are then left to a later comparison.
+     */
     private static boolean isStandstill(VerifyDatacenter step) {
         return step.standstill().orElse(false);
     }

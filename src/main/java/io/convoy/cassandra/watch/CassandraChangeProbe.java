@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * Detects drift (changes that the plan did not make) by comparing a cluster's ring and keyspaces, read from one node,
  * with what the plan expects. During a rebuild it also asks every node for running repairs. Convoy starts none at that
- * time, so any repair found is drift.
+ * time, so any repair found is drift. A {@code Position} is the plan together with the step that its run has reached.
  */
 @Singleton
 final class CassandraChangeProbe implements DriftProbe {

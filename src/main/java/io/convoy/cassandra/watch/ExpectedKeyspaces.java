@@ -26,6 +26,10 @@ import java.util.TreeMap;
  * <p>A keyspace may have the replication that it had at planning time, as changed by the completed steps. The result of
  * the step in progress is also allowed, and during a rollback so is the result of the last undo step. New system
  * keyspaces are allowed, because some Cassandra versions add them.
+ *
+ * <p>The {@code Position} says which steps of the plan are completed, in progress or undone, and the plan's
+ * <em>facts</em> are what was read from the cluster at planning time. The step {@code ApplyCluster} creates the new
+ * K8ssandraCluster resource, and {@code DeleteCluster} deletes it.
  */
 final class ExpectedKeyspaces {
 

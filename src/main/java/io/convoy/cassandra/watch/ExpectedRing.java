@@ -31,16 +31,19 @@ import java.util.stream.Stream;
  * <li>A datacenter that has joined must have the planned number of nodes in each rack, at any addresses.
  * </ol>
  *
- * <p>A node that is down still counts as a member.
+ * <p>A node that is down still counts as a member. The {@code Position} says which steps of the plan are completed, in
+ * progress or undone, and the plan's <em>facts</em> are what was read from the cluster at planning time.
  */
 final class ExpectedRing {
 
     private static final String GONE = "gone from the ring";
 
+    /** The datacenter and rack of each node at planning time, separated by a space, by address. */
     private final Map<String, String> originalLocations;
     private final Set<String> leavingDatacenters;
     private final Set<String> decommissionedNodes;
     private final Set<String> changingDatacenters;
+    /** The planned number of nodes in each rack, for each datacenter that has finished joining. */
     private final Map<String, Map<String, Integer>> joinedRackSizes;
 
     ExpectedRing(Position position) {

@@ -29,6 +29,7 @@ record InventoryNodeIndex(Map<String, InventoryNode> byAddress) {
         /**
          * Returns the status of this node, which is not a member of the ring.
          *
+         * @param samples the status that each reachable node reports about itself over JMX, by address
          * @param isMoving whether a ring member sees it joining, leaving or moving
          */
         ObservedNode observeOutsideRing(NodeResponses<NodeStatusSample> samples, boolean isMoving) {

@@ -17,6 +17,10 @@ final class SchemaReader {
             select oid::regclass::text from pg_class
             where relnamespace = 'public'::regnamespace and relkind = 'r' order by relname
             """;
+    /**
+     * Lists what a backup cannot recreate: relations other than tables, indexes and sequences; tables with row
+     * security, child tables or rules; domain, enum and range types; and other schemas.
+     */
     private static final String UNSUPPORTED = """
             select relname::text from pg_class
             where relnamespace = 'public'::regnamespace
@@ -60,6 +64,10 @@ final class SchemaReader {
                 'with (' || array_to_string(reloptions, ', ') || ')')
             from pg_class t where relnamespace = 'public'::regnamespace and relkind = 'r' order by relname
             """;
+    /**
+     * Generates the statements for the constraints whose type codes replace {@code KINDS}: {@code p} (primary key),
+     * {@code u} (unique), {@code x} (exclusion), {@code c} (check) or {@code f} (foreign key).
+     */
     private static final String CONSTRAINTS = """
             select format('alter table %s add constraint %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid))
             from pg_constraint where connamespace = 'public'::regnamespace and contype in (KINDS) order by 1

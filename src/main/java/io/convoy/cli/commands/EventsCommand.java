@@ -17,7 +17,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The {@code events} command, which lists the entries of the audit record and can follow new ones. */
+/**
+ * The {@code events} command, which lists the entries of the audit log and can follow new ones. An entry says who (its
+ * {@code actor}) did what (its {@code act}, such as {@code step.begun}) to which object (its {@code subject}, such as a
+ * cluster).
+ */
 @Command(name = "events", description = "Show decisions and actions, the newest last.", mixinStandardHelpOptions = true)
 final class EventsCommand implements Callable<Integer> {
 

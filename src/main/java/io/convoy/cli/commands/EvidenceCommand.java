@@ -65,6 +65,11 @@ final class EvidenceCommand implements Callable<Integer> {
         return 0;
     }
 
+    /**
+     * Formats the report for a terminal: the outcome, the approvals, the accepted data losses, the steps that an
+     * operator overrode or whose checks were waived, what an abandoned run left to do ({@code left}), each passed check
+     * with its observations ({@code seen}), and the measurements.
+     */
     private static List<String> formatEvidence(Evidence evidence) {
         List<String> lines = new ArrayList<>();
         lines.add(evidence.cluster() + ": " + evidence.outcome() + ", "

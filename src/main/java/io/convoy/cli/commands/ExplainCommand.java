@@ -13,7 +13,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** The {@code explain} command, which shows why a cluster's migration is or is not progressing. */
+/**
+ * The {@code explain} command, which shows why a cluster's migration is or is not progressing. In the response, {@code
+ * keptBy} is the kind of reason that makes it wait, such as an exhausted concurrency limit.
+ */
 @Command(
         name = "explain",
         description = "Show why a cluster is or is not moving, and when that is expected to change.",

@@ -14,7 +14,9 @@ import picocli.CommandLine.Mixin;
 
 /**
  * The {@code forecast} command, which shows when each wave and the whole fleet's migration are likely to end, and which
- * clusters cannot finish under the current conditions.
+ * clusters cannot finish under the current conditions. A <em>wave</em> is a group of clusters that are started
+ * together, and the <em>program</em> is the whole schedule. In the response, {@code left} maps each cluster that cannot
+ * finish to the reason.
  */
 @Command(
         name = "forecast",

@@ -15,7 +15,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code get} command, which lists the server's resources of one kind. */
+/**
+ * The {@code get} command, which lists the server's resources of one kind. The <em>program</em> is the fleet's
+ * migration schedule, a <em>wave</em> is a group of clusters that are started together, and a <em>hold</em> is a pause
+ * that is put on selected clusters.
+ */
 @Command(
         name = "get",
         description = "List clusters, runs, waves, holds, limits, calendars, versions of the program, or subscribers.",

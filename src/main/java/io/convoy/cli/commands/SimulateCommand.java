@@ -45,6 +45,10 @@ import picocli.CommandLine.Spec;
 /**
  * The {@code simulate} command, which simulates the migration of a whole fleet on a virtual clock, without contacting
  * any cluster.
+ *
+ * <p>The <em>program</em> is the migration schedule: its concurrency limits, maintenance windows and <em>waves</em>
+ * (groups of clusters that are started together). The command simulates it once with every step taking its expected
+ * time, and {@code --runs} times with random variation for the forecast.
  */
 @Command(
         name = "simulate",
@@ -172,6 +176,10 @@ final class SimulateCommand implements Callable<Integer> {
         return Files.readAllBytes(path);
     }
 
+    /**
+     * Creates the input of a simulation from the start time and the roster, which assigns the fleet's clusters to the
+     * program's waves.
+     */
     private Scenario createScenario(Program simulatedProgram, Fleet fleet) {
         ProgramRoster roster =
                 ProgramRoster.of(simulatedProgram, toSubjects(fleet, simulatedProgram.durationModelOrDefault()));
@@ -182,6 +190,10 @@ final class SimulateCommand implements Callable<Integer> {
         return Scenario.fromStart(roster, startTime(), RandomnessModel.DEFAULT);
     }
 
+    /**
+     * Reduces each cluster to the properties that scheduling needs, such as its size and the expected duration of its
+     * migration.
+     */
     private static List<SchedulingSubject> toSubjects(Fleet fleet, DurationModel durationModel) {
         return fleet.clusters().stream()
                 .map(cluster -> SchedulingSubject.of(cluster, durationModel))

@@ -114,6 +114,7 @@ final class StatusCommand implements Callable<Integer> {
                 : Optional.empty();
     }
 
+    /** Describes the rows of Convoy's own database whose content the server can no longer parse. */
     private static Stream<String> describeUnreadableRows(List<Unreadable> unreadable) {
         return unreadable.stream()
                 .map(row -> String.format(

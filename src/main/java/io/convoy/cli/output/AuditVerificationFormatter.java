@@ -5,7 +5,12 @@ import io.convoy.api.audit.HistoryBody;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats the result of verifying the audit record. */
+/**
+ * Formats the result of verifying the audit log. The log is {@code intact} if no entry was changed, removed or
+ * inserted. Its <em>history</em> is {@code kept} if the recorded actions obeyed the scheduling rules, and {@code found}
+ * is the number of violations. The checked actions are the starts of migrations, their steps, and <em>leases</em>,
+ * which are temporary measures such as throttles.
+ */
 public final class AuditVerificationFormatter {
 
     private AuditVerificationFormatter() {}

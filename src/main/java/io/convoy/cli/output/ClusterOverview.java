@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Summarises a cluster in a few lines: its owner, wave, plan, run and maintenance window, any holds that pause it, and
- * what it is waiting for.
+ * what it is waiting for. A <em>wave</em> is a group of clusters that are started together, and a <em>run</em> is one
+ * execution of a plan. The cluster's <em>standing</em> is the API's name for its window and holds.
  */
 public final class ClusterOverview {
 

@@ -4,7 +4,10 @@ import io.convoy.wave.service.Explanation;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats the server's explanation of why a cluster's migration is or is not progressing. */
+/**
+ * Formats the server's explanation of why a cluster's migration is or is not progressing. The <em>expected release</em>
+ * is the time at which the reason for waiting ends without an operator's action.
+ */
 public final class ExplanationFormatter {
 
     private ExplanationFormatter() {}

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 /** Formats problems with event subscribers and webhooks. It produces no lines if there are none. */
 public final class HookStatusFormatter {
 
+    /** The type of the webhook event with which a step asks an external system for permission to continue. */
     private static final String STEP_ASKED_EVENT = "io.convoy.step.asked";
 
     private HookStatusFormatter() {}
@@ -50,6 +51,10 @@ public final class HookStatusFormatter {
                 .map(HookStatusFormatter::describeDelivery);
     }
 
+    /**
+     * Describes one webhook request. Its {@code verdict} is the receiver's decision, and {@code said} is the text of
+     * the receiver's response.
+     */
     private static String describeDelivery(DeliveryBody delivery) {
         return String.format(
                 "Webhook %s: step %s, request %d at %s: %s%s",

@@ -52,6 +52,11 @@ public final class ImportReport {
         rows.addObject().put("cluster", cluster).put("change", change);
     }
 
+    /**
+     * Prints the diff for a terminal. In the result, {@code understood} describes what was found in the files, {@code
+     * guessed} lists inferred values, {@code left} the content that was not imported, and {@code questions} what the
+     * operator must still supply. A cluster's {@code facts} describe its properties.
+     */
     private void printReport(ImportBody result) {
         result.recognisedAs().forEach(format -> out.println("Read as " + format));
         result.understood().forEach(note -> out.println("  " + note));

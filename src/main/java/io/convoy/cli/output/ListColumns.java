@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** The columns of each {@link Listing}. The first column always identifies the listed item. */
+/**
+ * The columns of each {@link Listing}. The first column always identifies the listed item. Each column has a title and
+ * a JSON pointer into the API's item.
+ */
 final class ListColumns {
 
     static final List<Column> CLUSTERS = List.of(
@@ -33,6 +36,10 @@ final class ListColumns {
             Column.fromPointer("plan", "/planRevision").wideOnly(),
             Column.fromPointer("started by", "/startedBy").wideOnly());
 
+    /**
+     * The columns for waves, the groups of clusters that are started together. {@code missing} says what operators must
+     * do before all of a wave's clusters can start.
+     */
     static final List<Column> WAVES = List.of(
             Column.fromPointer("wave", "/name"),
             Column.fromPointer("state", "/state"),
@@ -45,6 +52,10 @@ final class ListColumns {
             Column.fromPointer("rolled back", "/counts/rolledBack").wideOnly(),
             Column.fromPointer("skipped", "/counts/skipped").wideOnly());
 
+    /**
+     * The columns for holds, which pause the clusters in their scope. A hold without an end time lasts until it is
+     * released.
+     */
     static final List<Column> HOLDS = List.of(
             Column.fromPointer("scope", "/scope"),
             Column.fromPointer("clusters", "/clusters"),
@@ -56,12 +67,17 @@ final class ListColumns {
             Column.fromPointer("reason", "/reason"),
             Column.fromPointer("set by", "/setBy"));
 
+    /** The columns for concurrency limits. {@code most} is the maximum that a limit allows. */
     static final List<Column> LIMITS = List.of(
             Column.fromPointer("limit", "/limit"),
             Column.fromPointer("used", "/used"),
             Column.fromPointer("most", "/most"),
             Column.computed("", limit -> limit.path("reached").asBoolean() ? "reached" : ""));
 
+    /**
+     * The columns for imported calendars. {@code as} says whether their events are change freezes or maintenance
+     * windows, and {@code select} to which clusters they apply.
+     */
     static final List<Column> CALENDARS = List.of(
             Column.fromPointer("calendar", "/name"),
             Column.fromPointer("as", "/as"),
@@ -70,6 +86,7 @@ final class ListColumns {
             Column.computed("from", calendar -> TimestampFormatter.formatToMinute(calendar.path("from"))),
             Column.computed("until", calendar -> TimestampFormatter.formatToMinute(calendar.path("until"))));
 
+    /** The columns for the stored versions of the fleet's migration schedule. */
     static final List<Column> VERSIONS = List.of(
             Column.fromPointer("version", "/version"),
             Column.computed("written", version -> TimestampFormatter.formatToMinute(version.path("at"))),

@@ -3,7 +3,12 @@ package io.convoy.cli.output;
 import java.util.List;
 import java.util.Locale;
 
-/** The kinds of resource that {@code convoy get} can list, each with its API path. */
+/**
+ * The kinds of resource that {@code convoy get} can list, each with its API path. The <em>program</em> is the fleet's
+ * migration schedule; the concurrency limits, calendars and versions belong to it. A <em>run</em> is one execution of a
+ * cluster's plan, a <em>wave</em> a group of clusters that are started together, a <em>hold</em> a pause of selected
+ * clusters, and a <em>subscriber</em> a receiver of webhook events.
+ */
 public enum Listing {
     CLUSTERS("/clusters"),
     RUNS("/runs"),

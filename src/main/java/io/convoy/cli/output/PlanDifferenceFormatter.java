@@ -7,7 +7,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the differences between two revisions of a plan, one line for each. */
+/**
+ * Formats the differences between two revisions of a plan, one line for each. A <em>fact</em> is a property that was
+ * read from the cluster at planning time, and a <em>finding</em> is a result of the checks made then. In each change,
+ * {@code then} is the old value and {@code now} the new one.
+ */
 public final class PlanDifferenceFormatter {
 
     private static final Map<String, String> SIGNS = Map.of("ADDED", "+", "REMOVED", "-", "CHANGED", "~");

@@ -22,6 +22,7 @@ public final class ProgressBoard {
 
     private final PrintWriter out;
     private final boolean interactive = Terminal.isInteractive();
+    /** Identifies the permanent lines that have been printed, so that each appears only once. */
     private final Set<String> printedKeys = new HashSet<>();
     private int drawnLineCount;
 
@@ -48,6 +49,10 @@ public final class ProgressBoard {
         out.flush();
     }
 
+    /**
+     * Prints a finished or undone step once: its title, its duration and its first observation. The columns before the
+     * observation take about 60 characters.
+     */
     private void printIfEnded(String runId, String prefix, StepView step) {
         boolean hasEnded = step.status().equals("DONE") || step.status().equals("UNDONE");
         if (hasEnded && printedKeys.add(runId + step.id() + step.status())) {

@@ -16,7 +16,13 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/** Prints the results of simulating a fleet's migration as tables. */
+/**
+ * Prints the results of simulating a fleet's migration as tables.
+ *
+ * <p>The <em>program</em> is the migration schedule, and its <em>roster</em> assigns the clusters to <em>waves</em>,
+ * groups that are started together. The {@code expected} simulation is the one in which every step takes its expected
+ * time; the percentiles come from many randomised ones.
+ */
 public final class SimulationReport {
 
     private static final DateTimeFormatter DAY_FORMAT =
@@ -75,6 +81,7 @@ public final class SimulationReport {
                 formatDay(percentiles.p90()));
     }
 
+    /** Prints the critical path: the sequence of migrations that determines when the whole schedule ends. */
     public void printCriticalChain(DetailedSimulation expected) {
         out.println("The critical chain: each waited for the one above it.");
         TextTable table = new TextTable(List.of("cluster", "from", "to", "waited for"));
@@ -88,6 +95,10 @@ public final class SimulationReport {
         printTable(table);
     }
 
+    /**
+     * Prints each scheduling rule ({@code what}) with the time by which the schedule would end earlier without it
+     * ({@code sooner}).
+     */
     public void printRuleCosts(List<LimitCost> costs) {
         out.println("What each rule costs: without that one rule the program would end earlier by");
         TextTable table = new TextTable(List.of("rule", "days"));

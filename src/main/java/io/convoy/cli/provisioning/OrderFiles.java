@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 
 /**
  * Writes orders into a directory, in the layout that {@code docs/provisioning.md} describes. An order specifies one
- * node to be provisioned, including its configuration files.
+ * node to be provisioned, including its configuration files. The files of an order whose action is {@code start} go
+ * into a folder named after the node. Those of any other action go into a subfolder named after the plan's step.
  */
 final class OrderFiles {
 

@@ -31,6 +31,10 @@ public final class ProvisionerCommand {
     /**
      * Tests whether a provisioner (an external program that creates and deletes nodes) answers Convoy's calls
      * correctly. The test runs in this process, so it needs no server that is configured with the provisioner.
+     *
+     * <p>The protocol's calls are {@code look}, which only reads a node's state, {@code provide}, which creates or
+     * starts the node, {@code stop}, and {@code retire}, which deletes it. An <em>order</em> is the specification of
+     * one node.
      */
     @Command(
             name = "check",

@@ -14,6 +14,7 @@ import java.util.Optional;
  */
 public final class HomeDatabase implements AutoCloseable {
 
+    /** The zero-based index of the line of {@code postmaster.pid} that holds PostgreSQL's port. */
     private static final int PORT_LINE = 3;
 
     private final Connection connection;

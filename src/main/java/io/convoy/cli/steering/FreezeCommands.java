@@ -22,6 +22,9 @@ import picocli.CommandLine.Parameters;
 /**
  * The commands with which an operator starts and ends a schema freeze, during which a Cassandra cluster refuses to drop
  * or truncate tables. Each method is a top-level command.
+ *
+ * <p>A <em>permit</em> is a client job's time-limited right to change the schema. A freeze refuses new permits, and is
+ * enforced on the nodes once the open ones have ended.
  */
 @Command(name = "freezes")
 final class FreezeCommands {

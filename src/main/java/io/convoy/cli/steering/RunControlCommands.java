@@ -24,7 +24,11 @@ final class RunControlCommands {
 
     private static final String POINT_OF_NO_RETURN = "point-of-no-return";
 
-    /** The kinds of step that wait for an operator's answer. */
+    /**
+     * The kinds of step that wait for an operator's answer: a plain confirmation ({@code gate}), the step after which
+     * no rollback is possible, and the steps that wait for clients to write to the new cluster or to leave the old
+     * brokers.
+     */
     private static final Set<String> ANSWERABLE_KINDS =
             Set.of("gate", POINT_OF_NO_RETURN, "await-writes", "leave-clients");
 

@@ -12,7 +12,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code skip} and {@code retry} commands. Each method is a top-level command. */
+/**
+ * The {@code skip} and {@code retry} commands. {@code skip} leaves a cluster out of the program (the fleet's migration
+ * schedule). {@code retry} repeats the failed step of a run that needs attention, or else schedules a skipped or
+ * rolled-back cluster again.
+ *
+ * <p>Each method is a top-level command. The name {@code choice} only labels the group and is never typed.
+ */
 @Command(name = "choice")
 final class SkipAndRetryCommands {
 

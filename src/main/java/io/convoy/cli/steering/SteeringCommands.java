@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 
-/** Registers the commands of this package. */
+/**
+ * Registers the commands with which operators control migrations, such as {@code pause}, {@code hold} and {@code wave},
+ * with picocli's root command.
+ */
 public final class SteeringCommands {
 
     private SteeringCommands() {}

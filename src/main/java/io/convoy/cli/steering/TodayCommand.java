@@ -13,7 +13,13 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** The {@code today} command, which lists the open action items, like the console's start page. */
+/**
+ * The {@code today} command, which lists the open action items, like the console's start page.
+ *
+ * <p>For each item, {@code act} says what the operator has to do, and {@code heldUp} is the number of clusters that
+ * cannot start until then. The <em>standings</em> count the clusters in each migration state; those in {@code trouble}
+ * cannot continue without an operator.
+ */
 @Command(
         name = "today",
         description = "Show what needs attention now, starting with what blocks the most clusters.",

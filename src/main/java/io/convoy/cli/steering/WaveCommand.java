@@ -28,7 +28,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /**
- * The {@code wave} command. It lists the waves or one wave's clusters, and starts, pauses, resumes or aborts a wave.
+ * The {@code wave} command. It lists the waves or one wave's clusters, and starts, pauses, resumes or aborts a wave. A
+ * wave is a group of clusters whose migrations are started and tracked together.
  */
 @Command(
         name = "wave",
@@ -123,6 +124,10 @@ final class WaveCommand implements Callable<Integer> {
         }
     }
 
+    /**
+     * Returns whether the wave can still advance without an operator: some migrating cluster does not need attention,
+     * or the wave is started and has an approved cluster that has yet to start.
+     */
     private static boolean isInProgress(WaveSummary wave) {
         WaveCounts counts = wave.counts();
         return counts.moving() > counts.needAttention()
@@ -133,6 +138,10 @@ final class WaveCommand implements Callable<Integer> {
         return counts.succeeded() + counts.skipped() == counts.clusters();
     }
 
+    /**
+     * Describes the wave's state and, if there is any, the action that is {@code missing} before all its clusters can
+     * start.
+     */
     private static Stream<String> describeWave(WaveSummary wave) {
         WaveCounts counts = wave.counts();
         String state = String.format(

@@ -9,8 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The inputs for deciding, at the start of a poll, whether a run's current step may proceed.
+ * The inputs for deciding whether a run's current step may proceed. A run executes one cluster's migration plan in
+ * short polls, and a worker makes this decision when it <em>claims</em> the run at the start of a poll.
  *
+ * @param upcomingStep the step to start or continue; it is {@code begun} if an attempt is in progress, and on the
+ *     <em>way back</em> during a rollback
  * @param previousAttempts the attempts at the step in the current direction (forward or rollback), oldest first
  * @param attemptedForward whether the step was started going forwards, so that there may be something to undo
  * @param unreportedDrift external changes to the cluster that the operator has not been notified of

@@ -16,7 +16,8 @@ import java.util.Optional;
 
 /**
  * Reads the inputs of a {@link ClaimDecision}, which decides whether a run's current step may proceed. It runs inside
- * the transaction that starts a poll.
+ * the transaction that starts a poll. A run executes one cluster's migration plan in short polls, and a worker
+ * <em>claims</em> it at the start of each.
  */
 final class ClaimContextReader {
 
@@ -53,6 +54,10 @@ final class ClaimContextReader {
         }
     }
 
+    /**
+     * Collects the current step, its earlier attempts, the changes to the cluster that the plan does not explain
+     * (drift), and any reason why the run must wait (is withheld), such as a closed maintenance window.
+     */
     private ClaimContext buildContext(Run run, ChangePlan plan, Instant now) {
         Active state = ClaimDecision.activeState(run);
         PlannedStep plannedStep = plan.steps().get(state.step());

@@ -24,6 +24,10 @@ import java.util.Optional;
  * <li>During a rollback, a step with nothing to undo is skipped.
  * <li>The step's handler is called.
  * </ol>
+ *
+ * <p>A worker makes this decision when it <em>claims</em> the run for a poll. In the code, a run {@code isDriven} if
+ * Convoy keeps polling it without an operator's command. A step {@code isWayBack} during a rollback, and {@code
+ * isInItsMidst} while it is in progress and must not be interrupted.
  */
 sealed interface ClaimDecision {
 

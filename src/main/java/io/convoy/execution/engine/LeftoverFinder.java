@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 /**
  * Determines what an abandoned run leaves behind, from its stored state only. The cluster is not read, because it may
  * be unreachable.
+ *
+ * <p>A run is one execution of a migration plan, and its {@code Position} is the step and direction at which it
+ * stopped. A <em>lease</em> is a temporary change to the cluster that Convoy reverts by itself.
  */
 final class LeftoverFinder {
 
@@ -105,6 +108,10 @@ final class LeftoverFinder {
         return leftovers;
     }
 
+    /**
+     * Returns whether the step only makes a temporary change that Convoy reverts by itself, so that the operator need
+     * not undo it.
+     */
     private static boolean isLease(Step step) {
         return step instanceof CassandraStep.FreezeSchema
                 || step instanceof CassandraStep.PauseRepairs

@@ -19,8 +19,12 @@ import java.time.Clock;
 import java.util.List;
 
 /**
- * Ends a run at its current step, without a rollback and without deleting anything. Settings that the run changed
- * temporarily, such as throttles, are restored by background jobs once the run has ended.
+ * Ends a run (the execution of one cluster's migration plan) at its current step, without a rollback and without
+ * deleting anything. Settings that the run changed temporarily, such as throttles, are restored by background jobs once
+ * the run has ended.
+ *
+ * <p>What remains for the operator to handle, such as provisioned nodes or data without a verified copy, is stored as
+ * <em>leftovers</em> in the run's notes, the key-value data that a run keeps across its steps.
  */
 @ApplicationScoped
 public class RunAbandonment {

@@ -17,8 +17,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Applies operators' commands to a run. Each command updates the run, the trigger that schedules its next poll, and the
- * audit log in the caller's transaction.
+ * Applies operators' commands to a run, which is the execution of one cluster's migration plan. Each command updates
+ * the run, the trigger that schedules its next poll (one short call of the current step's handler), and the audit log
+ * in the caller's transaction.
  */
 @ApplicationScoped
 public class RunCommands {
@@ -64,6 +65,10 @@ public class RunCommands {
         return changeState(run, nextState, reason, actor);
     }
 
+    /**
+     * Stores a request to pause or roll back a run that is in progress, and asks for an immediate poll, which applies
+     * the request.
+     */
     void submitRequest(Run run, RunRequest request, String reason) {
         triggers.wakeUp(run.id());
         store.saveRequest(run.id(), request);
@@ -86,7 +91,10 @@ public class RunCommands {
         return store.findRun(id).orElseThrow();
     }
 
-    /** Records an operator's decision about the current step, and continues the run if it is stopped. */
+    /**
+     * Records an operator's decision about the current step, and continues the run if it is stopped. A run is stopped
+     * if it is not "driven", that is, if Convoy no longer polls it automatically.
+     */
     Run recordDecision(Run run, String action, Map<String, ?> details, Actor actor) {
         policies.recordAudit(actor, action, run, details);
         return run.state() instanceof RunState.Active state && !state.isDriven()

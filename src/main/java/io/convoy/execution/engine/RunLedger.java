@@ -25,9 +25,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs the two database transactions around every call of a step's handler. {@code claim} decides whether the run may
- * proceed and stores the attempt before the call. {@code settle} stores the outcome after it and schedules the next
- * poll.
+ * Runs the two database transactions around every poll of a run. A run executes one cluster's migration plan, and a
+ * poll is one short call of the current step's handler. {@code claim} decides whether the run may proceed and stores
+ * the attempt before the call. {@code settle} stores the outcome after it and schedules the next poll.
+ *
+ * <p>A run is <em>driven</em> while Convoy polls it without an operator's command. <em>Drift</em> is a change made to
+ * the cluster outside the run. A handler's <em>memory</em> lasts for one step, whereas <em>notes</em> last for the
+ * whole run.
  */
 @ApplicationScoped
 public class RunLedger {
@@ -93,7 +97,10 @@ public class RunLedger {
         return Optional.empty();
     }
 
-    /** Makes the run wait. Its state is written only when the reason changes, not on every poll. */
+    /**
+     * Makes the run wait because a scheduling rule, such as a maintenance window, withholds its step. Its state is
+     * written only when the reason changes, not on every poll.
+     */
     private void withhold(Run run, RunState.Waiting nextState, Instant now) {
         if (!run.state().reason().equals(nextState.reason())) {
             store.writeState(run, nextState, now);
@@ -101,6 +108,10 @@ public class RunLedger {
         triggers.schedule(run.id(), nextState.until());
     }
 
+    /**
+     * Marks the run as in progress, stores the attempt, and loads the handler's inputs, including any confirmation or
+     * "done by hand" override from an operator. The write increments the run's epoch, its optimistic-locking version.
+     */
     private ClaimedStep beginAttempt(Run run, ClaimContext context, Instant now) {
         Run claimedRun = store.writeState(run, ClaimDecision.activeState(run).resume(), now);
         UpcomingStep upcomingStep = context.upcomingStep();
@@ -131,6 +142,11 @@ public class RunLedger {
                 override);
     }
 
+    /**
+     * Returns the audit details of a step's start. {@code expected} and {@code longest} are its expected and
+     * 90th-percentile durations in seconds. {@code passesReturn} marks the step after which the run cannot be rolled
+     * back.
+     */
     private static Map<String, ?> stepBegunDetails(UpcomingStep upcomingStep, Attempt attempt) {
         PlannedStep plannedStep = upcomingStep.planned();
         return Map.of(

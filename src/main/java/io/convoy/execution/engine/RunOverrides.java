@@ -38,6 +38,9 @@ import java.util.stream.Collectors;
  * Lets an operator get a stuck run past its current step, in one of three ways: by excluding a client, group or table
  * from the step's checks (a waiver), by marking the step as done by hand, or by explicitly accepting the data loss that
  * blocks a deletion.
+ *
+ * <p>An <em>objection</em> is a named reason why a step does not continue, such as a client that is still connected or
+ * a possible data loss. The decisions are stored in the run's notes, the key-value data that it keeps across its steps.
  */
 @ApplicationScoped
 public class RunOverrides {
@@ -145,6 +148,10 @@ public class RunOverrides {
                 .map(position -> findRequirement(position, noteStore.open(run.id())));
     }
 
+    /**
+     * Returns the losses for which a check against data loss blocks the step. If there are none, returns the loss, if
+     * any, that skipping the step would risk because no later check repeats its verification.
+     */
     private OverrideRequirement findRequirement(Position position, RunNotes notes) {
         Step step = position.findCurrentStep().orElseThrow();
         List<StepObjection> guardedLosses = guards.listUnacceptedLosses(step, position, notes);
@@ -154,6 +161,7 @@ public class RunOverrides {
                 : new OverrideRequirement(guardedLosses, true);
     }
 
+    /** Lists the objections of the current step's latest attempt, except for data losses, which cannot be waived. */
     private List<StepObjection> listWaivable(RunId id, Position position) {
         return store.listAttempts(id, currentStepId(position), position.direction()).stream()
                 .reduce((earlier, later) -> later)

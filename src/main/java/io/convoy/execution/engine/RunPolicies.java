@@ -47,6 +47,10 @@ public class RunPolicies {
         this.driftStore = driftStore;
     }
 
+    /**
+     * Returns why a scheduling rule, such as a maintenance window or concurrency limit, forbids the step now, or empty
+     * if it may proceed. The rules are read under a lock that lasts until the caller's transaction ends.
+     */
     Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
         admissionLocks.lockRulesForRead();
         return permissions.stream()

@@ -27,7 +27,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Starts, queries and controls runs on behalf of operators and of the scheduler that starts the clusters of a wave. */
+/**
+ * Starts, queries and controls runs on behalf of operators and of the scheduler that starts the clusters of a wave (a
+ * group of clusters that are migrated together).
+ *
+ * <p>A run executes one cluster's approved migration plan step by step. It is <em>driven</em> while workers poll it
+ * automatically. A command for a driven run is stored as a request, which its next poll applies; a stopped run is
+ * changed directly.
+ */
 @ApplicationScoped
 public class RunService {
 

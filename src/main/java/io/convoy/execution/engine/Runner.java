@@ -41,6 +41,7 @@ public class Runner {
 
     private static final Logger LOG = Logger.getLogger(Runner.class);
 
+    /** The poll interval of a step whose handler threw an exception that only an operator can resolve. */
     private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(15);
 
     private final RunLedger ledger;
@@ -115,6 +116,10 @@ public class Runner {
         }
     }
 
+    /**
+     * Completes a step that an operator has marked as done by hand, without calling its handler, and stores the
+     * override as applied.
+     */
     private static Outcome applyOverride(StepOverride override, ClaimedStep claimedStep) {
         new StepOverride(override.reason(), override.by(), true)
                 .save(

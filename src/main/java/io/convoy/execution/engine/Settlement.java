@@ -19,8 +19,12 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * The run's new state and its updated attempt, as they follow from the outcome of one call of a step's handler. This
- * record only computes them; {@link RunLedger} stores them.
+ * The run's new state and its updated attempt, as they follow from the outcome of one call of a step's handler (a
+ * poll). This record only computes them; {@link RunLedger} stores them.
+ *
+ * <p>An attempt's {@code setbacks} are its failure counters: {@code looks} counts consecutive failed polls, {@code
+ * attempts} counts consecutive failed attempts without progress, and {@code furthest} is the highest completed fraction
+ * at which an attempt has failed.
  *
  * @param auditAction the action to write to the audit log; empty if the poll has nothing to record
  */
@@ -54,6 +58,10 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
         return settleFailure(claimedStep, (Outcome.Failed) outcome, policy, now);
     }
 
+    /**
+     * Keeps polling a step that waits for an operator. The clock of the step's time limit restarts, so that the wait
+     * does not count against it.
+     */
     private static Settlement awaitOperator(
             ClaimedStep claimedStep, Progress progress, Duration checkAgainAfter, Instant now) {
         Attempt attempt = claimedStep.attempt().withProgress(progress, now);
@@ -71,6 +79,10 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
         return new Settlement(nextState, attempt, Optional.of(nextState.isFinal() ? action + ".last" : action));
     }
 
+    /**
+     * Schedules the next poll of a step that is in progress. A step that exceeds its time limit stops the run, unless
+     * it still makes measurable progress.
+     */
     private static Settlement settleWaiting(ClaimedStep claimedStep, Outcome.Waiting waiting, Instant now) {
         Attempt attempt = claimedStep.attempt().withProgress(waiting.progress(), now);
         Duration elapsed = Duration.between(attempt.setbacks().timeLimitStart(attempt.startedAt()), now);
@@ -173,6 +185,10 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
         return attempt.progress().map(Progress::fraction).orElse(OptionalDouble.empty());
     }
 
+    /**
+     * Returns a short hash of the state that the handler stores between polls, by which a change of that state is
+     * detected.
+     */
     private static String memoryDigest(ClaimedStep claimedStep) {
         return claimedStep
                 .memory()

@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Maps each step type to its handler. Construction fails if a type has no handler or more than one. */
+/**
+ * Maps each type of migration step to the handler that executes it. Construction fails if a type has no handler or more
+ * than one. A handler's <em>memory</em> is the record that it stores between its calls for one step.
+ */
 @Startup
 @Singleton
 class StepHandlerRegistry {

@@ -13,7 +13,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks every {@link DeletionGuard} that applies to a step. */
+/**
+ * Runs the checks against data loss ({@link DeletionGuard}) that apply to a migration step. Their result, the
+ * <em>verdict</em>, lists the losses that could not be ruled out. It is stored in the run's notes (its key-value data),
+ * so that an operator can accept each loss by name. A guard whose loss has been accepted is skipped.
+ */
 @Singleton
 public class DeletionGuards {
 

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jboss.logging.Logger;
 
-/** Adds the warnings of the {@link RunWatcher}s to the outcome of a step that is in progress. */
+/**
+ * Adds the warnings of the {@link RunWatcher}s to the outcome of a step that is in progress. A watcher observes the
+ * cluster across several steps of a migration, and alerts the operator without stopping the step.
+ */
 @Singleton
 public class RunWatchers {
 

@@ -16,6 +16,16 @@ public final class UnrepeatedChecks {
 
     private UnrepeatedChecks() {}
 
+    /**
+     * Returns the loss that skipping the step risks, or empty if there is none. These steps carry a risk:
+     *
+     * <ul>
+     * <li>Adding Kafka brokers, creating a new Kafka cluster ({@code FoundCluster}) and verifying Cassandra's settings,
+     * because the new nodes' settings would stay unchecked.
+     * <li>Comparing two Cassandra datacenters while the clients are stopped ({@code standstill}), because they might
+     * disagree on lightweight transactions.
+     * </ul>
+     */
     public static Optional<StepObjection> findRisk(Step step) {
         if (step instanceof KafkaStep.JoinBrokers join) {
             return Optional.of(brokerSettingsRisk(join.datacenter()));

@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /**
- * Samples the client latency of each cluster with an active run once a minute, or less often if more than 48 runs are
- * active.
+ * Samples the client latency of each cluster that is being migrated once a minute. It samples less often if more than
+ * 48 migrations (runs) are active, because it starts at most eight samples every ten seconds.
  */
 @ApplicationScoped
 class LatencyMonitor {

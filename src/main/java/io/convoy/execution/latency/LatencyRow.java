@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;
 
-/** A row of {@code run_latency}. */
+/**
+ * One sample of the request latency that a cluster's clients saw while the cluster was being migrated. {@code run} is
+ * the id of that migration run, and {@code at} is the minute of the sample.
+ */
 @Entity
 @Table(name = "run_latency")
 @IdClass(LatencyRow.Key.class)

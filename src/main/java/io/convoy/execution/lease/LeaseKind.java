@@ -19,7 +19,9 @@ public interface LeaseKind<T> {
 
     /**
      * The recurring jobs that re-apply or restore temporarily changed settings. Each job has its own configurable
-     * interval.
+     * interval. {@code FREEZES} covers schema freezes, during which Cassandra refuses to drop tables, and {@code
+     * FREEZE_LEFTOVERS} the nodes that were unreachable when a freeze ended. {@code PAUSED_OPERATORS} covers Kubernetes
+     * operators that Convoy has scaled to zero replicas.
      */
     enum Job {
         FREEZES,
@@ -40,6 +42,7 @@ public interface LeaseKind<T> {
 
     Job job();
 
+    /** Lists the clusters that have a stored lease of this kind. */
     List<ClusterName> listClusters();
 
     List<Held<T>> read(ClusterName cluster);

@@ -48,11 +48,13 @@ class LeaseMonitor {
         this.tasks = tasksFactory.create("Checking the leases of");
     }
 
+    /** Checks the schema freezes, during which Cassandra refuses to drop or truncate tables. */
     @Scheduled(identity = "freezes", every = "{convoy.hooks.monitor-every:3s}", concurrentExecution = SKIP)
     void checkFreezes() {
         check(Job.FREEZES);
     }
 
+    /** Checks the nodes that could not be restored when their schema freeze ended, because they were unreachable. */
     @Scheduled(identity = "freeze-leftovers", every = "{convoy.hooks.leftovers-every:10s}", concurrentExecution = SKIP)
     void checkFreezeLeftovers() {
         check(Job.FREEZE_LEFTOVERS);
@@ -68,6 +70,7 @@ class LeaseMonitor {
         check(Job.CASSANDRA_SETTINGS);
     }
 
+    /** Checks the Kubernetes operators that a run has scaled to zero replicas. */
     @Scheduled(
             identity = "paused-operators",
             every = "{convoy.kubernetes.monitor-every:10s}",

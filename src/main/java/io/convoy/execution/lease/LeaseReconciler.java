@@ -33,6 +33,7 @@ public class LeaseReconciler {
 
     private static final Logger LOG = Logger.getLogger(LeaseReconciler.class);
 
+    /** The key under which logged problems are remembered. */
     private record Subject(LeaseKind<?> kind, ClusterName cluster) {}
 
     private final LeaseHolders holders;
@@ -52,7 +53,8 @@ public class LeaseReconciler {
     private <T> Optional<String> reconcile(LeaseKind<T> kind, Cluster cluster, Held<T> lease) {
         Optional<Holder> holder = lease.run().flatMap(holders::find);
         if (!isAbandoned(kind, cluster, lease, holder)) {
-            // After a restore the lease may be outdated: the migration may have finished since the backup.
+            // // If Convoy's database was restored from a backup, the lease may be outdated: the migration may have
+            // finished since.
             if (holder.map(Holder::state)
                     .filter(RestoreStop::isStoppedByRestore)
                     .isEmpty()) {

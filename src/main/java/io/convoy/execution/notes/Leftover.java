@@ -3,9 +3,11 @@ package io.convoy.execution.notes;
 import java.util.List;
 
 /**
- * An item that an abandoned run leaves for the operator to handle.
+ * An item that an abandoned migration run (one that an operator ended without finishing it or rolling it back) leaves
+ * for the operator to handle. The items are stored in the run's notes, its key-value data.
  *
  * @param step the id of the step to which the item belongs
+ * @param text the description for the operator
  */
 public record Leftover(Kind kind, String step, String text) {
 

@@ -4,8 +4,10 @@ import io.convoy.base.StepId;
 import java.util.Optional;
 
 /**
- * An operator's statement that a step, or its undo, was done by hand.
+ * An operator's statement that a migration step, or its undo, was done by hand, so that Convoy skips it. It is stored
+ * in the run's notes, its key-value data.
  *
+ * @param by the operator's name
  * @param applied whether Convoy actually skipped the step because of this statement; it stays false if a poll that was
  *     already in progress completed the step normally
  */

@@ -5,8 +5,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * An operator's decision to ignore, for the rest of a run, one named reason for stopping a step, such as a client that
- * is still connected.
+ * An operator's decision to ignore, for the rest of a migration run, one named reason for stopping a step, such as a
+ * client that is still connected. It is stored in the run's notes, its key-value data.
+ *
+ * @param objection the reason for stopping that is ignored
+ * @param reason the operator's justification
+ * @param by the operator's name
  */
 public record Waiver(StepObjection objection, String reason, String by, Instant at) {
 

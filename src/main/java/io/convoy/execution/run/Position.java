@@ -12,9 +12,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The position of a run in its plan.
+ * The position of a migration run in its plan. Each planned step pairs an action ({@code apply}) with the step that
+ * undoes it, if any.
  *
  * @param step the index of the current or next step
+ * @param direction whether the run is executing its steps or rolling them back
  */
 public record Position(ChangePlan plan, int step, Direction direction) {
 

@@ -1,6 +1,9 @@
 package io.convoy.execution.run;
 
-/** The state in which a run waits for an operator after Convoy's database has been restored from a backup. */
+/**
+ * Recognises a migration run that was stopped because Convoy's database was restored from a backup. Such a run has no
+ * state of its own: it needs an operator's attention, and its reason begins with a fixed text.
+ */
 public final class RestoreStop {
 
     /** The beginning of the run's reason. It is stored with the run, so it must not change. */

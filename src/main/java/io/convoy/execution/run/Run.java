@@ -7,9 +7,10 @@ import io.convoy.base.RunId;
 import java.time.Instant;
 
 /**
- * One execution of an approved plan.
+ * One execution of an approved migration plan on one cluster.
  *
- * @param wave the name of the wave to which the run belongs
+ * @param wave the name of the wave, a group of clusters that are migrated together, to which the run belongs
+ * @param planDigest the hash of the plan that was approved
  * @param epoch the version for optimistic locking; it increases with every write, and a write based on an older value
  *     is rejected
  */
@@ -25,6 +26,7 @@ public record Run(
         Instant changedAt,
         Actor startedBy) {
 
+    /** Returns a copy in the given state, with the same epoch and timestamps. */
     Run in(RunState nextState) {
         return new Run(id, cluster, wave, planRevision, planDigest, nextState, epoch, createdAt, changedAt, startedBy);
     }

@@ -52,6 +52,7 @@ public sealed interface RunState {
 
         Direction direction();
 
+        /** Returns the state in which the run stays at this step until its next poll at the given time. */
         default Waiting waits(Instant until, String reason) {
             return new Waiting(step(), direction(), until, reason);
         }

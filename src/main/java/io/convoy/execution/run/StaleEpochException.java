@@ -2,7 +2,10 @@ package io.convoy.execution.run;
 
 import io.convoy.base.RunId;
 
-/** Thrown when a worker tries to write a run that has been written since the worker read it. */
+/**
+ * Thrown when a worker tries to write a migration run that has been written since the worker read it. The epoch is the
+ * run's optimistic-locking version.
+ */
 public final class StaleEpochException extends RuntimeException {
 
     public StaleEpochException(RunId run, long epoch) {

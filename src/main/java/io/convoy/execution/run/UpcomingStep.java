@@ -14,6 +14,7 @@ import java.time.Duration;
  */
 public record UpcomingStep(PlannedStep planned, RunState.Direction direction, boolean begun, Duration longest) {
 
+    /** Returns whether the run is rolling back, so that the step is being undone. */
     public boolean isWayBack() {
         return direction == RunState.Direction.BACK;
     }
@@ -24,6 +25,7 @@ public record UpcomingStep(PlannedStep planned, RunState.Direction direction, bo
                 && !direction.selectStep(planned).map(Step::canBeInterrupted).orElse(true);
     }
 
+    /** Returns whether completing this step makes a rollback impossible. */
     public boolean passesPointOfNoReturn() {
         return !isWayBack() && planned.apply() instanceof GeneralStep.PointOfNoReturn;
     }

@@ -23,6 +23,7 @@ public class FastFailoverJobStore extends JobStoreCMT {
      */
     private static final Logger QUARTZ_LOG = LoggerFactory.getLogger(JobStoreSupport.class);
 
+    /** The grace period that Quartz hard-codes in {@code calcFailedIfAfter}. */
     private static final long BUILT_IN_GRACE_MILLIS = 7_500;
     private static final long MAX_CLOCK_LEAD_MILLIS = 10_000;
 

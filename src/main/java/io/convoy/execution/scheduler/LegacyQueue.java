@@ -25,6 +25,10 @@ class LegacyQueue {
                     where alive_until between clock_timestamp() and clock_timestamp() + interval '10 minutes')
             """;
 
+    /**
+     * Makes a run due now in the old queue. The column {@code nudged} is the old releases' flag for a requested
+     * immediate poll.
+     */
     private static final String WAKE_UP = """
             insert into run_turn (run, due_at, nudged, turn) values (?, now(), false, 0)
             on conflict (run) do update set due_at = least(run_turn.due_at, now()), nudged = true

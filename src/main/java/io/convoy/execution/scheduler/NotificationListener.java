@@ -18,8 +18,12 @@ import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 
 /**
- * Receives the PostgreSQL notifications that {@link InstanceNotifier} sends. Notifications are lost while it is
- * disconnected, so after each reconnect it acts as if it had received one of every kind.
+ * Receives the PostgreSQL notifications that {@link InstanceNotifier} sends. There are two kinds: {@code RUN_DUE} wakes
+ * the scheduler that polls migration runs, and {@code ADMISSION_DUE} requests a check of which waiting clusters may
+ * start (admission).
+ *
+ * <p>Notifications are lost while it is disconnected, so after each reconnect it acts as if it had received one of
+ * every kind.
  */
 @Singleton
 class NotificationListener {

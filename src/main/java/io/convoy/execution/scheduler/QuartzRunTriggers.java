@@ -26,8 +26,16 @@ import javax.sql.DataSource;
 @Singleton
 class QuartzRunTriggers implements RunTriggers {
 
+    /**
+     * Locks the run's row and reads {@code wake_up}, the flag that says that an immediate poll was requested since the
+     * last poll started.
+     */
     private static final String LOCK_RUN = "select wake_up from run where id = ? for no key update";
     private static final String SET_WAKE_UP = "update run set wake_up = ? where id = ?";
+    /**
+     * Tests that this firing of the trigger has not been recovered by another instance, and that no instance of an
+     * older Convoy release, which would poll the runs itself, is alive.
+     */
     private static final String MAY_CLAIM = """
             select exists (select from qrtz_fired_triggers where sched_name = 'runs' and entry_id = ?) and not
             """ + LegacyQueue.HAS_LIVE_INSTANCE;
@@ -44,6 +52,7 @@ class QuartzRunTriggers implements RunTriggers {
 
     private final Sql sql;
     private final RunScheduler scheduler;
+    /** The queue from which older Convoy releases poll runs during a rolling upgrade. */
     private final LegacyQueue legacyQueue;
     private final InstanceNotifier notifier;
     private final AuditLog audit;
@@ -80,6 +89,10 @@ class QuartzRunTriggers implements RunTriggers {
         defer(run, Optional.of(clock.instant()));
     }
 
+    /**
+     * Stops polling a run that waits for an operator, unless an immediate poll is pending. It also makes all instances
+     * check which waiting clusters may start now (admission).
+     */
     @Override
     public void suspend(RunId run) {
         defer(run, lockAndReadWakeUp(run) ? Optional.of(clock.instant()) : Optional.empty());

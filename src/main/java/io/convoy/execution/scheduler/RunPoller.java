@@ -11,7 +11,10 @@ import jakarta.inject.Singleton;
 import java.time.Clock;
 import org.jboss.logging.Logger;
 
-/** Executes a poll on Quartz's worker thread. A poll that cannot record its outcome is reported and retried after a backoff. */
+/**
+ * Executes one poll of a migration run, that is, one short call of its current step's handler, on Quartz's worker
+ * thread. A poll that cannot record its outcome is reported and retried after a backoff.
+ */
 @Singleton
 class RunPoller {
 

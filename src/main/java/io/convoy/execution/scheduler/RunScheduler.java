@@ -66,6 +66,10 @@ class RunScheduler {
     /** Each poll holds the read lock, so the write lock is free once all polls have ended. */
     private final ReadWriteLock pollsInProgress = new ReentrantReadWriteLock();
 
+    /**
+     * The job store. It recovers the polls of another instance that has not checked in for the failure timeout, which
+     * the settings call {@code lease}.
+     */
     private final RunJobStore store;
     private final Scheduler quartz;
 

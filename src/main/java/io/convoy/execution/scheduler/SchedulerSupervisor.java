@@ -29,6 +29,10 @@ import org.jboss.logging.Logger;
 class SchedulerSupervisor {
 
     private static final Logger LOG = Logger.getLogger(SchedulerSupervisor.class);
+    /**
+     * Reads the database's time, and whether an instance of an older Convoy release is alive. Such instances poll all
+     * runs from their own queue, so this instance then stays in standby.
+     */
     private static final String STATUS = "select clock_timestamp(), " + LegacyQueue.HAS_LIVE_INSTANCE;
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final int CYCLES_PER_REPAIR = 2;
@@ -121,6 +125,10 @@ class SchedulerSupervisor {
         }
     }
 
+    /**
+     * Takes over the entries of older releases' queue, and releases stuck triggers. Less often, it also creates the
+     * missing triggers of runs that should be polled.
+     */
     private void maintainTriggers(long cycle) {
         if (cycle % CYCLES_PER_REPAIR == 0) {
             legacyQueue.moveEntriesTo(triggers);

@@ -36,6 +36,11 @@ class ActiveRunRestrictions implements RunRestrictions {
         }
     }
 
+    /**
+     * Returns why the run's current step rules out schema changes, if it does. A datacenter's removal counts only once
+     * its first step has begun. That condition is first tested with {@code hasBegun} assumed true, so that the attempts
+     * are queried only if they matter.
+     */
     private Optional<String> findReason(Run run) {
         Position position = Position.of(run, plans.requirePlan(run));
         if (SchemaWindows.reliesOnFreeze(position)) {

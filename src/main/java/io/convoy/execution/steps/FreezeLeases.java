@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 
 /**
  * Registers schema freezes (during which Cassandra refuses to drop or truncate tables) with the background job that
- * maintains temporary settings. That job enforces or releases a freeze even if an operator skipped its step or
- * abandoned its run.
+ * maintains temporary settings, which are called leases. That job enforces or releases a freeze even if an operator
+ * skipped its step or abandoned its run.
  */
 @Singleton
 class FreezeLeases implements LeaseKind<SchemaFreeze> {
@@ -70,6 +70,7 @@ class FreezeLeases implements LeaseKind<SchemaFreeze> {
         return progress.isComplete() ? Optional.empty() : Optional.of(progress.describe());
     }
 
+    /** Registers the freezes that operators set by hand. */
     @Produces
     @Singleton
     static LeaseKind<ClusterName> operatorFreezes(OperatorFreezes freezes) {
@@ -77,6 +78,10 @@ class FreezeLeases implements LeaseKind<SchemaFreeze> {
                 Job.FREEZES, "an operator's schema freeze", freezes::listClusters, freezes::reconcileIfIdle);
     }
 
+    /**
+     * Registers the nodes that were unreachable when a freeze ended, and whose original guardrail values must still be
+     * restored.
+     */
     @Produces
     @Singleton
     static LeaseKind<ClusterName> leftovers(FreezeReconciler reconciler) {

@@ -29,6 +29,11 @@ class OpenPermitsPrecondition implements StepPrecondition {
         this.permits = permits;
     }
 
+    /**
+     * Returns a waiting outcome while a permit is open, if the run is streaming data under a schema freeze or is
+     * removing a datacenter. In the first case it also requests the freeze, which is idempotent. The argument {@code
+     * true} says that the current step has begun, because its attempt is already stored.
+     */
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
         ClusterName cluster = context.cluster().name();

@@ -9,7 +9,10 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the parts of an attempt that are stored in JSON columns. */
+/**
+ * Converts the parts of an attempt at a migration step that are stored in JSON columns: its notes (the observations
+ * that confirm a success, or the reason for a failure), its progress and its failure counters.
+ */
 @Singleton
 class AttemptJsonCodec {
 

@@ -16,12 +16,17 @@ import java.util.UUID;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code step_attempt}. */
+/** One attempt to execute or undo one step of a migration run. */
 @Entity
 @Table(name = "step_attempt")
 class AttemptRow {
 
-    /** The primary key of an attempt. */
+    /**
+     * The primary key of an attempt.
+     *
+     * @param direction {@code FORWARD} if the step is executed, or {@code BACK} if it is undone
+     * @param number the one-based position among the attempts at this step in this direction
+     */
     @Embeddable
     record Key(
             @Column(name = "run") UUID run,
@@ -33,6 +38,7 @@ class AttemptRow {
     @EmbeddedId
     Key key;
 
+    /** The run's optimistic-locking version when the step's handler was last called. */
     @Column
     long epoch;
 
@@ -43,26 +49,35 @@ class AttemptRow {
     @Nullable
     Instant endedAt;
 
+    /** {@code DONE} or {@code FAILED}; null while the attempt is in progress. */
     @Column
     @Nullable
     String result;
 
+    /** The observations that confirm a success, or the reason for a failure, as a JSON array. */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
     String notes;
 
+    /** The progress that the handler last reported, as JSON. */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
     @Nullable
     String progress;
 
+    /** When the progress last changed. Null is read as the start time. */
     @Column(name = "moved_at")
     @Nullable
     Instant movedAt;
 
+    /** Whether a stall has been reported since the progress last changed. */
     @Column
     boolean stalled;
 
+    /**
+     * The counts of failed polls and attempts since the step last made progress, as JSON; null if there is nothing to
+     * record.
+     */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
     @Nullable

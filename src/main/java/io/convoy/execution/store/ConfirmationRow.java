@@ -9,7 +9,7 @@ import java.io.Serializable;
 import java.time.Instant;
 import java.util.UUID;
 
-/** A row of {@code step_confirmation}. */
+/** An operator's confirmation of a migration step that waits for one before the run continues. */
 @Entity
 @Table(name = "step_confirmation")
 class ConfirmationRow {

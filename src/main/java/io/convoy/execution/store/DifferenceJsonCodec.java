@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.convoy.execution.run.Difference;
 import java.util.List;
 
-/** Converts lists of {@link Difference}s to and from the JSON in which they are stored. */
+/**
+ * Converts lists of {@link Difference}s to and from the JSON in which they are stored. A difference describes a change
+ * that was made to a cluster outside its migration run (drift).
+ */
 final class DifferenceJsonCodec {
 
     static final String EMPTY_LIST = "[]";

@@ -12,9 +12,12 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Stores the schedule and results of the checks for drift, that is, for changes made to a cluster outside its run.
- * Drift that has not been reported to the operator yet is kept in the {@code run} table. All methods join the caller's
- * transaction.
+ * Stores the schedule and results of the checks for drift, that is, for changes made to a cluster outside its migration
+ * run. All methods join the caller's transaction.
+ *
+ * <p>The table {@code run_watch} holds the differences that the last check found ({@code seen}), those reported to the
+ * operator ({@code told}), and those that an operator has accepted. Drift that is waiting to be reported is kept in the
+ * {@code run} table.
  */
 @ApplicationScoped
 public class DriftStore implements PanacheRepositoryBase<WatchRow, UUID> {

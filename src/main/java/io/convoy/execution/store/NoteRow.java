@@ -9,7 +9,10 @@ import java.io.Serializable;
 import java.util.UUID;
 import org.hibernate.annotations.ColumnTransformer;
 
-/** A row of {@code run_note}. */
+/**
+ * One note of a migration run. A note is a Java record that the run stores under a name and keeps across its steps,
+ * such as the offsets that one step reads and a later step compares.
+ */
 @Entity
 @Table(name = "run_note")
 class NoteRow {
@@ -23,6 +26,7 @@ class NoteRow {
     @EmbeddedId
     Key key;
 
+    /** The record, as JSON. */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
     String note;

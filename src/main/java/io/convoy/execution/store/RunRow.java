@@ -14,7 +14,7 @@ import java.util.UUID;
 import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code run}. */
+/** The stored state of a run, which is one execution of an approved migration plan on one cluster. */
 @Entity
 @Table(name = "run")
 class RunRow {
@@ -25,31 +25,39 @@ class RunRow {
     @Column
     String cluster;
 
+    /** The name of the wave, a group of clusters that are migrated together, to which the run belongs. */
     @Column
     String wave;
 
     @Column(name = "plan_revision")
     int planRevision;
 
+    /** The hash of the plan that was approved. */
     @Column(name = "plan_digest")
     String planDigest;
 
+    /** The name of the run's state, such as {@code RUNNING} or {@code NEEDS_ATTENTION}. */
     @Column
     String state;
 
+    /** The index in the plan of the current or next step; 0 if the run has not started or has ended. */
     @Column
     int step;
 
+    /** {@code FORWARD}, or {@code BACK} during a rollback. */
     @Column
     String direction;
 
+    /** When a {@code WAITING} run is polled again; null in other states. */
     @Column(name = "wait_until")
     @Nullable
     Instant waitUntil;
 
+    /** Why the run is in its state; empty if that needs no explanation. */
     @Column
     String reason;
 
+    /** The optimistic-locking version, which increases with every write of the state. */
     @Column
     long epoch;
 
@@ -70,6 +78,10 @@ class RunRow {
     @ColumnTransformer(write = "cast(? as json)")
     String differences = DifferenceJsonCodec.EMPTY_LIST;
 
+    /**
+     * An operator's pending request, {@code PAUSE} or {@code ROLL_BACK}, which the next poll applies; null if there is
+     * none.
+     */
     @Column
     @Nullable
     String request;

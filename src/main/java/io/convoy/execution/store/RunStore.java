@@ -25,7 +25,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Runs and their attempts in PostgreSQL. Every method joins the caller's transaction. */
+/**
+ * Stores runs (executions of a cluster's migration plan) and the attempts at their steps in PostgreSQL. Every method
+ * joins the caller's transaction.
+ */
 @ApplicationScoped
 public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, UnreadableRowSource {
 
@@ -216,12 +219,14 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
         entityManager().merge(new AttemptRow(run.value(), attempt, attemptCodec));
     }
 
+    /** Loads the state that the step's handler keeps between polls. */
     public JsonStepMemory loadMemory(RunId run, StepId step, Direction direction) {
         return new JsonStepMemory(
                 Optional.ofNullable(entityManager().find(MemoryRow.class, MemoryRow.Key.of(run, step, direction)))
                         .map(row -> row.memory));
     }
 
+    /** Stores the JSON state that the step's handler keeps between polls. An empty value deletes it. */
     public void saveMemory(RunId run, StepId step, Direction direction, Optional<String> memory) {
         MemoryRow.Key key = MemoryRow.Key.of(run, step, direction);
         memory.ifPresentOrElse(json -> entityManager().merge(new MemoryRow(key, json)), () -> Optional.ofNullable(

@@ -7,7 +7,15 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Converts a {@link RunState} to and from the columns of the {@code run} table. */
+/**
+ * Converts a {@link RunState} to and from the columns of the {@code run} table.
+ *
+ * @param stateName the state's name, such as {@code NEEDS_ATTENTION}
+ * @param step the index in the migration plan of the current or next step; 0 if the run has not started or has ended
+ * @param direction {@code FORWARD}, or {@code BACK} during a rollback
+ * @param waitUntil when a waiting run is polled again; null in other states
+ * @param reason why the run is in this state; may be empty
+ */
 public record StateColumns(
         String stateName,
         int step,

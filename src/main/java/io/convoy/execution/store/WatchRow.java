@@ -32,14 +32,17 @@ class WatchRow {
     @Column(name = "soonest_at")
     Instant soonestAt;
 
+    /** The differences from the expected cluster state that the last check found, as JSON. */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
     String seen;
 
+    /** The differences that were reported to the operator and are not yet accepted, as JSON. */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
     String told;
 
+    /** The differences that an operator has accepted by continuing the run, as JSON. */
     @Column
     @ColumnTransformer(write = "cast(? as json)")
     String accepted;

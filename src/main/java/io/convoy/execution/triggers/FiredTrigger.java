@@ -3,7 +3,8 @@ package io.convoy.execution.triggers;
 import io.convoy.base.RunId;
 
 /**
- * One firing of a run's trigger, which entitles a worker to one poll.
+ * One firing of a migration run's Quartz trigger. It entitles a worker to one poll, that is, one short call of the
+ * current step's handler.
  *
  * @param id Quartz's fire instance id
  */

@@ -76,6 +76,10 @@ class DriftDetector implements DriftChecker {
                 .toList();
     }
 
+    /**
+     * Runs a periodic check and stores its result, unless the check failed or took so long ({@code settings.longest()})
+     * that the result is stale. If no probe supports the run's plan, further checks of the run are disabled.
+     */
     private void checkAndRecord(WatchedRun watchedRun) {
         List<DriftProbe> applicableProbes = probesFor(watchedRun);
         if (applicableProbes.isEmpty()) {

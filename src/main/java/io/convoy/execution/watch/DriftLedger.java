@@ -29,6 +29,10 @@ class DriftLedger {
     private final DriftStore driftStore;
     private final RunPlanSource plans;
     private final RunTriggers triggers;
+    /**
+     * The check intervals: {@code every()} is the regular one, and {@code again()} the shorter one that applies when a
+     * difference needs confirmation or the run has moved to another step.
+     */
     private final DriftCheckSettings settings;
 
     DriftLedger(

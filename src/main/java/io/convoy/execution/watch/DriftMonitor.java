@@ -8,7 +8,10 @@ import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 
-/** Periodically starts the drift checks that are due. */
+/**
+ * Periodically starts the checks for drift that are due. Drift is a change made to a cluster outside its active
+ * migration run.
+ */
 @ApplicationScoped
 class DriftMonitor {
 
@@ -31,6 +34,10 @@ class DriftMonitor {
         this.clock = clock;
     }
 
+    /**
+     * Reserves due checks for this instance and starts them, up to the concurrency limit {@code
+     * settings.looksAtOnce()}.
+     */
     @Scheduled(identity = "foreign-changes", every = "2s", concurrentExecution = ConcurrentExecution.SKIP)
     void startDueChecks() {
         int freeSlots = settings.looksAtOnce() - tasks.runningKeys().size();

@@ -17,7 +17,14 @@ public class ReportedDrift {
         this.driftStore = driftStore;
     }
 
-    /** A reported {@link Difference}, and whether an operator has accepted it by continuing the run. */
+    /**
+     * A {@link Difference} that was reported ("told") to the operator.
+     *
+     * @param subject the object that differs, for example {@code keyspace orders}
+     * @param expected the value according to the plan
+     * @param found the actual value
+     * @param accepted whether an operator has accepted it by continuing the run
+     */
     public record ToldChange(String subject, String expected, String found, boolean accepted) {}
 
     @Transactional

@@ -14,6 +14,7 @@ public final class DimensionUsage {
 
     private final Map<String, RecordedClusterAttributes> clusters = new LinkedHashMap<>();
     private long nodeCount;
+    /** The number of clusters whose active migration is past its point of no return, and so cannot be rolled back. */
     private long pastNoReturnCount;
 
     void add(RecordedClusterAttributes cluster) {

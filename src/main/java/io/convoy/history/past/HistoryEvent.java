@@ -6,11 +6,19 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.convoy.audit.AuditEntry;
 import java.time.Instant;
 
-/** An audit entry with its JSON details parsed. */
+/**
+ * An audit log entry with its JSON details parsed, as it is replayed to check a migration's history.
+ *
+ * @param sequence the entry's position in the audit log
+ * @param action what happened, such as {@code step.begun}; {@code AuditEntry} calls it {@code act}
+ * @param subject what the entry is about, such as a cluster or a wave
+ */
 public record HistoryEvent(long sequence, Instant at, String action, String subject, JsonNode details) {
 
+    /** The action that records that the scheduler allowed a cluster's migration run to start. */
     public static final String RUN_ADMITTED = "run.admitted";
     public static final String STEP_BEGUN = "step.begun";
+    /** The suffix of a step's action, as in {@code step.done.last}, if that step also ended the run. */
     public static final String LAST_SUFFIX = ".last";
 
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A cluster's attributes as the audit log recorded them when its run was allowed to start.
+ * A cluster's attributes as the audit log recorded them when its migration run was allowed to start (its admission).
  *
- * @param traits the cluster's values for each attribute that limits and selectors can use, such as its regions
+ * @param nodes the number of nodes
+ * @param traits the cluster's values for each attribute (dimension) that limits and selectors can use, such as its
+ *     regions
  */
 public record RecordedClusterAttributes(String name, long nodes, long dataBytes, Map<String, Set<String>> traits) {
 

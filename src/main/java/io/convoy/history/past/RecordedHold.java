@@ -6,6 +6,9 @@ import java.util.Optional;
 /**
  * A hold (a pause of the migration of selected clusters) that the audit log shows as set and not yet removed.
  *
+ * @param scope the clusters that it pauses: {@code program} for all of them, {@code wave:NAME}, {@code region:NAME} or
+ *     {@code cluster:NAME}
+ * @param until when it expires; empty if it lasts until it is removed
  * @param setBy a description of the audit entry that set it
  */
 public record RecordedHold(String scope, Instant since, Optional<Instant> until, String setBy) {

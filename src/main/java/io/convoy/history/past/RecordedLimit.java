@@ -11,7 +11,10 @@ import java.util.Optional;
  */
 public record RecordedLimit(String dimension, Optional<String> onlyValue, LimitUnit unit, long max) {
 
-    /** The quantity that a limit counts. */
+    /**
+     * The quantity that a limit counts. {@code PAST_RETURN} counts the clusters that are past their point of no return,
+     * and so can no longer be rolled back.
+     */
     public enum LimitUnit {
         CLUSTERS,
         NODES,
@@ -23,7 +26,11 @@ public record RecordedLimit(String dimension, Optional<String> onlyValue, LimitU
         return onlyValue.isEmpty() || onlyValue.get().equals(value);
     }
 
-    /** Returns how much of the limit a cluster consumes when it starts. */
+    /**
+     * Returns how much of the limit a cluster consumes when it starts.
+     *
+     * @param nodeRate the assumed copy rate of one node, in bytes per second
+     */
     public long amountRequiredBy(RecordedClusterAttributes cluster, long nodeRate) {
         return switch (unit) {
             case CLUSTERS -> 1;

@@ -9,9 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A wave of the migration schedule that the audit log records.
+ * A wave (a group of clusters that are migrated together) of the migration schedule that the audit log records.
  *
  * @param clusters the clusters that the wave lists by name, in their order
+ * @param selector selects further clusters by their attributes
  * @param inOrder whether the clusters start in the listed order
  * @param pilotCount how many of the first clusters must finish before the others start
  * @param soak how long later waves must wait after this wave has ended

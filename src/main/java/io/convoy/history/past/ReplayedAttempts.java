@@ -2,13 +2,18 @@ package io.convoy.history.past;
 
 import java.util.Optional;
 
-/** Tracks the attempts at one step of a run in one direction, as the audit log records them. */
+/**
+ * Tracks the attempts at one step of a migration run in one direction (execution or rollback), while the audit log is
+ * replayed.
+ */
 public final class ReplayedAttempts {
 
     private final String step;
     private final RecordedDirection direction;
     private long lastAttemptNumber;
+    /** Whether an attempt has started and not yet ended. */
     private boolean open;
+    /** A description of the audit entry that completed the step; empty if none has. */
     private Optional<String> completedBy = Optional.empty();
 
     ReplayedAttempts(String step, RecordedDirection direction) {

@@ -3,7 +3,11 @@ package io.convoy.history.past;
 import java.time.Instant;
 import java.util.Optional;
 
-/** The state of a cluster as reconstructed from the audit entries replayed so far. */
+/**
+ * The migration state of a cluster as reconstructed from the audit entries replayed so far. A <em>run</em> executes the
+ * cluster's approved plan, <em>admission</em> is the scheduler's decision to let a run start, and a <em>wave</em> is a
+ * group of clusters that are migrated together.
+ */
 public final class ReplayedCluster {
 
     private final String name;
@@ -12,6 +16,7 @@ public final class ReplayedCluster {
     private Optional<RecordedApproval> previousApproval = Optional.empty();
     private Optional<ReplayedRun> activeRun = Optional.empty();
     private Optional<RunEnd> lastRunEnd = Optional.empty();
+    /** The entry in which an operator excluded the cluster from the migration; a retry clears it. */
     private Optional<HistoryEvent> skipEvent = Optional.empty();
     private Optional<String> wave = Optional.empty();
     private boolean retryRequested;
@@ -147,6 +152,10 @@ public final class ReplayedCluster {
                 .isPresent();
     }
 
+    /**
+     * Returns whether the latest approval was given after the run ended, allowing for the tolerated delay between a
+     * decision and its audit entry.
+     */
     private boolean isApprovedSince(RunEnd runEnd) {
         Instant threshold = runEnd.event().at().minus(GracePeriods.DECISION);
         return activeApproval

@@ -18,6 +18,7 @@ public final class ReplayedLeases {
 
     private final Map<String, RecordedLease> leasesByKey = new HashMap<>();
     private final Map<String, Map<String, Instant>> permitExpiries = new HashMap<>();
+    /** The total number of freezes, throttles and permits acquired so far, including those since released. */
     private long acquiredCount;
 
     /** A temporary setting that a run has applied to a cluster. */
@@ -49,7 +50,7 @@ public final class ReplayedLeases {
 
     /**
      * Returns the ids of the cluster's schema change permits that client jobs have not returned and that have not
-     * expired.
+     * expired. As a side effect, it forgets the expired ones.
      */
     public List<String> listOpenPermits(String cluster, Instant at) {
         Map<String, Instant> clusterPermits = permitExpiries.getOrDefault(cluster, new HashMap<>());

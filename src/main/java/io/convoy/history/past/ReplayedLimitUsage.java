@@ -7,8 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Tracks which clusters count against the concurrency limits, for each value of each attribute such as region. A
- * cluster counts while it is being migrated and during the observation period (soak) that follows.
+ * Tracks, while the audit log is replayed, which clusters count against the concurrency limits, for each value of each
+ * attribute (called a dimension or trait) such as region. A cluster counts while it is being migrated and during the
+ * observation period (soak) that follows.
  */
 public final class ReplayedLimitUsage {
 
@@ -32,6 +33,10 @@ public final class ReplayedLimitUsage {
                         .add(cluster)));
     }
 
+    /**
+     * Adds {@code delta} to the number of migrations that can no longer be rolled back, for each of the cluster's
+     * attribute values.
+     */
     public void adjustPastNoReturnCount(RecordedClusterAttributes cluster, int delta) {
         cluster.traits().forEach((dimension, values) -> values.stream()
                 .map(value -> usageOf(dimension, value))

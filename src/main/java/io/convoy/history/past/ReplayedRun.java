@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** An active run as reconstructed from the audit entries replayed so far. */
+/**
+ * An active run (the execution of one cluster's migration plan) as reconstructed from the audit entries replayed so
+ * far.
+ */
 public final class ReplayedRun {
 
     private final String id;
@@ -13,6 +16,7 @@ public final class ReplayedRun {
     private final Map<String, ReplayedAttempts> attemptsByStep = new HashMap<>();
     private Optional<RecordedAdmission> admission = Optional.empty();
     private Optional<String> stoppedBy = Optional.empty();
+    /** A description of the audit entry that started the rollback; empty if there is no rollback. */
     private Optional<String> rollbackStartedBy = Optional.empty();
     private boolean pastPointOfNoReturn;
 

@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 /**
  * A maintenance window that opens on the given weekdays between two local times. If the end time is not after the start
  * time, the window closes on the next day.
+ *
+ * @param days the days on which it opens; empty means every day
  */
 record DailyWindowSchedule(ZoneId zone, Set<DayOfWeek> days, LocalTime from, LocalTime to)
         implements RecordedWindow.WindowSchedule {

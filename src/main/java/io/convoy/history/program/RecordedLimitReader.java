@@ -16,6 +16,18 @@ final class RecordedLimitReader {
 
     private RecordedLimitReader() {}
 
+    /**
+     * Reads the {@code limits} section, which has three optional parts. If all are absent, one cluster migrates at a
+     * time.
+     *
+     * <ul>
+     * <li>{@code clusters} limits the whole fleet.
+     * <li>{@code onCall} limits the fleet to the number of engineers on call times the clusters that each can
+     * supervise.
+     * <li>Each of the {@code rules} applies per value of the cluster attribute {@code by}, or just to the value {@code
+     * only}. Its {@code pastReturn} limits the migrations that can no longer be rolled back.
+     * </ul>
+     */
     static List<RecordedLimit> read(JsonNode limits) {
         List<RecordedLimit> result = new ArrayList<>();
         JsonNode onCall = limits.path("onCall");

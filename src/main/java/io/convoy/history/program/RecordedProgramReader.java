@@ -21,6 +21,7 @@ import java.util.function.Function;
  */
 public final class RecordedProgramReader {
 
+    /** The amount of data that one node is assumed to copy per second, unless the program states it. */
     private static final String DEFAULT_NODE_RATE = "20MiB";
 
     private RecordedProgramReader() {}
@@ -33,6 +34,11 @@ public final class RecordedProgramReader {
         return read(0, "{}");
     }
 
+    /**
+     * Parses one version of the program.
+     *
+     * @param sinceSequence the sequence number of the audit entry that introduced this version
+     */
     public static RecordedProgram read(long sinceSequence, String document) {
         JsonNode root = HistoryEvent.parseJson(document);
         String rate = root.path("pace").path("bytesPerSecondPerNode").asText(DEFAULT_NODE_RATE);
@@ -60,6 +66,11 @@ public final class RecordedProgramReader {
         return readOptional(value, RecordedSelector::parse).orElse(RecordedSelector.ALL);
     }
 
+    /**
+     * Reads a wave, a group of clusters that are migrated together. Its {@code pilots} are the number of clusters that
+     * must finish first. {@code soak} and {@code clusterSoak} are the observation periods after the whole wave and
+     * after each cluster.
+     */
     private static RecordedWave readWave(JsonNode wave) {
         return new RecordedWave(
                 wave.path("name").asText(),

@@ -8,7 +8,10 @@ import io.convoy.history.past.ReplayedRun;
 import java.util.List;
 import java.util.Optional;
 
-/** Checks that a run starts only with an active approval of exactly the plan that it executes. */
+/**
+ * Checks in the audit log that a migration run is allowed to start (admitted) only with an active approval of exactly
+ * the plan that it executes. Plans are identified by their digests.
+ */
 final class ApprovalRule implements HistoryRule {
 
     @Override
@@ -44,6 +47,9 @@ final class ApprovalRule implements HistoryRule {
                         + describeMissingApproval(activeApproval, previousApproval));
     }
 
+    /**
+     * Returns whether the approval ended so shortly before the event that the decision to start may have preceded it.
+     */
     private static boolean endedWithinGracePeriod(RecordedApproval approval, HistoryEvent event) {
         return approval.endedBy()
                 .filter(end -> !end.at().plus(GracePeriods.DECISION).isBefore(event.at()))

@@ -10,11 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Checks that each attempt starts once and ends at most once, that a step completes at most once, and that a run
- * executes one step at a time.
+ * Checks in the audit log that each attempt at a migration step starts once and ends at most once, that a step
+ * completes at most once, and that a run executes one step at a time.
  */
 final class AttemptSequenceRule implements HistoryRule {
 
+    /**
+     * The audit actions that end an attempt. {@code step.limit} means that the step exceeded its time limit. An action
+     * gets the suffix {@code .last} if it also ends the run.
+     */
     private static final Set<String> END_ACTIONS =
             Set.of("step.done", "step.undone", "step.failed", "step.gave-up", "step.limit");
 

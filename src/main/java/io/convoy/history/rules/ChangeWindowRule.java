@@ -47,6 +47,10 @@ final class ChangeWindowRule implements HistoryRule {
                 .orElse(List.of());
     }
 
+    /**
+     * Returns how long the window must stay open for the step: zero if it can be interrupted. The audit details {@code
+     * expected} and {@code longest} are its expected and P90 durations in seconds.
+     */
     private static Duration requiredDuration(HistoryEvent event) {
         if (event.details().path("interruptible").asBoolean()) {
             return Duration.ZERO;
@@ -56,6 +60,10 @@ final class ChangeWindowRule implements HistoryRule {
         return Duration.ofSeconds(Math.max(expected, p90));
     }
 
+    /**
+     * Reports a violation only if the period is forbidden both from the entry's time and from slightly earlier, because
+     * the decision precedes its audit entry.
+     */
     private static List<String> checkPeriod(
             String activity,
             Duration length,

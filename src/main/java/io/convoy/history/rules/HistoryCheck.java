@@ -47,7 +47,11 @@ public final class HistoryCheck {
     private long startCount;
     private long stepCount;
 
-    /** Checks and applies the next audit entry. */
+    /**
+     * Checks and applies the next audit entry. An entry whose details cannot be parsed is reported as a violation of
+     * the pseudo-rule {@code form}. In the entry, {@code act()} is the recorded event, and {@code act().act()} is the
+     * name of its action.
+     */
     public void add(AuditEntry entry) {
         entryCount++;
         try {

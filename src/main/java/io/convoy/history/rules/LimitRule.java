@@ -20,6 +20,11 @@ final class LimitRule implements HistoryRule {
         return "limit";
     }
 
+    /**
+     * Checks an entry that allows a run to start. A migrated cluster still counts against the limits during an
+     * observation period (soak), so the elapsed soaks and this cluster's own are first removed from the state. {@code
+     * PAST_RETURN} limits, on runs that can no longer be rolled back, are left to {@code PointOfNoReturnLimitRule}.
+     */
     @Override
     public List<String> findViolations(HistoryEvent event, ReplayState state) {
         if (!event.hasAction(HistoryEvent.RUN_ADMITTED)) {

@@ -51,6 +51,10 @@ final class PilotRule implements HistoryRule {
                 .toList();
     }
 
+    /**
+     * Returns when the pilot's migration ended or was skipped, which starts its observation period (soak); empty if
+     * neither has happened.
+     */
     private static Optional<Instant> settledSince(ReplayState state, String pilot) {
         return state.findCluster(pilot).flatMap(ReplayedCluster::settledSince);
     }

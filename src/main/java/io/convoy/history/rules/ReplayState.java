@@ -21,8 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The state reconstructed from the audit entries replayed so far: the migration schedule, the operators' decisions and
- * the active runs.
+ * The state reconstructed from the audit entries replayed so far: the migration schedule (program), the operators'
+ * decisions and the active runs. A <em>wave</em> is a group of clusters that are migrated together, and a <em>hold</em>
+ * pauses selected clusters. A <em>lease</em> is a temporary setting such as a throttle. A <em>soak</em> is the
+ * observation period after a cluster's migration.
  */
 final class ReplayState {
 

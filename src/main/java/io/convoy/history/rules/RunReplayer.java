@@ -8,7 +8,14 @@ import io.convoy.history.past.ReplayedLimitUsage;
 import io.convoy.history.past.ReplayedRun;
 import java.util.Optional;
 
-/** Applies the audit events of runs and their steps to the replay state. */
+/**
+ * Applies the audit events of migration runs and their steps to the state that is reconstructed from the audit log, and
+ * tracks which clusters count against the concurrency limits.
+ *
+ * <p>A cluster counts from its <em>admission</em>, the scheduler's decision to let its run start, until the run ends.
+ * After a success it keeps counting for an observation period, the <em>soak</em>. Runs that have passed their point of
+ * no return ({@code passesReturn}), and so cannot be rolled back, are also counted separately.
+ */
 final class RunReplayer {
 
     private final ReplayState state;
@@ -52,6 +59,10 @@ final class RunReplayer {
         limitUsage.addCluster(attributes);
     }
 
+    /**
+     * Applies an event of an active run. {@code step.limit} means that a step exceeded its time limit, and the suffix
+     * {@code .last} marks the step that ends the run.
+     */
     private void applyRunEvent(HistoryEvent event, ReplayedRun run) {
         switch (event.action()) {
             case "step.begun" -> applyStepStart(event, run);

@@ -4,7 +4,10 @@ import io.convoy.history.past.HistoryEvent;
 import io.convoy.history.past.ReplayedRun;
 import java.util.List;
 
-/** Checks that a run that is paused or needs attention starts no step until an operator continues it. */
+/**
+ * Checks in the audit log that a migration run that is paused or needs attention starts no step until an operator
+ * continues it. Reports name this rule {@code standing}, as in "standing still".
+ */
 final class StoppedRunRule implements HistoryRule {
 
     @Override

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that a cluster starts only in its own wave, while that wave is started and neither paused nor aborted, and not
- * before the wave's start date.
+ * Checks in the audit log that a cluster's migration starts only in its own wave, while that wave is started and
+ * neither paused nor aborted, and not before the wave's start date. A wave is a group of clusters that the fleet's
+ * schedule (the program) migrates together.
  */
 final class WaveRule implements HistoryRule {
 

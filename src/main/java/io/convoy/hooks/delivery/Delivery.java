@@ -29,7 +29,11 @@ public record Delivery(
         Instant sentAt,
         Optional<DeliveryResult> result) {
 
-    /** How Convoy interpreted the response. */
+    /**
+     * How Convoy interpreted the response. The receiver approved the step or acknowledged the event ({@code AGREED}),
+     * asked to be called again ({@code NOT_YET}), rejected the message ({@code REFUSED}), or gave no usable answer
+     * ({@code FAILED}).
+     */
     public enum DeliveryVerdict {
         AGREED,
         NOT_YET,

@@ -14,28 +14,40 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code hook_delivery}. */
+/**
+ * One attempt to send a message to a customer's webhook. The row is stored before the request is sent, and its result
+ * is added afterwards.
+ */
 @Entity
 @Table(name = "hook_delivery")
 class DeliveryRow {
 
+    /**
+     * The sequence number across all receivers, in the order in which deliveries started; null until the row is
+     * persisted.
+     */
     @Id
     @GeneratedValue(strategy = GenerationType.IDENTITY)
     @Nullable
     Long number;
 
+    /** The message id that the receiver sees, which is the same in every attempt. */
     @Column
     String message;
 
+    /** The CloudEvents type, such as {@code io.convoy.run.succeeded}. */
     @Column
     String type;
 
+    /** The cluster or wave (group of clusters) that the message is about. */
     @Column
     String subject;
 
+    /** The secret reference, such as {@code env:NAME}, to the receiver's URL. */
     @Column
     String receiver;
 
+    /** The migration run that the message is about, if any. */
     @Column
     @Nullable
     UUID run;
@@ -44,24 +56,35 @@ class DeliveryRow {
     @Nullable
     String step;
 
+    /** The one-based count of how often this message has been sent to this receiver. */
     @Column
     int attempt;
 
     @Column(name = "sent_at")
     Instant sentAt;
 
+    /** When the attempt ended; null until its result is stored. */
     @Column(name = "ended_at")
     @Nullable
     Instant endedAt;
 
+    /** The HTTP status; null if there was no response or no result is stored. */
     @Column
     @Nullable
     Integer status;
 
+    /**
+     * How Convoy interpreted the response: {@code AGREED}, {@code NOT_YET}, {@code REFUSED} or {@code FAILED}; null
+     * until the result is stored.
+     */
     @Column
     @Nullable
     String verdict;
 
+    /**
+     * The receiver's text, truncated, or the reason why there was no usable response. It is empty if the receiver
+     * agreed.
+     */
     @Column
     String said;
 

@@ -26,6 +26,7 @@ public final class WebhookAnswerParser {
         this.body = parseJsonObject(reply.body());
     }
 
+    /** Interprets the reply to a request to approve a migration step. */
     static WebhookAnswer parseDecision(HookReply reply, Instant now) {
         return reply instanceof Response response
                 ? new WebhookAnswerParser(response, now).interpret()
@@ -42,6 +43,11 @@ public final class WebhookAnswerParser {
                 : parseDecision(reply, now);
     }
 
+    /**
+     * Classifies the response by its status. 425 (Too Early), 429 and a 503 with a retry delay mean "not yet".
+     * Redirects and other 4xx statuses are refusals, except for 408 (Request Timeout), which is a retryable failure
+     * like the remaining statuses.
+     */
     private WebhookAnswer interpret() {
         int status = reply.status();
         if (status / 100 == 2) {

@@ -23,8 +23,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Stores and audits the state changes of runs' schema freezes. Each method commits its own transaction before it
- * returns.
+ * Stores and audits the state changes of schema freezes, during which a migration run makes Cassandra refuse to drop or
+ * truncate tables. A freeze is first requested, then enforced through the nodes' guardrails, and finally released. Each
+ * method commits its own transaction before it returns.
+ *
+ * <p>A <em>permit</em> is a client job's short-lived right to change tables. State changes take the same lock as the
+ * granting of permits, so that the two cannot overlap.
  */
 @ApplicationScoped
 class FreezeLedger {
@@ -166,6 +170,7 @@ class FreezeLedger {
         }
     }
 
+    /** Audits that the guardrails were set again on nodes that had restarted or joined during the freeze. */
     @Transactional(TxType.REQUIRES_NEW)
     void recordReapplied(ClusterName cluster, RunId run, List<String> nodes) {
         recordAudit("schema-freeze.reapplied", cluster, run, Map.of("nodes", nodes));

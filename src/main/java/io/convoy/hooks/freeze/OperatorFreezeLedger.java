@@ -17,8 +17,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Stores the schema freezes that operators set by hand, and records their changes in the audit log. Each method runs in
- * its own transaction.
+ * Stores the schema freezes that operators set by hand, during which Cassandra refuses to drop or truncate tables, and
+ * records their changes in the audit log. Each method runs in its own transaction. Changes take the lock under which
+ * client jobs are granted permits to change tables, so that the two cannot overlap.
  */
 @ApplicationScoped
 @Transactional(TxType.REQUIRES_NEW)

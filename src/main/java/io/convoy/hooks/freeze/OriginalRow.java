@@ -30,6 +30,7 @@ class OriginalRow {
     @Column
     String value;
 
+    /** The migration run whose freeze changed the guardrail; the all-zero UUID for a freeze that an operator set. */
     @Column
     UUID run;
 

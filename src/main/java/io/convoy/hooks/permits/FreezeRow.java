@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code schema_freeze}. */
+/**
+ * The schema freeze that a migration run holds on a cluster, during which Cassandra refuses to drop or truncate tables.
+ * A cluster has at most one such row.
+ */
 @Entity
 @Table(name = "schema_freeze")
 class FreezeRow {
@@ -23,19 +26,23 @@ class FreezeRow {
     @Column
     UUID run;
 
+    /** The phase: {@code REQUESTED}, {@code ENFORCED} or {@code RELEASING}. */
     @Column
     String state;
 
+    /** Why the schema is frozen, as shown to clients whose schema changes are refused. */
     @Column
     String reason;
 
     @Column(name = "requested_at")
     Instant requestedAt;
 
+    /** When every node was first found to refuse drops; null until then. */
     @Column(name = "enforced_at")
     @Nullable
     Instant enforcedAt;
 
+    /** The optimistic-locking version, which increases with every change of state. */
     @Column
     long version;
 

@@ -12,7 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Stores runs' schema freezes in PostgreSQL. Every method joins the caller's transaction. */
+/**
+ * Stores in PostgreSQL the schema freezes of migration runs, during which Cassandra refuses to drop or truncate tables.
+ * Every method joins the caller's transaction. Each write fires {@code PermissionChanged}, because it may change
+ * whether clients may alter the cluster's schema.
+ */
 @ApplicationScoped
 public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, UnreadableRowSource {
 

@@ -10,7 +10,10 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code operator_freeze}. */
+/**
+ * A time-limited schema freeze that an operator has set by hand, during which a Cassandra cluster refuses to drop or
+ * truncate tables.
+ */
 @Entity
 @Table(name = "operator_freeze")
 class OperatorFreezeRow {
@@ -29,6 +32,7 @@ class OperatorFreezeRow {
     @Column(name = "set_at")
     Instant setAt;
 
+    /** When the freeze took full effect, with every node refusing drops; null until then. */
     @Column(name = "enforced_at")
     @Nullable
     Instant enforcedAt;

@@ -3,7 +3,7 @@ package io.convoy.hooks.permits;
 import io.convoy.base.ClusterName;
 
 /**
- * A CDI event that signals that the result of {@link SchemaPermissions} for a cluster may change when the current
- * transaction commits.
+ * A CDI event that signals that whether clients may drop, truncate or alter a cluster's tables ({@link
+ * SchemaPermissions}) may change when the current transaction commits.
  */
 public record PermissionChanged(ClusterName cluster) {}

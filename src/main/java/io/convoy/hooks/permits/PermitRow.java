@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code schema_permit}. */
+/** A permit, which is a client job's time-limited right to drop, truncate or alter tables of one cluster. */
 @Entity
 @Table(name = "schema_permit")
 class PermitRow {
@@ -21,9 +21,11 @@ class PermitRow {
     @Column
     String cluster;
 
+    /** The holder's description of the schema change. */
     @Column
     String purpose;
 
+    /** The name of the user or program that was granted the permit. */
     @Column
     String holder;
 
@@ -33,6 +35,7 @@ class PermitRow {
     @Column(name = "expires_at")
     Instant expiresAt;
 
+    /** When the permit was given back; null if it is still open or has merely expired. */
     @Column(name = "returned_at")
     @Nullable
     Instant returnedAt;

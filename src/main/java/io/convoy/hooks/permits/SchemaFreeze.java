@@ -6,9 +6,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The schema freeze of a run. A cluster can be frozen by only one run at a time.
+ * The schema freeze of a migration run, during which Cassandra refuses to drop or truncate tables. A cluster can be
+ * frozen by only one run at a time.
  *
  * @param run the run that owns the freeze
+ * @param enforcedAt when every node was first found to refuse drops; empty until then
  * @param version increases with every change; a write with an old version is rejected
  */
 public record SchemaFreeze(

@@ -12,7 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Maps an audit entry to webhook events. Most entries produce none, some one, and a few two. */
+/**
+ * Maps an audit entry to the webhook events that a subscriber receives. Most entries produce none, some one, and a few
+ * two. In an entry, {@code act()} says who did what and when, and {@code act().act()} is the name of the action, such
+ * as {@code step.done}.
+ */
 final class AuditEventMapper {
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -43,7 +47,8 @@ final class AuditEventMapper {
     }
 
     /**
-     * Returns the event id. It includes part of the entry's hash, so that the ids of two Convoy installations differ.
+     * Returns the event id. It includes the last 12 characters of the entry's hash, so that the ids of two Convoy
+     * installations differ.
      */
     private static String eventId(AuditEntry entry, EventType type) {
         String hash = entry.hash().value();

@@ -8,14 +8,15 @@ import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /**
- * Checks every second whether there are events to send. Each subscriber has its own task, so that a slow one does not
- * delay the others.
+ * Checks every second whether there are events to send to webhook subscribers. Each subscriber has its own task, so
+ * that a slow one does not delay the others.
  */
 @ApplicationScoped
 class EventMonitor {
 
     private final Subscribers subscribers;
     private final EventSender sender;
+    /** Warns about subscribers whose URL or signing key is a secret that the server is not allowed to read. */
     private final ForbiddenSubscribers forbiddenSubscribers;
     private final KeyedTasks<SecretReference> tasks;
 

@@ -28,6 +28,10 @@ class EventSender {
         this.deliverer = deliverer;
     }
 
+    /**
+     * Repeatedly reserves (claims) the events of the next audit entry, sends them, and records (settles) the result. It
+     * stops when nothing is due or the reservation has been superseded.
+     */
     void deliverDueEvents(HookSubscription subscription) {
         Optional<SubscriberLedger.Claim> claim = ledger.claimNextDelivery(subscription);
         while (claim.isPresent()) {
@@ -37,6 +41,10 @@ class EventSender {
         }
     }
 
+    /**
+     * Sends the reserved events in order until one is not accepted, and returns the last answer. The initial answer
+     * with status 0 is a placeholder, because a claim has at least one event.
+     */
     private WebhookAnswer sendEvents(SubscriberLedger.Claim claim) {
         WebhookAnswer answer = new WebhookAnswer.Agreed(0);
         for (HookEvent event : claim.events()) {

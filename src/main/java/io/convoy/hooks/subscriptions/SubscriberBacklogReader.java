@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Counts the events that have not yet been delivered to a subscriber. */
+/**
+ * Counts the events that have not yet been delivered to a webhook subscriber. Events are derived from the audit log,
+ * and a subscriber's {@code position} is the sequence number of the last audit entry that was processed for it.
+ */
 @ApplicationScoped
 class SubscriberBacklogReader {
 

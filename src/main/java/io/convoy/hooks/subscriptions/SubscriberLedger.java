@@ -66,6 +66,10 @@ class SubscriberLedger {
         return row.dueAt.isAfter(now) ? Optional.empty() : claimFirstMatchingEntry(subscription, row, now);
     }
 
+    /**
+     * Reserves the first audit entry of the next page that produces events for the subscriber, and moves the position
+     * past the entries before it. The reservation lasts for one webhook timeout per event, plus two as a margin.
+     */
     private Optional<Claim> claimFirstMatchingEntry(HookSubscription subscription, SubscriberRow row, Instant now) {
         List<AuditEntry> page = audit.listEntries(row.position, PAGE_SIZE, Optional.empty());
         for (AuditEntry entry : page) {

@@ -7,11 +7,12 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code hook_subscriber}. */
+/** The delivery state of one webhook subscriber, whose events are derived from the audit log in sequence order. */
 @Entity
 @Table(name = "hook_subscriber")
 class SubscriberRow {
 
+    /** The secret reference, such as {@code env:NAME}, to the subscriber's URL. */
     @Id
     String receiver;
 
@@ -23,12 +24,18 @@ class SubscriberRow {
     @Column
     int attempts;
 
+    /**
+     * The earliest time of the next delivery. It lies in the future during a backoff and while a sender has reserved a
+     * delivery.
+     */
     @Column(name = "due_at")
     Instant dueAt;
 
+    /** Why the last attempt failed; empty after a success. */
     @Column
     String reason;
 
+    /** The time of the last successful delivery; null if there was none. */
     @Column(name = "delivered_at")
     @Nullable
     Instant deliveredAt;

@@ -37,6 +37,7 @@ public record Grants(List<Grant> all) {
                 .toList();
     }
 
+    /** Returns the grants in their text form, such as {@code operator@environment:staging}. */
     public List<String> words() {
         return all.stream().map(Grant::toString).toList();
     }

@@ -3,6 +3,10 @@ package io.convoy.identity.roles;
 /**
  * An action that a role can allow. A rejected request names the missing permission by its {@link #word()}, such as
  * {@code plan.approve}.
+ *
+ * <p>A <em>move</em> is a cluster's migration, and the <em>program</em> is the fleet's migration schedule, which groups
+ * clusters into waves. A <em>hold</em> pauses selected clusters. A <em>permit</em> is a client job's time-limited right
+ * to change a schema.
  */
 public enum Permission {
     ME_READ("me.read", "see who they are and what they may do"),

@@ -6,11 +6,12 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/** A row of {@code console_session}. */
+/** The session of a user who has signed in to the web console with an API token. */
 @Entity
 @Table(name = "console_session")
 class SessionRow {
 
+    /** The hex-encoded SHA-256 hash of the session key that the browser holds. */
     @Id
     String hash;
 

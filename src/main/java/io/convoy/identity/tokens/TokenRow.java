@@ -10,7 +10,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code api_token}. */
+/** An API token that Convoy has issued. Its secret is stored only as a hash. */
 @Entity
 @Table(name = "api_token")
 class TokenRow {
@@ -18,13 +18,15 @@ class TokenRow {
     @Id
     String id;
 
+    /** The user or program that holds the token. */
     @Column
     String name;
 
-    /** The token's grants, one per line. */
+    /** The token's roles with their scopes, such as {@code operator@environment:staging}, one per line. */
     @Column
     String roles;
 
+    /** The hex-encoded SHA-256 hash of the token's secret text. */
     @Column
     String hash;
 

@@ -19,6 +19,10 @@ public final class TokenText {
     /** The prefix that distinguishes Convoy's tokens from those of other systems. */
     public static final String PREFIX = "convoy_";
 
+    /**
+     * Matches the prefix, a 5-byte id, and 24 random bytes followed by a 4-byte checksum. The bytes are written in
+     * hexadecimal.
+     */
     private static final Pattern SYNTAX = Pattern.compile(PREFIX + "([0-9a-f]{10})_[0-9a-f]{56}");
     private static final int CHECKSUM_LENGTH = 8;
     private static final SecureRandom RANDOM = new SecureRandom();

@@ -16,8 +16,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Binds the {@code access} section of a cluster. A literal secret in place of a secret reference is rejected, and the
- * message does not quote it.
+ * Converts the {@code access} section of a cluster in an inventory file, which says how Convoy connects and logs in, to
+ * an {@code Access}. Each error is added to the problem collector with its location in the file ({@code place}).
+ *
+ * <p>A literal secret in place of a secret reference, such as {@code env:NAME}, is rejected, and the message does not
+ * quote it.
  */
 final class AccessBinder {
 

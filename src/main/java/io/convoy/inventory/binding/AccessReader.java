@@ -25,7 +25,8 @@ public final class AccessReader {
     private AccessReader() {}
 
     /**
-     * Returns the access settings for one contact point.
+     * Returns the access settings for one contact point. It builds the syntax tree that an inventory file would have,
+     * with dummy locations at line 0, and validates that tree.
      *
      * @param keys the settings; nested keys are joined by a dot, as in {@code jmx.port}
      * @throws Refusal if the settings are invalid; each problem points to its key

@@ -23,6 +23,7 @@ final class FieldReader {
     private final Mapping mapping;
     private final ProblemCollector problems;
     private final int problemsBefore;
+    /** The known keys that were suggested for a typo. They are not reported a second time as missing. */
     private final Set<String> misspelledKeys = new HashSet<>();
 
     private FieldReader(Mapping mapping, ProblemCollector problems) {
@@ -58,6 +59,7 @@ final class FieldReader {
         return problems.count() == problemsBefore;
     }
 
+    /** Returns the mapping's location in the file. */
     SourceLocation place() {
         return mapping.place();
     }
@@ -110,6 +112,10 @@ final class FieldReader {
         return items;
     }
 
+    /**
+     * Records a problem with a key. If the mapping was built from a table row, the message names the key's column
+     * instead.
+     */
     private void reportIf(boolean hasProblem, String key, String message) {
         if (!hasProblem || misspelledKeys.contains(key)) {
             return;

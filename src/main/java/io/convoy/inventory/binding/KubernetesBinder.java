@@ -44,6 +44,10 @@ final class KubernetesBinder {
         return KubernetesAccess.requireFileReference(new SecretReference(text));
     }
 
+    /**
+     * Parses how new Cassandra nodes get their data. In the mode {@code standard} they choose their own streaming
+     * sources, as with {@code nodetool rebuild}. The default is {@code consistent}, in which Convoy chooses them.
+     */
     private static boolean isStandardRebuild(String rebuild) {
         if (!List.of("consistent", "standard").contains(rebuild)) {
             throw new IllegalArgumentException(

@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reads a mapping file ({@code --mapping}), in which the operator describes how to interpret files that are not in
- * Convoy's format.
+ * Reads a mapping file ({@code --mapping}), in which the operator describes how to interpret imported files that are
+ * not in Convoy's format. It has three sections: {@code columns} assigns table headers to inventory columns, {@code
+ * clusters} renames clusters, and {@code values} gives a default for each column.
  */
 final class MappingReader {
 

@@ -17,9 +17,14 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads {@code target.provisioner}, {@code target.version} and {@code target.settings}. */
+/**
+ * Reads from an inventory file how a migration's new nodes are created: the tool that creates them ({@code
+ * target.provisioner}), their software version ({@code target.version}), and the settings in which they differ from the
+ * old nodes ({@code target.settings}).
+ */
 final class ProvisioningBinder {
 
+    /** Matches a setting's name. The prefix {@code zoo.cfg/} marks a setting for ZooKeeper rather than the brokers. */
     private static final Pattern KEY = Pattern.compile("(zoo\\.cfg/)?[A-Za-z0-9_-][A-Za-z0-9._>-]{0,249}");
 
     /** Matches a literal password, as opposed to a reference, inside a JAAS line or a serialized collection. */

@@ -19,7 +19,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Detects the format of each file from its content, and reads all files into one inventory tree. */
+/**
+ * Detects the format of each imported file from its content, and reads all files into the syntax tree of one inventory,
+ * which describes a fleet's clusters.
+ *
+ * <p>A file in Convoy's <em>native</em> YAML or JSON format is parsed directly and must be imported alone. Any other
+ * file, such as a table or a tool's output, adds rows to a {@code FactCollector}, which merges them into the same kind
+ * of tree.
+ */
 final class SourceReader {
 
     /** The maximum nesting depth for tool output, which nests deeper than hand-written files. */
@@ -28,6 +35,7 @@ final class SourceReader {
     private static final Pattern NATIVE_API_VERSION =
             Pattern.compile("(?i)[\"']?apiVersion[\"']?\\s*:\\s*[\"']?convoy/");
     private static final Pattern NATIVE_KEYS = Pattern.compile("(?im)^(fleet|clusters)\\s*:");
+    /** Matches the kinds of Convoy's own documents that are not inventories. */
     private static final Pattern OTHER_KINDS =
             Pattern.compile("(?m)^[ \\t\"'{,]*kind[\"']?\\s*:\\s*[\"']?(Program|Mapping|ChangePlan)\\b");
     /** Matches the start of a JSON object. YAML may also begin with a brace, but rarely with a quoted key. */

@@ -28,7 +28,10 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Binds the {@code target} section of a cluster, which describes its migration. */
+/**
+ * Converts the {@code target} section of a cluster in an inventory file, which describes its migration, to a {@code
+ * MigrationTarget}. Each error is added to the problem collector with its location in the file ({@code place}).
+ */
 final class TargetBinder {
 
     private static final List<String> KEYS = List.of(
@@ -155,6 +158,10 @@ final class TargetBinder {
         }
     }
 
+    /**
+     * Reads the clients, consumer groups, tables and keyspaces that the operator exempts from safety checks, and
+     * returns the reason for each name.
+     */
     private Map<String, String> bindWaivers(FieldReader target) {
         Map<String, String> reasons = new TreeMap<>();
         for (SourceItem item : target.readList("waivers")) {
@@ -179,6 +186,7 @@ final class TargetBinder {
         return name;
     }
 
+    /** Parses the number of MirrorMaker processes, which must not exceed the number of new brokers. */
     private static int parseWorkerCount(
             String text, List<TargetDatacenter> targetDatacenters, Optional<ClusterKind> kind) {
         requireKafka("'mirrorWorkers'", kind);
@@ -193,6 +201,10 @@ final class TargetBinder {
         return workers;
     }
 
+    /**
+     * Parses the name of the topic to which Convoy writes probe records during a reassignment, to measure the impact on
+     * producers.
+     */
     private static String parseCanaryTopic(String text, Optional<ClusterKind> kind) {
         requireKafka("A canary", kind);
         if (!TOPIC.matcher(text).matches() || text.startsWith("__")) {
@@ -214,6 +226,10 @@ final class TargetBinder {
                 .toList();
     }
 
+    /**
+     * Reads a keyspace's options. {@code compare} is the share of its data that is compared to verify the copy, and
+     * {@code first} makes it be copied before the other keyspaces.
+     */
     private static Optional<KeyspaceOptions> bindKeyspaceOptions(FieldReader keyspace) {
         Optional<Integer> replicas = keyspace.readOptional("replicas", NumberParser::parseNodeCount);
         Optional<Integer> percent = keyspace.readOptional("compare", TargetBinder::parsePercent);
@@ -249,6 +265,9 @@ final class TargetBinder {
         return ValueSyntax.requireIdentifier(text);
     }
 
+    /**
+     * Reads who confirms that the clients have been switched to the new nodes: an operator ({@code gate}) or a webhook.
+     */
     private Optional<Cutover> bindCutover(SourceItem item) {
         if (!(item instanceof Scalar scalar)) {
             return FieldReader.of(item, problems, CUTOVER_KEYS)

@@ -28,6 +28,7 @@ record LoginDestination(String login, String host) {
      */
     private static final String SUPERUSER_PREFIX = "superuser of ";
 
+    /** The prefix of the synthetic login name for credentials that are stored in Kubernetes. */
     private static final String KUBERNETES_PREFIX = "kept in ";
 
     /**
@@ -67,6 +68,7 @@ record LoginDestination(String login, String host) {
                         .stream());
     }
 
+    /** Returns the contact points, and the reachable addresses into which the nodes' own addresses are translated. */
     private static Stream<String> listHosts(Access access) {
         return Stream.concat(
                 access.contactPoints().stream().map(Endpoint::host), access.route().translated().values().stream());

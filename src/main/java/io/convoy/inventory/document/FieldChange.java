@@ -34,6 +34,10 @@ public record FieldChange(String fact, Optional<String> before, Optional<String>
                 .toList();
     }
 
+    /**
+     * Converts a difference in the JSON to text. If named children differ only in their order, fixed phrases stand in
+     * for the two values.
+     */
     private static FieldChange of(JsonChange change) {
         String fact = String.join(".", change.path());
         return findNamedChildren(change.before()).isPresent()

@@ -6,7 +6,11 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
-/** The kinds of file that an inventory is imported from. */
+/**
+ * The kinds of file from which an inventory, the description of a fleet's clusters, is imported. {@code YAML} and
+ * {@code JSON} are Convoy's own format, {@code COMPOSE} is Docker Compose, and {@code CAPACITY} is Cruise Control's
+ * broker capacity file.
+ */
 public enum ImportFormat {
     YAML("an inventory of Convoy"),
     JSON("an inventory of Convoy"),

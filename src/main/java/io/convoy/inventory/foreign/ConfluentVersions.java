@@ -14,7 +14,8 @@ public final class ConfluentVersions {
     private ConfluentVersions() {}
 
     /**
-     * Returns the Kafka version of a Confluent Platform version. Text that is not such a version is returned unchanged.
+     * Returns the Kafka version of a Confluent Platform version: 5.x contains Kafka 2.x, 6.0 to 6.2 contain 2.6 to 2.8,
+     * and from 7 on Kafka's major version is lower by four. Text that is not such a version is returned unchanged.
      */
     public static String toKafkaVersion(String platformVersion) {
         Matcher matcher = PLATFORM_VERSION.matcher(platformVersion);

@@ -15,6 +15,7 @@ import java.util.Set;
  */
 public record ResourceTags(Map<String, DocumentNode> entries) {
 
+    /** The inventory properties that a tag may not set. A tag with such a key is ignored. */
     private static final Set<Column> EXCLUDED_COLUMNS = Set.of(
             Column.NODES,
             Column.HOST,
@@ -57,6 +58,10 @@ public record ResourceTags(Map<String, DocumentNode> entries) {
                 .findFirst();
     }
 
+    /**
+     * Sets the tags as properties or labels of a row that is being imported into the inventory. The {@code Name} tag
+     * and AWS's own {@code aws:} tags do not become labels.
+     */
     public void copyTo(FactRow row) {
         entries.forEach((key, value) -> {
             Optional<Column> column =

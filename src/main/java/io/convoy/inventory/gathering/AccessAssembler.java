@@ -23,6 +23,10 @@ final class AccessAssembler {
 
     private static final int MAX_ZOOKEEPER_SERVERS = 20;
 
+    /**
+     * The metadata mode and chroot that the rows give. A conflict is reported under the name of the cluster, which the
+     * constructor takes as {@code subject}.
+     */
     private final MergedFacts metadata;
     private final Map<String, SourceItem> contactPoints = new LinkedHashMap<>();
     private final Map<String, SourceItem> zooKeeperServers = new LinkedHashMap<>();
@@ -40,6 +44,10 @@ final class AccessAssembler {
                 .ifPresent(fact -> collectAddresses(fact, zooKeeperServers, MAX_ZOOKEEPER_SERVERS));
     }
 
+    /**
+     * Splits one imported value ({@code fact}) into addresses and adds the new ones, each with the value's location in
+     * the file.
+     */
     private static void collectAddresses(Scalar fact, Map<String, SourceItem> addresses, int maxAddresses) {
         for (String address : List.of(fact.text().split("[,;\\s]+"))) {
             if (addresses.size() < maxAddresses && !address.isEmpty()) {

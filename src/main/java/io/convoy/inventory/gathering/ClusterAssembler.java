@@ -15,10 +15,12 @@ import java.util.Optional;
 
 /**
  * Merges the imported rows that describe one cluster, from tables or other tools' output, into the syntax tree that the
- * cluster would have in Convoy's own YAML inventory format.
+ * cluster would have in Convoy's own YAML inventory format. A <em>fact</em> is one imported value with its location in
+ * the file ({@code place}).
  */
 final class ClusterAssembler {
 
+    /** The table column that each YAML key comes from, so that an error message can name an empty column. */
     private static final Map<String, String> COLUMN_BY_KEY =
             Map.of("name", "cluster", "kind", "kind", "version", "version");
     private static final List<Column> CLUSTER_COLUMNS =
@@ -34,6 +36,7 @@ final class ClusterAssembler {
     private final AccessAssembler accessAssembler;
     private final DataSizeAssembler sizeAssembler;
     private final DatacenterAssembler datacenters;
+    /** Whether all of the cluster's rows so far come from tables rather than from a tool's output. */
     private boolean fromTable = true;
     private boolean explicitEnvironment = true;
 

@@ -10,9 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Determines a cluster's data size: the stated size if there is one, or else the sum of its nodes' loads. */
+/**
+ * Determines a cluster's data size from the rows of an inventory import: the stated size if there is one, or else the
+ * sum of its nodes' loads (the data on each node, as {@code nodetool status} reports it).
+ */
 final class DataSizeAssembler {
 
+    /** Holds the size stated for the whole cluster, and reports rows that state conflicting sizes. */
     private final MergedFacts clusterFacts;
     private final ProblemCollector problems;
     private final List<Scalar> hostSizes = new ArrayList<>();

@@ -19,11 +19,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Groups the imported nodes of one cluster into datacenters and racks. A row that gives only a number of nodes becomes
- * a rack entry. Rows that name the same node are merged, even across files.
+ * Groups the imported nodes of one cluster into datacenters and racks, and builds their part of the inventory's syntax
+ * tree. A row that gives only a number of nodes becomes a rack entry. Rows that name the same node are merged, even
+ * across files.
+ *
+ * <p>A <em>fact</em> is one imported value with its location in the file ({@code place}).
  */
 final class DatacenterAssembler {
 
+    /**
+     * The table column that each YAML key of a datacenter comes from, so that an error message can name an empty
+     * column. The next two constants do the same for racks and nodes.
+     */
     private static final Map<String, String> COLUMN_BY_KEY =
             Map.of("name", "datacenter", "provider", "provider", "region", "region");
     private static final Map<String, String> RACK_COLUMNS = Map.of("name", "rack", "nodes", "nodes");
@@ -35,7 +42,9 @@ final class DatacenterAssembler {
      */
     private static final String UNKNOWN = "unknown";
 
+    /** The cluster's name as messages show it. */
     private final String subject;
+    /** The operator's mapping file, which supplies defaults for missing values. */
     private final SourceMapping mapping;
     private final ProblemCollector problems;
     private final ValueNormalizer normalizer;

@@ -20,8 +20,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Collects the rows that are read from tables and tool output, and builds one inventory tree from them. Rows of the
- * same cluster are merged across files.
+ * Collects the rows that are read from imported tables and tool output, and builds one inventory tree from them. Rows
+ * of the same cluster are merged across files. A row ({@code FactRow}) holds values, called facts, that describe a node
+ * or a group of identical nodes, and their cluster.
  */
 public final class FactCollector {
 
@@ -31,6 +32,7 @@ public final class FactCollector {
     private final SourceMapping mapping;
     private final ProblemCollector problems;
     private final List<FactRow> rows = new ArrayList<>();
+    /** The Ansible variables of each host or group, by its name. */
     private final Map<String, Map<Column, Scalar>> variablesByOwner = new HashMap<>();
     private final Set<String> clustersWithEnvironment = new HashSet<>();
 

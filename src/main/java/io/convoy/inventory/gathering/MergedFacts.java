@@ -11,11 +11,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The values that several rows or files give for one subject, such as a cluster or a node. Conflicting values are
- * reported as problems.
+ * The values (facts) that several rows or files of an inventory import give for one subject, such as a cluster or a
+ * node. Conflicting values are reported as problems, with their locations in the files.
  */
 final class MergedFacts {
 
+    /** The subject's name in error messages, such as {@code Cluster 'orders'}. */
     private final String subject;
     private final ProblemCollector problems;
     private final Map<String, Scalar> facts = new LinkedHashMap<>();

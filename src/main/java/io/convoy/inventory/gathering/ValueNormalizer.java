@@ -28,6 +28,10 @@ record ValueNormalizer(ImportNotes notes) {
 
     private static final int MAX_LENGTH = 128;
 
+    /**
+     * Returns an imported value ({@code fact}) in the inventory's spelling, with its location in the file ({@code
+     * place}) unchanged.
+     */
     Scalar normalize(Column column, Scalar fact) {
         String text = fact.text();
         String normalized =

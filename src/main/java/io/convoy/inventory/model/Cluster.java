@@ -10,6 +10,10 @@ import java.util.function.Function;
 /** The inventory entry of one cluster: its nodes, its owner, its connection settings and its migration target. */
 public sealed interface Cluster permits CassandraCluster, KafkaCluster {
 
+    /**
+     * Returns the name, version and data size, and the organisational attributes (environment, tier, owner and labels),
+     * which the profile calls {@code standing}.
+     */
     ClusterProfile profile();
 
     ClusterKind kind();
@@ -42,6 +46,7 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
         return profile().standing().environment();
     }
 
+    /** Returns a free-form category by which the migration schedule can select clusters. */
     default String tier() {
         return profile().standing().tier();
     }

@@ -49,7 +49,7 @@ final class ActiveMigrationCheck {
 
     /**
      * Returns whether the change affects the datacenters or the target. Owners, labels and access settings may change
-     * during a migration.
+     * during a migration. Each {@code fact} is the path of a changed field, such as {@code target.strategy}.
      */
     private static boolean changesNodesOrTarget(ChangedCluster changed) {
         return changed.facts().stream()

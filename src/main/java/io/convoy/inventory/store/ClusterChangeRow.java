@@ -7,7 +7,10 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 import java.util.UUID;
 
-/** A row of {@code cluster_change}. */
+/**
+ * One entry in a cluster's change history: the fields of its inventory entry that an import or a completed migration
+ * changed.
+ */
 @Entity
 @Table(name = "cluster_change")
 class ClusterChangeRow {
@@ -21,9 +24,11 @@ class ClusterChangeRow {
     @Column
     Instant at;
 
+    /** The name of the user or program that made the change. */
     @Column
     String actor;
 
+    /** One line per changed field, as in {@code version: 4.1.9 → 4.1.10}. */
     @Column
     String[] facts;
 }

@@ -8,7 +8,7 @@ import jakarta.persistence.Version;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** A row of the {@code cluster} table. */
+/** The stored inventory entry of one Cassandra or Kafka cluster. */
 @Entity
 @Table(name = "cluster")
 class ClusterRow {
@@ -16,9 +16,11 @@ class ClusterRow {
     @Id
     String name;
 
+    /** The name of the fleet (the set of clusters that are imported together) to which the cluster belongs. */
     @Column(nullable = false)
     String fleet;
 
+    /** {@code cassandra} or {@code kafka}. */
     @Column(nullable = false)
     String kind;
 
@@ -26,6 +28,7 @@ class ClusterRow {
     @Column(nullable = false)
     String document;
 
+    /** The hash of {@code document}, by which an import detects a change. */
     @Column(nullable = false)
     String digest;
 

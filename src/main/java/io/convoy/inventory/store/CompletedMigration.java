@@ -64,8 +64,8 @@ record CompletedMigration(Cluster before, String strategy) {
     }
 
     /**
-     * Returns the cluster with its datacenters and target from before the migration, but with its current owner, tier
-     * and labels.
+     * Returns the cluster with its datacenters and target from before the migration, but with its current data size and
+     * {@code standing}, that is, its environment, owner, tier and labels.
      */
     Cluster asPlanned(Cluster current) {
         ClusterProfile profile = new ClusterProfile(
@@ -112,6 +112,10 @@ record CompletedMigration(Cluster before, String strategy) {
                         planned.replaces().or(() -> implicitlyReplaced).equals(Optional.of(datacenter.name())));
     }
 
+    /**
+     * Returns the connection settings after the migration: the target's if the cluster moved to Kubernetes or a second
+     * Kafka cluster replaced it, and otherwise the old ones with updated contact points.
+     */
     private Optional<Access> accessAfter(
             MigrationTarget target, List<Datacenter> datacenters, List<String> observedAddresses) {
         if (before.movesToKubernetes()) {
@@ -138,6 +142,11 @@ record CompletedMigration(Cluster before, String strategy) {
                         access.reaper()));
     }
 
+    /**
+     * Returns contact points at the given addresses: up to three, or as many as before if that is more. They keep the
+     * old port, unless the target sets {@code native_transport_port}. The old contact points stay if no datacenter was
+     * retired or no address is known.
+     */
     private List<Endpoint> contactPointsAfter(MigrationTarget target, List<String> addresses) {
         List<Endpoint> oldContactPoints =
                 before.access().map(Access::contactPoints).orElse(List.of());

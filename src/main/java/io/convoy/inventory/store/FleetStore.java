@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Reads and writes the cluster table in bulk, on behalf of an import. */
+/**
+ * Reads and writes the cluster table in bulk, on behalf of an import of a fleet's inventory. Each row holds a cluster's
+ * description as JSON (its document) and the hash of that JSON (its digest).
+ */
 @ApplicationScoped
 @Transactional(TxType.MANDATORY)
 class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {

@@ -120,11 +120,19 @@ public class InventoryImporter {
                 dryRun);
     }
 
+    /**
+     * Completes the imported clusters with stored values that their format cannot express, and updates entries that
+     * still describe a cluster as it was before its migration.
+     */
     private ReconciledFleet reconcile(ReadResult readResult) {
         return migratedClusters.reconcileStaleImport(
                 readResult.origin() == SourceKind.INVENTORY ? readResult.fleet() : mergeWithStored(readResult));
     }
 
+    /**
+     * Adds to the import report, as ignored content, each cluster for which the file still lists the datacenters from
+     * before its migration.
+     */
     private static SourceReport buildReport(ReadResult readResult, ReconciledFleet reconciled) {
         SourceReport sourceReport = readResult.report();
         Stream<String> staleNotes = reconciled.staleClusters().stream()

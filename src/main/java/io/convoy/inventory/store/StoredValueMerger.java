@@ -76,6 +76,10 @@ final class StoredValueMerger {
                                 .or(() -> stored.match(cassandra -> Optional.empty(), KafkaCluster::metadata))));
     }
 
+    /**
+     * Takes the imported name and version, and merges the data size and the {@code standing}, which is the cluster's
+     * environment, tier, owner and labels.
+     */
     private ClusterProfile mergeProfile(ClusterProfile imported) {
         return new ClusterProfile(
                 imported.name(),

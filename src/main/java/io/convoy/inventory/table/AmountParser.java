@@ -30,6 +30,10 @@ record AmountParser(boolean decimalComma, String defaultUnit, ImportNotes notes)
             Pattern.compile("(?i)(nodes?|brokers?|hosts?|servers?|vms?|x|knoten)?");
     private static final String PREFIXES = "KMGTP";
 
+    /**
+     * Creates a parser for a table. It infers the decimal separator from the cells of the data size column, or else
+     * from the file's locale, and takes the default unit from that column's header.
+     */
     static AmountParser of(Table table, TableHeader header, ImportNotes notes) {
         boolean usesDecimalComma = anySizeCellMatches(DECIMALS_AFTER_COMMA, table, header)
                 || (table.decimalComma() && !anySizeCellMatches(DECIMALS_AFTER_POINT, table, header));
@@ -78,6 +82,10 @@ record AmountParser(boolean decimalComma, String defaultUnit, ImportNotes notes)
         return number.matches("\\d+") ? number : text;
     }
 
+    /**
+     * Converts a size to a binary unit such as {@code GiB} or to bytes. A decimal unit, a thousands separator or a
+     * missing unit is noted as a guess in the import report.
+     */
     private String normalizeSize(SourceLocation cell, String text) {
         Matcher matcher = AMOUNT.matcher(text);
         if (text.length() > MAX_LENGTH || !matcher.matches()) {

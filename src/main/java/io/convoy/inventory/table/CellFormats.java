@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Formats the numbers of a workbook as a spreadsheet displays them: {@code 4.10} instead of 4.1, {@code 1.5 TiB} with
- * its unit, and a date instead of its serial number.
+ * Formats the numbers of an XLSX workbook as a spreadsheet displays them: {@code 4.10} instead of 4.1, {@code 1.5 TiB}
+ * with its unit, and a date instead of its serial number. It learns the formats by handling the XML events of the
+ * workbook's styles.
  */
 final class CellFormats implements XmlFile.ElementHandler {
 
@@ -27,10 +28,17 @@ final class CellFormats implements XmlFile.ElementHandler {
     private static final Pattern DATE = Pattern.compile("[ymdhs]", Pattern.CASE_INSENSITIVE);
     private static final Pattern DECIMALS = Pattern.compile("\\.(0+)");
     private static final Pattern UNIT = Pattern.compile("[0#]\\s*\"([^\"]*)\"\\s*$");
+    /** The 15 significant digits that spreadsheets display. */
     private static final MathContext DISPLAY_PRECISION = new MathContext(15);
     private static final int MAX_LENGTH = 32;
+    /** The serial number of 31 December 9999, the last date that spreadsheets support. */
     private static final BigDecimal MAX_DAY_NUMBER = BigDecimal.valueOf(2_958_465);
 
+    /**
+     * The format code of each {@code numFmtId}. It starts with XLSX's built-in formats, which a workbook does not
+     * declare. The constructor adds the built-in date and time formats (ids 14 to 22 and 45 to 47) with the code {@code
+     * d}, which merely marks them as dates.
+     */
     private final Map<String, String> formatCodesById =
             new HashMap<>(Map.of("2", "0.00", "4", "#,##0.00", "10", "0.00%", "9", "0%"));
     private final List<String> formatIdsByStyle = new ArrayList<>();

@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** Guesses the meaning of an unrecognised column from its header or its values. */
+/**
+ * Guesses which inventory property, such as the region or version, an unrecognised column of an imported table holds,
+ * from its header or its values.
+ */
 final class ColumnGuesser {
 
     /** The patterns that identify a column by its values, the most reliable first. */

@@ -30,6 +30,10 @@ final class CsvTableParser {
     private static final int SAMPLE_LINES = 40;
     private static final int SAMPLE_CHARACTERS = 1 << 16;
     private static final int SAMPLE_COLUMNS = 500;
+    /**
+     * The score that a separator earns for each recognised column name in a line. One name outweighs any number of
+     * cells.
+     */
     private static final int KNOWN_COLUMN_SCORE = 1000;
 
     /**
@@ -42,6 +46,9 @@ final class CsvTableParser {
 
     private CsvTableParser() {}
 
+    /**
+     * Parses the text. A file that is separated by semicolons is assumed to come from a locale with a decimal comma.
+     */
     static Table read(String rawText, ProblemCollector problems) {
         String text = unwrapQuotedRows(rawText);
         char separator = detectSeparator(text);

@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Converts the rows of one table to {@link FactRow}s. A row may inherit values from the previous row. */
+/**
+ * Converts the rows of one imported table of clusters to {@link FactRow}s, which hold a row's values (facts) by
+ * inventory column, independently of the file format. A row may inherit values from the previous row.
+ */
 final class RowReader {
 
     /** Matches a host name in the {@code nodes} column, where some tables list names instead of a count. */

@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import javax.xml.stream.XMLStreamReader;
 
-/** The shared strings of a workbook, to which its cells refer by index. */
+/**
+ * The shared strings of an XLSX workbook, to which its cells refer by index. Each {@code si} element is one string,
+ * whose text is in one or more {@code t} elements.
+ */
 final class SharedStringTable implements XmlFile.ElementHandler {
 
     /** The estimated memory of a string, excluding its characters. */

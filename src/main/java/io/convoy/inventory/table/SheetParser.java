@@ -10,7 +10,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.xml.stream.XMLStreamReader;
 
-/** Reads the cells of one XLSX sheet. The value of vertically merged cells is copied into each of their rows. */
+/**
+ * Reads the cells of one XLSX sheet. The value of vertically merged cells is copied into each of their rows.
+ *
+ * <p>In the sheet's XML, a {@code c} element is a cell. Its attributes are the reference {@code r}, the type {@code t}
+ * and the style {@code s}. It contains a value {@code v} or inline text {@code t}, and possibly a formula {@code f}.
+ */
 final class SheetParser implements XmlFile.ElementHandler {
 
     private static final Pattern CELL_REFERENCE = Pattern.compile("([A-Z]{1,3})(\\d{1,7})");
@@ -86,6 +91,10 @@ final class SheetParser implements XmlFile.ElementHandler {
         }
     }
 
+    /**
+     * Returns the current cell's text according to its type: {@code s} is an index into the shared strings, {@code str}
+     * a formula's text result, {@code e} an error, and {@code b} a boolean. A cell without a type is a number.
+     */
     private String resolveCellText() {
         String raw = value.toString();
         if (isFormula && raw.isEmpty() && !type.equals("str")) {

@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The interpretation of a table's header row.
+ * The interpretation of the header row of an imported table of clusters. A column either holds a known inventory
+ * property or becomes a free-form cluster label.
  *
  * @param columns the index of each recognised column
  * @param labels the index of each other column, by its header

@@ -11,6 +11,10 @@ record TableLine(int number, List<String> cells) {
     /** Matches an empty cell, or a horizontal rule as drawn by database consoles and Markdown. */
     private static final Pattern HORIZONTAL_RULE = Pattern.compile("[+:|=-]{3,}|");
 
+    /**
+     * Matches a cell that begins with a comment marker ({@code #}, {@code //} or {@code ;}), but not a formula error
+     * such as {@code #N/A} or {@code #REF!}.
+     */
     private static final Pattern COMMENT = Pattern.compile("(?s)(?!#N/A|#[A-Z0-9/]+[!?])(#\\s*\\p{L}|#\\s|//|;).*");
 
     TableLine {

@@ -8,7 +8,12 @@ import java.util.List;
 import java.util.Map;
 import javax.xml.stream.XMLStreamReader;
 
-/** Reads an XLSX workbook as one table for each visible sheet. */
+/**
+ * Reads an XLSX workbook as one table for each visible sheet.
+ *
+ * <p>An instance is the handler for {@code workbook.xml} and its relationships file. From them it collects the sheets,
+ * the name of the ZIP entry (part) that holds each sheet, and the date from which date cells count.
+ */
 final class Workbook implements XmlFile.ElementHandler {
 
     private final Map<String, String> partNamesById = new HashMap<>();
@@ -38,6 +43,10 @@ final class Workbook implements XmlFile.ElementHandler {
         return tables;
     }
 
+    /**
+     * Records a relationship's target, the date system or a visible sheet. The test for {@code idden} matches both
+     * sheet states {@code hidden} and {@code veryHidden}.
+     */
     @Override
     public void onStartElement(String element, XMLStreamReader attributes) {
         if (element.equals("Relationship")) {

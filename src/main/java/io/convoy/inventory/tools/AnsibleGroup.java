@@ -12,9 +12,15 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** An Ansible host group with its parent groups. Inherited values are computed once and cached. */
+/**
+ * An Ansible host group with its parent groups. Inherited values are computed once and cached.
+ *
+ * <p>Variables are keyed by {@code Column}, the property of Convoy's inventory that they supply. A {@code Scalar} is a
+ * text value with its position in the imported file.
+ */
 final class AnsibleGroup {
 
+    /** The inventory properties that are not taken from an Ansible variable, even if its name matches. */
     private static final Set<Column> EXCLUDED_COLUMNS =
             Set.of(Column.NODES, Column.HOST, Column.LOAD, Column.DATA_SIZE, Column.CONTACT_POINTS, Column.METADATA);
 

@@ -23,6 +23,9 @@ import java.util.Set;
 /**
  * The hosts, groups and variables of an Ansible inventory, independent of its file format. A host inherits the
  * variables of all its groups and their ancestors.
+ *
+ * <p>The format readers fill this model, and {@code addAllRows} then converts it for the import into Convoy's
+ * inventory. A {@code FactRow} holds the imported values of one node, keyed by inventory property ({@code Column}).
  */
 final class AnsibleHosts {
 
@@ -69,6 +72,11 @@ final class AnsibleHosts {
         hosts.forEach(this::addRow);
     }
 
+    /**
+     * Adds the import row of one host. Its cluster is guessed from the most deeply nested group that, itself or through
+     * an ancestor, is named after Cassandra or Kafka. A host with neither such a group nor a variable that names the
+     * kind of cluster is reported as ignored.
+     */
     private void addRow(String name, Host host) {
         List<AnsibleGroup> groupsDeepestFirst = new ArrayList<>(host.groups());
         groupsDeepestFirst.sort(

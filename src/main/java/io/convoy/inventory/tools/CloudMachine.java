@@ -15,10 +15,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A virtual machine as its cloud provider describes it. Whether it is a Cassandra or Kafka node, and of which cluster,
- * can only be inferred from its name and tags.
+ * A virtual machine as its cloud provider describes it, to be imported as a node of Convoy's inventory. Whether it is a
+ * Cassandra or Kafka node, and of which cluster, can only be inferred from its name and tags.
  *
  * @param name the machine's own name; if it is empty, the {@code Name} tag is used
+ * @param address the private IP address
+ * @param type the instance or machine type
  * @param module the Terraform module that created the machine, whose name may indicate the environment
  */
 record CloudMachine(

@@ -17,9 +17,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads the Cassandra and Kafka services of a Docker Compose file, which it recognises by their images. */
+/**
+ * Reads the Cassandra and Kafka services of a Docker Compose file, which it recognises by their images.
+ *
+ * <p>Each such service becomes one row for the import into Convoy's inventory. A row keeps the first non-blank value
+ * that is set for a column, so later calls of {@code with} are fallbacks.
+ */
 final class ComposeFileReader implements DocumentFormatReader {
 
+    /** Matches an image reference. Group 1 is the name without its registry and path, and group 2 is the tag. */
     private static final Pattern IMAGE = Pattern.compile("(?:.*/)?([^/:@]+)(?::([^@]+))?(?:@.*)?");
     private static final Pattern NUMERIC_SUFFIX = Pattern.compile("[-_]?\\d+$");
     private static final Pattern VARIABLE_WITH_DEFAULT = Pattern.compile("\\$\\{[^}:]*:?-?([^}]*)}");
@@ -66,6 +72,10 @@ final class ComposeFileReader implements DocumentFormatReader {
         });
     }
 
+    /**
+     * Returns whether an image runs Cassandra or Kafka; empty if neither. {@code cp-server} is Confluent's Kafka broker
+     * image.
+     */
     private static Optional<String> detectKind(String image) {
         return image.equals("cp-server") ? Optional.of("kafka") : ClusterKindDetector.findInName(image);
     }

@@ -25,6 +25,11 @@ final class HostRange {
         return hosts;
     }
 
+    /**
+     * Expands the first range in {@code remainder} and recurses for the text after it. The groups of {@code RANGE} are
+     * the text before the range, its start, its end, its optional step and the text after it. Numbers are zero-padded
+     * to the width of the start.
+     */
     private static void expandInto(String prefix, String remainder, List<String> hosts) {
         Matcher range = RANGE.matcher(remainder);
         if (hosts.size() > MAX_HOSTS || !range.matches()) {

@@ -32,6 +32,12 @@ record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNod
     };
     private static final String[] ADDRESS_KEYS = {"privateAddress", "private_address"};
 
+    /**
+     * Adds the datacenter's nodes to the inventory import: one row for each listed node that has an address or, if
+     * there are none, rows derived from the node count.
+     *
+     * @param fillClusterColumns sets the cluster's own values, such as its name and version, on a row
+     */
     void addRows(FactCollector collector, Consumer<FactRow> fillClusterColumns) {
         Consumer<FactRow> fillCommonColumns = row -> {
             fillClusterColumns.accept(row);
@@ -68,6 +74,10 @@ record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNod
                 .with(Column.NODE_SIZE, spec.get(NODE_SIZE_KEYS).text());
     }
 
+    /**
+     * Adds rows for a datacenter that states only how many nodes it has. Without a {@code rack_allocation}, the number
+     * of racks is assumed to equal the replication factor.
+     */
     private void addRowsFromNodeCount(FactCollector collector, Consumer<FactRow> fillCommonColumns) {
         DocumentNode allocation = spec.get("rack_allocation");
         int racks = spec.has("rack_allocation")

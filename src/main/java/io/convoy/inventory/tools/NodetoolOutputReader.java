@@ -21,6 +21,10 @@ import java.util.stream.Stream;
 final class NodetoolOutputReader implements TextFormatReader {
 
     private static final Pattern DATACENTER = Pattern.compile("Datacenter: (\\S+)\\s*");
+    /**
+     * Matches a node's line in {@code nodetool status}. The groups are the status, the address, the load, the load's
+     * unit and the rack.
+     */
     private static final Pattern NODE =
             Pattern.compile("([UD?][NLJMS?])\\s+(\\S+)\\s+(\\?|[\\d.,]+)\\s*([KMGTP]?i?B|bytes)?\\s.*?(\\S+)\\s*");
     private static final Pattern NAME = Pattern.compile("\\s*Name: (.+)");
@@ -28,6 +32,7 @@ final class NodetoolOutputReader implements TextFormatReader {
     private static final Pattern VERSION =
             Pattern.compile("\\s*(?:ReleaseVersion: " + VERSION_NUMBER + "|" + VERSION_NUMBER + ": \\[.*])\\s*");
     private static final Pattern SNITCH = Pattern.compile("\\s*Snitch: .*?(Ec2|GoogleCloud|Azure)\\w*Snitch\\s*");
+    /** The start of a line by which the output of {@code nodetool info} is recognised. */
     private static final String INFO_MARKER = "Gossip active ";
     private static final int MAX_LINE_LENGTH = 4096;
 

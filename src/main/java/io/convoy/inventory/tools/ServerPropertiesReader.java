@@ -13,7 +13,12 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads Kafka's {@code server.properties} of one broker, or of several brokers concatenated. */
+/**
+ * Reads Kafka's {@code server.properties} of one broker, or of several brokers concatenated.
+ *
+ * <p>A repeated {@code broker.id} or {@code node.id} starts the next broker. Each broker becomes one row for the import
+ * into Convoy's inventory. A row keeps the first non-blank value that is set for a column.
+ */
 final class ServerPropertiesReader implements TextFormatReader {
 
     private static final Pattern PROPERTY = Pattern.compile("\\s*([A-Za-z][\\w.-]*)\\s*[=:]\\s*(.*?)\\s*");

@@ -3,12 +3,16 @@ package io.convoy.inventory.tools;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.gathering.FactCollector;
 
-/** Recognises and reads one external tool's line-based text format. */
+/**
+ * Recognises one external tool's line-based text format, and extracts the clusters and nodes that it describes for the
+ * import into Convoy's inventory.
+ */
 interface TextFormatReader {
 
     ImportFormat format();
 
     boolean canRead(String text);
 
+    /** Adds the values found in the text to the collector, as rows that describe nodes and their clusters. */
     void read(String text, FactCollector collector);
 }

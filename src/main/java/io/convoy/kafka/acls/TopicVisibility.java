@@ -105,6 +105,7 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
                 + (unread.isEmpty() ? "" : "; those of brokers " + unread + " could not be read");
     }
 
+    /** Builds a table for the run's report, with one row for each broker and a list of what the check cannot detect. */
     public Measurement toMeasurement(String title, Instant measuredAt) {
         List<List<String>> rows = brokers.stream()
                 .map(broker -> List.of(

@@ -20,6 +20,10 @@ import java.util.TreeMap;
 
 /**
  * Waits for the brokers of a new cluster, and checks the cluster's id and their settings before any topic is created.
+ *
+ * <p>This handler executes the plan step {@code FoundCluster} ("found" as in "establish") of a migration to a separate
+ * cluster. {@code advance} is polled until the step is done. The settings are compared with those of the source
+ * cluster's live broker with the lowest id, apart from the differences that the plan specifies.
  */
 @Singleton
 public class AwaitNewClusterHandler implements StatelessHandler<FoundCluster> {

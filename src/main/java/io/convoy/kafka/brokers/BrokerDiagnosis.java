@@ -21,7 +21,10 @@ import java.util.stream.Collectors;
 /** Derives the status of individual brokers from a snapshot of their cluster. It performs no I/O. */
 record BrokerDiagnosis(KafkaView view) {
 
-    /** Whether the inventory lists a node as part of the current cluster or of its target. */
+    /**
+     * Whether the inventory lists a node as part of the current cluster ({@code PRESENT}) or as a new node that the
+     * migration adds ({@code TO_COME}).
+     */
     enum NodeRole {
         PRESENT,
         TO_COME

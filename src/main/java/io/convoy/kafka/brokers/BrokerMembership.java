@@ -32,6 +32,9 @@ import java.util.stream.Stream;
  * <p>These checks apply only if the cluster outlives the deleted nodes. That is assumed if the plan has broker ids for
  * the nodes or, for plans from earlier Convoy releases, if the run has reassigned partitions. A cluster that is deleted
  * as a whole is not checked, because all its data was consumed or copied to another cluster before.
+ *
+ * <p>The checks run in every poll of a {@code RetireNodes} step, and return the outcome that holds the step back, or
+ * empty if it may proceed. A planned node's {@code number} is its broker id.
  */
 @Singleton
 public final class BrokerMembership implements NodeMembershipCheck {
@@ -59,6 +62,11 @@ public final class BrokerMembership implements NodeMembershipCheck {
         return software.equals(SharedClusterPlanBuilder.SOFTWARE);
     }
 
+    /**
+     * Returns what still prevents the deletion of the nodes; empty if they hold no replicas. This method also changes
+     * the cluster: it unregisters those of the brokers that are stopped and empty, and starts or continues moving
+     * replicas off the step's brokers.
+     */
     @Override
     public Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
         if (isWholeClusterRetired(context, step)) {
@@ -80,6 +88,10 @@ public final class BrokerMembership implements NodeMembershipCheck {
                 : Optional.empty();
     }
 
+    /**
+     * Takes the nodes out of service while keeping their disks. It removes them from the KRaft quorum's voters one at a
+     * time, and then stops those that still run as brokers. Returns empty once none votes or runs as a broker.
+     */
     @Override
     public Optional<Outcome> withdrawNodes(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
         if (isWholeClusterRetired(context, step)) {

@@ -29,12 +29,17 @@ import java.util.stream.Stream;
  * <p>The brokers found at planning time are expected in their racks until they are unregistered. The new brokers are
  * expected once provisioning has begun. A missing broker may just be down and is not a difference. Voters are compared
  * only after a step has set them, and while no step is changing them.
+ *
+ * <p>A {@code Position} tells which steps of the plan the run has started, completed or undone. A {@code Difference}
+ * has a subject, its observed state and its expected state, in that order.
  */
 final class ExpectedBrokers {
 
     private final Optional<String> clusterId;
+    /** The expected rack of each broker that may be alive, by broker id. */
     private final Map<Integer, String> racks;
     private final Set<Integer> unregistered;
+    /** The sorted ids of the expected KRaft voters; empty while voters are not compared. */
     private final Optional<List<Integer>> voters;
 
     public ExpectedBrokers(Position position) {

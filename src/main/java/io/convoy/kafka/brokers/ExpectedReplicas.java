@@ -19,7 +19,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The replica placement that is expected at one position in a plan. It is used to detect drift and performs no I/O.
+ * The replica placement that is expected, given which steps of its plan a migration has started, completed or undone
+ * (its {@code Position}). It is used to detect drift, meaning changes that the plan does not explain, and performs no
+ * I/O.
  *
  * <ol>
  * <li>While a step checks or moves partitions, or drains brokers before retiring them, any placement is accepted. That

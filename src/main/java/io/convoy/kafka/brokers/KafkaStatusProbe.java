@@ -37,6 +37,13 @@ final class KafkaStatusProbe implements StatusProbe {
         return cluster.kind() == ClusterKind.KAFKA;
     }
 
+    /**
+     * Returns the status of the old and the new brokers. If they form one cluster (a shared cluster), it is read once.
+     * Otherwise both clusters are read, and the nodes of an unreachable one are diagnosed from the other one's
+     * snapshot.
+     *
+     * @throws UnreachableKafkaException if no cluster responds
+     */
     @Override
     public List<ObservedNode> observeNodes(Cluster cluster) {
         boolean isSharedCluster = cluster.target()

@@ -20,6 +20,9 @@ import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 /**
  * Changes the KRaft quorum by one voter at a time. It adds the new voters first, then removes the old ones, and the
  * active controller last.
+ *
+ * <p>{@code advance} is polled until the quorum's voters equal those of the step, and makes at most one change per
+ * call.
  */
 @Singleton
 public class MoveControllersHandler implements StatelessHandler<MoveControllers> {
@@ -88,6 +91,10 @@ public class MoveControllersHandler implements StatelessHandler<MoveControllers>
         return Outcome.waiting("Controller " + id + " gets a vote", POLL_DELAY);
     }
 
+    /**
+     * Returns the planned address of a controller that is not also a broker. The step lists such controllers in {@code
+     * apart}, with their node ids as {@code number}.
+     */
     private static Optional<String> findDedicatedControllerHost(int id, MoveControllers step) {
         return step.apart().orElse(List.of()).stream()
                 .filter(node -> node.number().equals(Optional.of(id)))

@@ -22,6 +22,9 @@ import java.util.Optional;
  * <p>Each controller is stopped first, keeping its disk, and is removed afterwards. A running one would rejoin if
  * {@code controller.quorum.auto.join.enable} is set. Also, a node that is both broker and controller no longer finds a
  * controller after it has given up the leadership, so requests sent through it would hang.
+ *
+ * <p>The provisioner is the program or operator that manages the nodes' machines. A {@code NodeOrder} describes one
+ * node in a request to it.
  */
 record RetiringVoterRemover(ProvisionerSelector provisioners) {
 
@@ -50,6 +53,11 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
                 .findFirst();
     }
 
+    /**
+     * Stops the controller and, once it has stopped, removes it from the voters. It waits if the remaining voters would
+     * have no majority. The stop is skipped if the node is not among the step's nodes, or if the current quorum would
+     * lose its majority by it.
+     */
     private static Outcome stopAndRemoveVoter(
             QuorumReplica voter,
             Quorum quorum,

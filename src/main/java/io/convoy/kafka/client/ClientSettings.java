@@ -82,6 +82,12 @@ public final class ClientSettings {
                         password);
     }
 
+    /**
+     * Builds {@code sasl.jaas.config} from the connection's {@code user:password} secret.
+     *
+     * @throws KafkaAccessException if the secret is missing or malformed, or if Convoy's credentials policy does not
+     *     allow sending it to one of the bootstrap hosts
+     */
     private String buildJaasConfig(KafkaConnection connection, Mechanism mechanism) {
         SecretReference reference = connection.credentials().orElseThrow(() -> missingCredentials(connection));
         CredentialsPolicy policy = CredentialsPolicy.fromConfig();

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
  * Builds the notes and warnings that a plan shows about a Kafka cluster's clients. It omits the clients' hosts and
  * counts, which change with every deployment, and performs no I/O.
  *
+ * <p>The cutover is the phase in which applications are restarted with the new brokers as their {@code
+ * bootstrap.servers}.
+ *
  * @param movesLeaders true if partitions are reassigned to new brokers within the same cluster; false if clients move
  *     to a second cluster
  */
@@ -30,6 +33,10 @@ record ClientFindings(ClientInventory inventory, boolean movesLeaders) {
                 Severity.WARNING, SUBJECT, "Convoy could not list the clients: " + reason, "Plan again to see them.");
     }
 
+    /**
+     * Returns the result of {@code listFindings()}, preceded by findings about producers without idempotence, which may
+     * use {@code acks=1} and so lose records when leaders change.
+     */
     List<Finding> listFindingsWithWrites(NonIdempotentWrites writes) {
         List<Finding> findings = new ArrayList<>();
         if (!writes.topics().isEmpty()) {

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  */
 public final class ClientNames {
 
+    /** The part before the colon in the name by which an operator exempts a client. */
     public static final String TYPE = "client";
 
     private static final String USER_PREFIX = "user=";
@@ -47,6 +48,7 @@ public final class ClientNames {
         return "topic=" + topic;
     }
 
+    /** Returns whether the name was built by {@code ofUser}, and so stands for all clients of one Kafka user. */
     public static boolean isUser(String name) {
         return name.startsWith(USER_PREFIX);
     }

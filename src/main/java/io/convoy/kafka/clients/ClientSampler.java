@@ -14,6 +14,11 @@ import java.util.Set;
  */
 public interface ClientSampler {
 
+    /**
+     * Reads the consumer group members and the old brokers' per-client request metrics.
+     *
+     * @param withProducers whether to read the producers too, which requires reading the state of every partition
+     */
     ClientSample sampleClients(Cluster cluster, List<PlannedBroker> oldBrokers, boolean withProducers);
 
     Set<Integer> listLiveBrokers(Cluster cluster);

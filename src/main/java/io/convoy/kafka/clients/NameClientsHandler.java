@@ -9,7 +9,13 @@ import io.convoy.plan.model.KafkaStep.NameClients;
 import jakarta.inject.Singleton;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** Turns the brokers' per-client request metrics on or off. Brokers keep them while any client id has a quota. */
+/**
+ * Turns the brokers' per-client request metrics on or off, so that Convoy can identify by name the clients that still
+ * use the old brokers. The step's {@code named} flag is true to turn them on.
+ *
+ * <p>Brokers keep these metrics while any client id has a quota, so this handler sets or removes a harmless quota on
+ * Convoy's own client id.
+ */
 @Singleton
 public class NameClientsHandler implements StatelessHandler<NameClients> {
 

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The producers of a cluster at one moment.
+ * The idempotent and transactional producers of a Kafka cluster at one moment.
  *
+ * @param traces one summary for each producer whose state the brokers keep
  * @param failure the reason why the brokers did not list their producers; empty on success
  */
 public record ProducerSample(List<ProducerTrace> traces, Optional<String> failure) {}

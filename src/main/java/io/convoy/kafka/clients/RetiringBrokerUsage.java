@@ -39,6 +39,11 @@ final class RetiringBrokerUsage {
         this.metricsReader = metricsReader;
     }
 
+    /**
+     * Reads, from each of the given brokers that is up, the clients in its request metrics and whether each sent a
+     * request in the last ten seconds. Convoy itself and other brokers are left out. A broker whose metrics cannot be
+     * read is recorded as a failure in the result.
+     */
     RequestSample sampleRequests(List<PlannedBroker> brokers) {
         Optional<Jmx> jmx = cluster.access().flatMap(RetiringBrokerUsage::findJmxSettings);
         if (jmx.isEmpty()) {

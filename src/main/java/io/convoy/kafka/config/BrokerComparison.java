@@ -16,6 +16,9 @@ import java.util.TreeSet;
  *
  * <p>If Kafka hides a key's value, the comparison checks only whether the key is set. A key that only one of the two
  * Kafka versions defines is compared only if it was set explicitly.
+ *
+ * <p>The last argument of each {@code compareSetting} call says whether a difference is critical, which means that it
+ * stops the migration. Other differences are only reported.
  */
 public final class BrokerComparison {
 
@@ -71,6 +74,10 @@ public final class BrokerComparison {
         keys.stream().filter(key -> appliesTo(actual, key)).forEach(key -> compareValue(node, key, actualSettings));
     }
 
+    /**
+     * Returns whether the key is compared by value on this broker. That excludes node-specific keys, the protocol map,
+     * which is compared with the listeners, and ZooKeeper keys on a KRaft broker.
+     */
     private static boolean appliesTo(BrokerConfiguration actual, String key) {
         boolean isKRaft = actual.find("process.roles").isPresent();
         return BrokerConfiguration.isCommon(key)

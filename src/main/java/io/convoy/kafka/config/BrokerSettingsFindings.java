@@ -20,6 +20,11 @@ import java.util.stream.Collectors;
 /**
  * Produces plan findings about the new brokers' settings: warnings for the reviewer, and blockers for entries of {@code
  * target.settings} that cannot work.
+ *
+ * <p>A finding is a message with a remedy that is shown in the migration plan; a blocker prevents the plan's approval.
+ * {@code target.settings} is the inventory section in which the operator overrides settings for the new brokers. The
+ * "orders" in the messages are Convoy's requests to create nodes, whose settings may contain placeholders for each
+ * node's name and address.
  */
 public final class BrokerSettingsFindings {
 

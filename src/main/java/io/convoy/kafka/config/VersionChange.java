@@ -37,6 +37,7 @@ public record VersionChange(String source, String target) {
         return toSortableNumber(source) / MINORS_PER_MAJOR + "." + toSortableNumber(source) % MINORS_PER_MAJOR;
     }
 
+    /** Encodes a version as its major number times 1000 plus its minor number; 0 if it cannot be parsed. */
     private static int toSortableNumber(String version) {
         Matcher matcher = VERSION_PATTERN.matcher(version);
         return matcher.matches()

@@ -9,9 +9,13 @@ import java.util.stream.Stream;
 /**
  * Converts a {@link ClientWatch}, which tracks the clients that may still use the old brokers, into a table for the
  * run's report.
+ *
+ * <p>The cutover is the step in which applications switch their bootstrap lists to the new brokers. The retirement is
+ * the later stop of the old brokers. A waived client is one that an operator has exempted from these checks.
  */
 final class ClientMeasurements {
 
+    /** The report's list of what the observation can never detect. */
     private static final List<String> BLIND_SPOTS = List.of(
             "Clients that were switched off during the whole observation.",
             "Running clients that sent no request to an old broker and whose restart leaves no trace: consumers without"

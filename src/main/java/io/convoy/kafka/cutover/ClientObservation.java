@@ -7,12 +7,28 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** One indication that a client still has the old brokers in its bootstrap list. */
+/**
+ * One indication that a Kafka client still has the old brokers in its bootstrap list.
+ *
+ * @param name the name under which the client is reported and can be exempted
+ * @param description a phrase that tells the operator what was observed
+ */
 record ClientObservation(String name, Kind kind, String description) {
 
     private static final int MAX_OBJECTIONS = 100;
     private static final int MAX_DESCRIPTIONS = 20;
 
+    /**
+     * The kinds of indication.
+     *
+     * <ul>
+     * <li>{@code NOT_RESTARTED}: the client has been running since before clients were asked to switch.
+     * <li>{@code SENDS_REQUESTS}: the latest poll saw it send requests to an old broker.
+     * <li>{@code SENT_REQUESTS}: only an earlier poll did.
+     * <li>{@code REJOINED}: a consumer has a new member id, but may have only rejoined its group without a restart.
+     * <li>{@code UNTRACEABLE}: a topic has producers without idempotence, whose restart cannot be observed.
+     * </ul>
+     */
     enum Kind {
         NOT_RESTARTED,
         SENDS_REQUESTS,

@@ -15,9 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides from one poll what the step that switches clients to the new brokers still waits for, and builds that step's
- * outcome.
+ * Decides from one poll what the step that switches clients to the new brokers (the cutover) still waits for, and
+ * builds that step's outcome.
  *
+ * <p>The step completes by itself once no client remains, the observation has no failures, and no client has been seen
+ * for the step's quiet time. An operator can exempt (waive) single clients, or complete the step by confirming it.
+ *
+ * @param step the cutover step, which names the old brokers and the quiet time
+ * @param watch everything that has been observed about the clients since the step began
  * @param remaining the signs of clients that may still use the old brokers, except for clients that an operator has
  *     exempted
  */
@@ -31,6 +36,11 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
         return watch.quietDuration().compareTo(step.quiet()) >= 0;
     }
 
+    /**
+     * Builds the outcome of an incomplete cutover. It asks the operator to act while clients still need a restart,
+     * waits while the quiet time runs, and otherwise asks for a confirmation, because the remaining doubts cannot be
+     * resolved by observation.
+     */
     Outcome toWaitingOutcome(StepContext context, Duration checkAgainAfter) {
         if (remaining.stream().anyMatch(observation -> observation.kind().isTransient())) {
             String summary = "Clients that have not left " + step.datacenter() + ": "
@@ -52,6 +62,7 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
         return askOperator(context, OperatorRequest.Need.CONFIRMATION, summary, checkAgainAfter);
     }
 
+    /** Builds a request to the operator that also offers to exempt each remaining client. */
     private Outcome askOperator(StepContext context, OperatorRequest.Need need, String summary, Duration retryDelay) {
         Optional<OperatorRequest> waiverRequest = StepObjections.raise(
                         context, summary, ClientObservation.toObjections(remaining), retryDelay)

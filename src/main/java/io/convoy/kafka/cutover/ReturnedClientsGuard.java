@@ -32,6 +32,8 @@ import java.util.stream.Collectors;
  * Checks once more, just before the old brokers are stopped, that no client still uses them to bootstrap. Days may have
  * passed since the clients were switched to the new brokers of the same cluster. No stored records are at risk here, so
  * an operator may exempt any client that this check reports.
+ *
+ * <p>The cutover is the earlier plan step, {@code LeaveClients}, in which the clients were switched.
  */
 @Singleton
 public class ReturnedClientsGuard implements DeletionGuard {
@@ -62,6 +64,10 @@ public class ReturnedClientsGuard implements DeletionGuard {
         this.sampler = sampler;
     }
 
+    /**
+     * Describes the harm that the step could do without this check; empty if the step does not retire brokers that had
+     * a cutover, in which case the guard does not apply.
+     */
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
         return findCutover(step, position)
@@ -81,6 +87,10 @@ public class ReturnedClientsGuard implements DeletionGuard {
                 : Optional.empty();
     }
 
+    /**
+     * Returns the outcome that holds the step back while clients may depend on the old brokers; empty if it may
+     * proceed. The check is skipped if it passed recently, or if the brokers have already begun to stop.
+     */
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         LeaveClients cutover = findCutover(step, position).orElseThrow();

@@ -27,6 +27,8 @@ import java.util.function.Supplier;
  * discards the stored one.
  * <li>An unreadable cluster is tolerated only if a proof is stored and a node that was running then has since stopped.
  * </ol>
+ *
+ * @param provisioners selects the provisioner, which manages the cluster's machines and reports whether each node runs
  */
 record ClusterTeardownCheck(ProvisionerSelector provisioners) {
 

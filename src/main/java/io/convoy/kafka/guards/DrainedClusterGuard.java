@@ -32,6 +32,8 @@ import java.util.stream.Stream;
  * its end. A cluster or its topics may be deleted only when every record has been consumed and nothing has been written
  * for the plan's quiet period. This protects the old cluster at the end of the migration, and the new one in a
  * rollback.
+ *
+ * <p>Each of the two clusters is identified by the name of its datacenter.
  */
 @Singleton
 public final class DrainedClusterGuard implements DeletionGuard {
@@ -49,6 +51,9 @@ public final class DrainedClusterGuard implements DeletionGuard {
         this.teardown = new ClusterTeardownCheck(provisioners);
     }
 
+    /**
+     * Describes the data that the step could lose without this check; empty if the guard does not apply to the step.
+     */
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
         return TwoClusterRun.of(position.plan())
@@ -76,6 +81,13 @@ public final class DrainedClusterGuard implements DeletionGuard {
                         .findFirst();
     }
 
+    /**
+     * Returns the outcome that holds the deletion back while the cluster has hidden topics, unread records or recent
+     * writes; empty if it may proceed. Topics whose loss an operator has accepted are ignored.
+     *
+     * <p>Nothing in the cluster is changed. The method stores the end offsets with the run, for later checks and for
+     * the report, and records that the new cluster may hold data.
+     */
     private Optional<Outcome> verifyDrained(String datacenter, TwoClusterRun run, StepContext context) {
         ClusterContents contents = clusters.openSide(context.cluster(), datacenter);
         TopicLosses losses = new TopicLosses(datacenter, context);

@@ -28,6 +28,7 @@ public final class ExternalZnodesGuard implements DeletionGuard {
 
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(3);
 
+    /** Maps each path of another application in the new ensemble to whether it also exists in the old ensemble. */
     private final Function<CleanMetadata, Map<String, Boolean>> findOriginals;
 
     @Inject
@@ -39,6 +40,10 @@ public final class ExternalZnodesGuard implements DeletionGuard {
         this.findOriginals = findOriginals;
     }
 
+    /**
+     * Describes the data that the step could lose without this check; empty unless the step is that cleanup, {@code
+     * CleanMetadata}.
+     */
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
         return step instanceof CleanMetadata clean
@@ -50,6 +55,10 @@ public final class ExternalZnodesGuard implements DeletionGuard {
                 : Optional.empty();
     }
 
+    /**
+     * Records the comparison for the run's report, and returns an outcome that holds the cleanup back if a path exists
+     * only in the new ensemble; empty if it may proceed.
+     */
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         Map<String, Boolean> existsInOldEnsemble = new TreeMap<>(findOriginals.apply((CleanMetadata) step));

@@ -45,6 +45,13 @@ record HiddenTopics(List<String> names) {
         return visibility;
     }
 
+    /**
+     * Returns an outcome that holds a deletion back while ACLs hide, or may hide, topics whose loss no operator has
+     * accepted; empty if it may proceed.
+     *
+     * @param expectedBrokers the number of brokers whose log directories must have been read for the search to be
+     *     complete
+     */
     static Optional<Outcome> raiseObjections(TopicVisibility visibility, int expectedBrokers, StepContext context) {
         return StepObjections.raise(
                 context,

@@ -46,6 +46,10 @@ public final class HiddenTopicsGuard implements DeletionGuard {
         this.clusters = clusters;
     }
 
+    /**
+     * Describes the data that the step could lose without this check; empty if the step neither deletes ({@code
+     * RetireNodes}) nor unregisters ({@code LeaveBrokers}) brokers of such a cluster.
+     */
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
         return findDatacenter(step, position.plan())
@@ -53,6 +57,9 @@ public final class HiddenTopicsGuard implements DeletionGuard {
                         "brokers", datacenter, "Every topic on these brokers that Convoy's login may not describe"));
     }
 
+    /**
+     * Returns the outcome that holds the step back while its brokers may hold a hidden topic; empty if it may proceed.
+     */
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         ClusterContents contents = clusters.openShared(context.cluster());

@@ -52,6 +52,10 @@ public final class MirrorRollbackGuard implements DeletionGuard {
         this.teardown = new ClusterTeardownCheck(provisioners);
     }
 
+    /**
+     * Describes the data that the step could lose without this check; empty unless the step deletes the brokers of
+     * MirrorMaker's destination.
+     */
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
         return TwoClusterRun.of(position.plan())
@@ -70,6 +74,13 @@ public final class MirrorRollbackGuard implements DeletionGuard {
                 () -> verifyOnlyCopies(run, context));
     }
 
+    /**
+     * Returns the outcome that holds the deletion back; empty if the destination may be deleted. A destination that
+     * holds records must also have been watched for the plan's quiet period.
+     *
+     * <p>Neither cluster is changed. The method stores the end offsets with the run, for later checks and for the
+     * report, and records that the destination may hold data.
+     */
     private Optional<Outcome> verifyOnlyCopies(TwoClusterRun run, StepContext context) {
         ClusterContents destination = clusters.openSide(context.cluster(), run.destination());
         TopicLosses losses = new TopicLosses(run.destination(), context);

@@ -38,6 +38,10 @@ public final class MirroredSourceGuard implements DeletionGuard {
 
     private final ClusterContents.Factory clusters;
     private final ClusterTeardownCheck teardown;
+    /**
+     * Restarts dead or failed MirrorMaker workers, and describes the problem for the operator; empty if MirrorMaker is
+     * healthy.
+     */
     private final BiFunction<Cluster, Instant, Optional<String>> keepMirrorRunning;
 
     @Inject
@@ -55,6 +59,9 @@ public final class MirroredSourceGuard implements DeletionGuard {
         this.keepMirrorRunning = keepMirrorRunning;
     }
 
+    /**
+     * Describes the data that the step could lose without this check; empty if the guard does not apply to the step.
+     */
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
         return TwoClusterRun.of(position.plan())
@@ -77,6 +84,13 @@ public final class MirroredSourceGuard implements DeletionGuard {
                 : teardown.check((RetireNodes) step, true, context, () -> verifyFullyMirrored(run, hasMirror, context));
     }
 
+    /**
+     * Returns the outcome that holds the step back while the source has hidden topics, uncopied records or recent
+     * writes; empty if it may proceed. Topics whose loss an operator has accepted are ignored. If records remain to be
+     * copied, this method may restart MirrorMaker.
+     *
+     * @param hasMirror whether no completed step has stopped MirrorMaker yet
+     */
     private Optional<Outcome> verifyFullyMirrored(TwoClusterRun run, boolean hasMirror, StepContext context) {
         ClusterContents source = clusters.openSide(context.cluster(), run.source());
         TopicLosses losses = new TopicLosses(run.source(), context);

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The committed offsets of one group for one topic, before and after a migration. */
+/**
+ * The committed offsets of one consumer group for one topic, before and after a migration. It forms one row of a table
+ * in the run's report. Offsets and lags are summed over the topic's partitions.
+ */
 record GroupComparison(String group, String topic, Optional<GroupOffsets> before, Optional<GroupOffsets> after) {
 
     static final List<String> COLUMNS =

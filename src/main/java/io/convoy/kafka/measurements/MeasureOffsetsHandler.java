@@ -17,6 +17,10 @@ import java.util.List;
 /**
  * Records the offsets and in-sync replicas of a Kafka cluster for the run's report, before or after the migration. The
  * step only reports: no measured value ever stops the run.
+ *
+ * <p>The measurement before the migration is the baseline, which is stored with the run and compared with the later
+ * one. A step names datacenters only if data moves between two clusters, and then measures the cluster in each. Blind
+ * spots are sentences in the report that state what the measurement cannot detect.
  */
 @Singleton
 public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
@@ -68,6 +72,7 @@ public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
         return comparison.summarize();
     }
 
+    /** Returns the blind spots that concern producers which may use {@code acks=1} or {@code acks=0}. */
     private static List<String> describeAcks(TopicAndGroupAdmin admin, StepContext context) {
         NonIdempotentWrites writes = admin.withAdmin(ProducerReader::new)
                 .tryFindNonIdempotentWrites(context.now())

@@ -72,6 +72,10 @@ record TopicComparison(String name, Optional<TopicOffsets> before, Optional<Topi
         return changes;
     }
 
+    /**
+     * Describes the partitions whose offset in {@code higher} exceeds that in {@code lower}, with the sum of the
+     * differences; empty if there are none.
+     */
     private static Optional<String> describeShift(String label, int[] partitions, List<Long> higher, List<Long> lower) {
         List<Integer> shiftedPartitions = Arrays.stream(partitions)
                 .filter(partition -> higher.get(partition) > lower.get(partition))

@@ -7,8 +7,9 @@ import jakarta.persistence.Table;
 import java.util.UUID;
 
 /**
- * A row of {@code kafka_settled}: the original and the target replica assignment of one run, in the format of {@link
- * AssignmentDecisionText}.
+ * The stored replica assignments of one migration run, so that a partition reassignment can be resumed after a crash
+ * and reversed by a rollback. Both assignments are in the format of {@link AssignmentDecisionText}: one line {@code
+ * topic partition broker,broker} for each partition.
  */
 @Entity
 @Table(name = "kafka_settled")
@@ -18,9 +19,11 @@ class AssignmentDecisionRow {
     @Column
     UUID run;
 
+    /** The replicas of each partition before the migration. */
     @Column(name = "was")
     String from;
 
+    /** The replicas that each partition is to have after the migration. */
     @Column(name = "shall_be")
     String to;
 

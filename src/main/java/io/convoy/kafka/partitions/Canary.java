@@ -30,6 +30,7 @@ final class Canary implements AutoCloseable {
 
     private static final Logger LOG = Logger.getLogger(Canary.class);
     private static final Duration SEND_INTERVAL = Duration.ofMillis(50);
+    /** The value of {@code loginRejectedAtNanos} while the brokers have not rejected the credentials. */
     private static final long NEVER = 0;
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
     /**
@@ -44,6 +45,7 @@ final class Canary implements AutoCloseable {
     private final Producer<byte[], byte[]> producer;
     private final ScheduledExecutorService executor =
             Executors.newSingleThreadScheduledExecutor(Canary::newDaemonThread);
+    /** The {@code System.nanoTime()} at which each partition's unacknowledged record was sent, by partition number. */
     private final Map<Integer, Long> waitingSinceNanos = new ConcurrentHashMap<>();
     private final AtomicLong maxWaitNanos = new AtomicLong();
     private final AtomicLong lastReadAtNanos = new AtomicLong(System.nanoTime());

@@ -45,6 +45,11 @@ import java.util.stream.Stream;
  * <p>A full scan reads the whole cluster and plans the remaining moves from its state and from the stored target
  * replicas of each partition, so the step resumes correctly after a crash. Between full scans, {@link
  * TrackedReassignment} reads only the moving topics.
+ *
+ * <p>{@code advance} is polled until the step is done. An {@code AssignmentDecision} holds each partition's original
+ * and target replicas. To cordon a broker is to set {@code cordoned.log.dirs}, so that it gets no new partitions; the
+ * source brokers are cordoned once they are empty. The step's {@code batch} is the planned number of concurrent copies
+ * per broker, and {@code crossesOnce} means that only one replica of each partition copies from the source.
  */
 @Singleton
 public class MovePartitionsHandler implements StepHandler<MovePartitions, ReassignmentMemory> {
@@ -285,6 +290,10 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
                         : Traffic.UNKNOWN);
     }
 
+    /**
+     * Returns the step's source and destination brokers without the lost ones, which are down and no longer waited for.
+     * If every destination broker is lost, none is left out.
+     */
     private static SourceAndDestination buildSides(
             MovePartitions step, StepContext context, KafkaView view, Set<BrokerId> lostBrokers) {
         List<Integer> liveDestinations = excludeLost(step.destination(), lostBrokers);

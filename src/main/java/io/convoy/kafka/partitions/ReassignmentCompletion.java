@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Builds the step's outcome once no partition is left to move: it waits until all replicas are in sync, and then
- * reports the evidence.
+ * Builds the outcome of the step that moves partitions, once none is left to move. The step waits until all replicas
+ * are in sync. It then completes with evidence: lines for the run's report that state where the replicas are and
+ * whether the replication throttle was removed.
  */
 final class ReassignmentCompletion {
 

@@ -87,6 +87,7 @@ public record ReassignmentConcurrency(
         return Stream.concat(copiesText.stream(), waitText.stream()).collect(Collectors.joining("; "));
     }
 
+    /** Returns a sentence for the run's report about the longest producer wait; empty if it was not measured. */
     Optional<String> toEvidence(int plannedCopies) {
         return maxWait.map(waitTime -> "The canary waited " + waitTime.toMillis()
                 + " ms at most for an acknowledgement, while each broker copied "

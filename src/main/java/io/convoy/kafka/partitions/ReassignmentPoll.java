@@ -32,6 +32,12 @@ import java.util.stream.Stream;
 /**
  * One poll of a partition reassignment: starts the next operations, adjusts the throttle of running copies, and waits
  * if nothing may start.
+ *
+ * <p>A poll is one call of the step's handler, and its {@code Outcome} says whether the step is done, waiting or
+ * blocked.
+ *
+ * @param view the snapshot of the cluster that this poll works from
+ * @param memory the state that the step keeps between polls
  */
 record ReassignmentPoll(
         MovePartitions step,
@@ -80,6 +86,10 @@ record ReassignmentPoll(
                 BLOCKED_POLL_INTERVAL);
     }
 
+    /**
+     * Ends a reassignment in which no partition is left to move. It removes the throttle, and reports the step as done
+     * only when all replicas are in sync and the source brokers hold no topic that ACLs hide.
+     */
     Outcome complete() {
         ThrottleRemoval throttleRemoval = throttleManager.removeThrottle(throttleContext());
         Outcome outcome = throttleRemoval.isDone()
@@ -125,6 +135,7 @@ record ReassignmentPoll(
         return toWaitingOutcome(reportedProgress, throttleStatus, hasElection ? POLL_INTERVAL : COPY_POLL_INTERVAL);
     }
 
+    /** Runs an operation that is never postponed, and returns an empty reason for a delay. */
     private static Optional<String> runWithoutDelay(Runnable action) {
         action.run();
         return Optional.empty();

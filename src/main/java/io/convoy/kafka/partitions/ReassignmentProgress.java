@@ -43,6 +43,10 @@ record ReassignmentProgress(int partitions, long bytes, List<Progress.Part> part
                         .toList());
     }
 
+    /**
+     * Builds the current progress. Its completed fraction is the average of the fraction of partitions that have
+     * reached their target and the fraction of bytes that have been copied.
+     */
     Progress toProgress(ReassignmentScheduler scheduler, Optional<Duration> remainingTime) {
         int unfinished = scheduler.pendingCount();
         String detail = "%d of %d partitions have arrived, %d are moving"

@@ -9,7 +9,13 @@ import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** Calculates how even a finished placement is, and explains each significant deviation. */
+/**
+ * Calculates how evenly a planned replica placement loads the destination brokers, and explains each significant
+ * deviation.
+ *
+ * <p>A broker's share is the amount of bytes, replicas or leaders that it would have in a perfectly even placement. A
+ * deviation is the distance from that share, as a fraction of it. Brokers and racks are given by index.
+ */
 final class BalanceCalculator {
 
     private static final double MIN_REPORTED_RACK_FACTOR = 1.2;
@@ -71,6 +77,10 @@ final class BalanceCalculator {
                                         brokerIndex.size()));
     }
 
+    /**
+     * Returns the broker's share of bytes divided by the share that it would have if racks did not constrain the
+     * placement.
+     */
     private double rackLoadFactor(int broker) {
         return shares.byteShare(broker) / Math.max(1, shares.byteShareIgnoringRacks(broker));
     }

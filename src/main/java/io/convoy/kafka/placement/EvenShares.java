@@ -10,6 +10,11 @@ import java.util.stream.IntStream;
 /**
  * The bytes, replicas and leaders that each destination broker would hold in a perfectly even placement, by broker
  * index.
+ *
+ * <p>Each amount is spread as evenly as its bounds allow. A broker gets at least what it already holds, and no more
+ * bytes than its capacity. A rack gets between the fewest and the most replicas that spreading each partition over the
+ * racks permits. A {@code PartitionDemand} lists the brokers that a partition keeps and the number of replicas that
+ * still need a broker.
  */
 final class EvenShares {
 
@@ -22,6 +27,9 @@ final class EvenShares {
     private final double[] bytes;
     private final double[] replicas;
     private final double[] leaders;
+    /**
+     * The capacity of each broker relative to the smallest; all 1 if the capacities are nearly equal or not all known.
+     */
     private final List<Double> weights;
     private final double totalBytes;
 
@@ -70,6 +78,12 @@ final class EvenShares {
                 : capacities.stream().map(bytes -> (double) bytes / min).toList();
     }
 
+    /**
+     * Distributes one quantity over the brokers and returns each broker's share.
+     *
+     * @param weight the amount that one replica of a partition contributes: its bytes, or 1 to count replicas
+     * @param limits the upper limit of each broker
+     */
     private double[] computeShares(
             BrokerIndex brokerIndex,
             List<PartitionDemand> partitions,

@@ -14,6 +14,9 @@ import java.util.Optional;
  * <li>Each source rack is paired with one destination rack (see {@code RackPairing}). A broker in the rack that is
  * paired with the replica's source rack is preferred if it is nearly as good.
  * </ol>
+ *
+ * <p>Partitions, brokers and racks are given by index. A broker's even share is the load that it would have in a
+ * perfectly even placement.
  */
 final class GreedyPlacement {
 

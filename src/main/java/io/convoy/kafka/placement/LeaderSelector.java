@@ -22,15 +22,19 @@ import java.util.stream.IntStream;
  * at a broker that leads at least two fewer partitions than A. When no such chain remains, the counts are optimal.
  * <li>{@link LeaderTrafficBalancer} then evens out the leaders' incoming and outgoing bytes.
  * </ol>
+ *
+ * <p>Partitions and brokers are given by index.
  */
 final class LeaderSelector {
 
     private static final int NONE = -1;
 
+    /** For each partition, the brokers that are eligible to lead it. */
     private final int[][] candidates;
     private final int[] leaders;
     private final List<NavigableSet<Integer>> partitionsByLeader;
     private final TopicSpread topicSpread;
+    /** The brokers from which no chain of transfers exists at present. They are skipped until the next transfer. */
     private final BitSet exhaustedBrokers = new BitSet();
 
     private LeaderSelector(WorkingPlacement placement) {
@@ -61,6 +65,11 @@ final class LeaderSelector {
         return selector.leaders;
     }
 
+    /**
+     * Returns the brokers that may lead a partition. If its target replicas are all fixed already, that is only the
+     * first of them. Otherwise, in-sync replicas that it keeps are required if there are any, unless its current leader
+     * stays, in which case new replicas qualify too.
+     */
     private static int[] findCandidates(WorkingPlacement placement, int partition) {
         PartitionDemand demand = placement.partitions().get(partition);
         if (demand.unassignedCount() == 0) {

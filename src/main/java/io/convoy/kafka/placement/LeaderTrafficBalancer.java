@@ -11,12 +11,16 @@ import java.util.stream.Stream;
  * Evens out the bytes that brokers receive and send as leaders. Two brokers swap the leadership of two partitions that
  * both hold, so their leader counts stay the same. Each step makes the swap that most reduces the squared deviations
  * from the average.
+ *
+ * <p>Partitions and brokers are given by index. A swap's gain is the amount by which it reduces those deviations.
  */
 final class LeaderTrafficBalancer {
 
     private static final int MAX_PASSES = 40;
+    /** The maximum number of another broker's partitions that are tried in exchange for one partition. */
     private static final int MAX_CANDIDATES = 16;
 
+    /** For each partition, the brokers that are eligible to lead it. */
     private final int[][] candidates;
     private final int[] leaders;
     private final TrafficLoad inbound;

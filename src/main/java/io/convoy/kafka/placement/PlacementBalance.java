@@ -6,8 +6,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Describes how evenly a target placement loads the destination brokers.
+ * Describes how evenly a planned replica placement loads the destination brokers. Each {@code Deviation} is the largest
+ * distance of any broker from what it would hold in a perfectly even placement.
  *
+ * @param bytes the deviation in the size of the replicas
+ * @param replicas the deviation in the number of replicas
+ * @param leaders the deviation in the number of leaders
  * @param rackImbalance a description of the imbalance caused by racks with different numbers of brokers; empty if it is
  *     small
  */

@@ -18,13 +18,18 @@ import java.util.stream.IntStream;
  * </ol>
  *
  * <p>Every swap lowers the sum of squares of {@link ImbalanceScore}, so the search terminates.
+ *
+ * <p>A placement assigns replicas to brokers, which are given by index. A broker's even share is the amount of bytes
+ * and replicas that it would hold if the placement were perfectly even.
  */
 final class ReplicaLoadBalancer {
 
     // A broker within this fraction of its even share needs no further balancing. It is a quarter of the 2 % deviation
     // that the placement aims for.
     private static final double TOLERANCE = 0.005;
+    /** The maximum number of other brokers that are tried in one search for a swap. */
     private static final int MAX_PARTNERS = 16;
+    /** Limits the total number of swap searches to this number times the number of brokers. */
     private static final int STEPS_PER_BROKER = 60;
 
     private final WorkingPlacement placement;

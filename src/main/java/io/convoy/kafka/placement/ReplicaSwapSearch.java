@@ -4,12 +4,19 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the replica swap that best balances an overloaded and an underloaded broker. */
+/**
+ * Finds the replica swap that best balances an overloaded and an underloaded broker.
+ *
+ * <p>A swap moves one replica to the underloaded broker, and optionally another one back (the returned partition). Its
+ * gain is the reduction of the imbalance score. Brokers and partitions are given by index, and partitions are ordered
+ * from largest to smallest.
+ */
 final class ReplicaSwapSearch {
 
     private static final double MIN_GAIN = 1e-12;
     // On a broker with thousands of replicas, an evenly spaced sample of this size covers nearly every partition size.
     private static final int MAX_CANDIDATES = 150;
+    /** The number of partitions on each side of the ideal size that are tried as the returned partition. */
     private static final int NEIGHBOURS = 3;
 
     private final WorkingPlacement placement;
@@ -48,6 +55,10 @@ final class ReplicaSwapSearch {
         }
     }
 
+    /**
+     * Tries to exchange the partition for those on the underloaded broker whose sizes are closest to that of {@code
+     * idealPartition}, the size that would even out both brokers.
+     */
     private void considerPartners(int partition, int idealPartition) {
         NavigableSet<Integer> candidates = placement.movablePartitionsOn(underloadedBroker);
         Integer smaller = candidates.ceiling(idealPartition);

@@ -21,7 +21,11 @@ import java.util.function.IntPredicate;
 final class ReplicaTrafficBalancer {
 
     private static final int STEPS_PER_BROKER = 40;
+    /**
+     * The approximate size of the evenly spaced sample of the busiest broker's partitions that is tried in one search.
+     */
     private static final int MAX_CANDIDATES = 200;
+    /** The number of next smaller, and of next larger, partitions that are tried in exchange for one partition. */
     private static final int NEIGHBOURS = 4;
     /** The largest size difference between two swapped replicas, as a fraction of the broker's even share of bytes. */
     private static final double MAX_SIZE_DIFFERENCE = 0.001;
@@ -61,6 +65,11 @@ final class ReplicaTrafficBalancer {
         return swapBetweenExtremes(rackBrokers, outbound) || improved;
     }
 
+    /**
+     * Makes the best swap between the rack's busiest and quietest broker, and returns whether there was one. Nothing is
+     * swapped if their loads differ by at most twice the tolerance. A partition that carries more than a quarter of
+     * that difference counts as hot and is tried even if it is not in the sample.
+     */
     private boolean swapBetweenExtremes(List<Integer> rackBrokers, TrafficLoad load) {
         Comparator<Integer> byTraffic = Comparator.comparingDouble(load::relativeBrokerLoad);
         int busiestBroker = rackBrokers.stream().max(byTraffic).orElseThrow();

@@ -9,6 +9,7 @@ import java.util.Map;
  */
 final class TopicSpread {
 
+    /** The counters by partition index and broker index. All partitions of one topic share the same inner array. */
     private final int[][] countsByPartition;
 
     /** Creates the counters, all at zero. */

@@ -59,6 +59,10 @@ record WaterFillingSolver(
         return sum;
     }
 
+    /**
+     * Finds, by bisection, the lowest fill level at which the distributed total reaches {@code amount}. A broker at a
+     * level holds the level times its weight, within its bounds.
+     */
     private static double findLevel(double amount, DoubleUnaryOperator amountAtLevel) {
         double low = 0;
         double high = amount;

@@ -17,7 +17,9 @@ final class WorkingPlacement {
 
     private final BrokerIndex brokerIndex;
     private final List<PartitionDemand> partitions;
+    /** For each partition, the brokers that have been assigned one of its replicas. */
     private final int[][] holders;
+    /** The total size of the replicas assigned to each broker. */
     private final long[] bytes;
     private final int[] replicaCounts;
     private final long[] capacities;

@@ -17,6 +17,10 @@ import java.util.List;
 /**
  * Builds the plan of the drain-out strategy, which copies no records. Consumers read both the old and the new cluster,
  * producers switch to the new one, and the old one is retired once every group has read it to the end.
+ *
+ * <p>The arguments of {@code StepDraft.of} are the phase, the step's id, its title, its action and its expected
+ * duration; {@code undoneBy} gives the action for a rollback. A {@code Gate} is a question that an operator must
+ * confirm. Findings are notes and warnings for the plan's reviewer.
  */
 public final class DrainOutPlanBuilder {
 

@@ -25,6 +25,9 @@ import java.util.Optional;
 /**
  * The state of a Kafka cluster from which the strategy is chosen and the plan is built.
  *
+ * <p>A strategy is the migration method: new brokers join the existing cluster (shared cluster), or clients move to a
+ * second one. Findings are the notes, warnings and blocking errors that a plan shows to its reviewer.
+ *
  * @param migration the old and new nodes, and the observed state of the source
  * @param quorum the controller quorum; empty if the cluster uses ZooKeeper or could not be read
  * @param listeners the names of the brokers' client and inter-broker listeners

@@ -28,11 +28,19 @@ import java.util.TreeMap;
 /**
  * Builds the plan of the MirrorMaker strategy. MirrorMaker copies records and offsets to a second cluster, consumers
  * switch to it, then producers, and the source is deleted once its last record is copied.
+ *
+ * <p>The arguments of {@code StepDraft.of} are the phase, the step's id, its title, its action and its expected
+ * duration; {@code undoneBy} gives the action for a rollback. A {@code Gate} is a question that an operator must
+ * confirm. Findings are notes and warnings for the plan's reviewer.
  */
 public final class MirrorMakerPlanBuilder {
 
     public static final String STRATEGY = "kafka-mirror-maker";
 
+    /**
+     * The number of uncopied records up to which MirrorMaker counts as caught up while producers still write to the
+     * source.
+     */
     private static final long MAX_LAG_RECORDS = 1_000;
 
     private static final String TIMESTAMP_TYPE = "message.timestamp.type";

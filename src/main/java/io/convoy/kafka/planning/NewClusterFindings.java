@@ -15,7 +15,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Produces plan findings about the version and the settings of the new cluster in a two-cluster migration. */
+/**
+ * Checks the version and the settings of the new Kafka cluster in a migration to a separate cluster. The results are
+ * findings: notes, warnings and blocking errors that the migration plan shows to its reviewer, each with a subject, a
+ * message and a remedy.
+ */
 final class NewClusterFindings {
 
     private NewClusterFindings() {}

@@ -10,7 +10,13 @@ import io.convoy.plan.model.Finding.Severity;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Produces plan findings that explain how each strategy affects share groups and streams groups. */
+/**
+ * Produces the notes and warnings in a migration plan that explain how its strategy affects Kafka's share groups and
+ * streams groups.
+ *
+ * <p>In a shared cluster, new brokers join the existing cluster and the groups keep their state. With MirrorMaker, and
+ * with drain-out, which copies no records, clients move to a separate cluster and the state stays behind.
+ */
 final class NonConsumerGroupFindings {
 
     private final String source;

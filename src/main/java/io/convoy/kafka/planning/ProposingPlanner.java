@@ -11,7 +11,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Plans a Kafka cluster whose inventory entry names no strategy, using the strategy that suits the cluster best. */
+/**
+ * Plans a Kafka cluster whose inventory entry names no strategy, using the strategy that suits the cluster best.
+ *
+ * <p>A strategy is a migration method: adding new brokers to the cluster, or moving clients to a second cluster with or
+ * without MirrorMaker.
+ */
 @Singleton
 final class ProposingPlanner implements Planner {
 
@@ -40,6 +45,10 @@ final class ProposingPlanner implements Planner {
                 .explainProposed(planner.planFromSnapshot(fleet, readAgainIfUnobserved(snapshot, planner)));
     }
 
+    /**
+     * Reads the current values of the facts that a plan records about its cluster, including the proposed strategy.
+     * Comparing them with the recorded ones shows whether the plan is outdated.
+     */
     @Override
     public List<Fact> readFacts(Cluster cluster) {
         KafkaPlanningSnapshot snapshot = snapshotReader.readSnapshot(cluster);

@@ -49,6 +49,10 @@ final class SharedClusterPlanner implements SnapshotPlanner {
                                 migration.withDetails(connections.getCluster(snapshot.cluster()), clock.instant())));
     }
 
+    /**
+     * Returns the values that the plan records about its cluster, such as the cluster id and the brokers. They are
+     * compared later to detect an outdated plan.
+     */
     @Override
     public List<Fact> extractFacts(KafkaPlanningSnapshot snapshot) {
         return KafkaFacts.of(toMigration(snapshot, UnaryOperator.identity()));

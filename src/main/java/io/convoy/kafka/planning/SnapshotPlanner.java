@@ -7,7 +7,12 @@ import io.convoy.plan.review.Planner;
 import java.util.List;
 import java.util.Optional;
 
-/** A planner that builds its plan from a {@link KafkaPlanningSnapshot}. */
+/**
+ * Builds the migration plan of one strategy from a {@link KafkaPlanningSnapshot}, the state of a Kafka cluster that was
+ * read beforehand. The same snapshot can thus serve to choose the strategy and to build the plan.
+ *
+ * <p>Findings are the notes, warnings and blocking errors that a plan shows to its reviewer.
+ */
 interface SnapshotPlanner extends Planner {
 
     PlanningSnapshotReader snapshotReader();
@@ -19,6 +24,10 @@ interface SnapshotPlanner extends Planner {
         return snapshot.addMissingPermissionFindings(snapshot.addNonConsumerGroupFindings(draftPlan(fleet, snapshot)));
     }
 
+    /**
+     * Returns the values that a plan records about its cluster, such as the cluster id. They are compared later to
+     * detect an outdated plan.
+     */
     List<Fact> extractFacts(KafkaPlanningSnapshot snapshot);
 
     @Override

@@ -19,7 +19,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Produces the plan findings of a migration in which clients switch to a separate cluster. */
+/**
+ * Checks a Kafka migration in which clients switch to a separate cluster. The results are findings: notes, warnings and
+ * blocking errors that the migration plan shows to its reviewer. An "override" in their texts is an operator's explicit
+ * acceptance of a data loss.
+ */
 final class TwoClusterFindings {
 
     private final TwoClusterMigration migration;

@@ -10,6 +10,9 @@ import java.util.function.BiFunction;
 /**
  * Plans a migration in which the clients of a Kafka cluster switch to a new, separate cluster.
  *
+ * <p>There are two such strategies. MirrorMaker copies the records to the new cluster; drain-out copies none, and
+ * consumers read the old cluster to its end.
+ *
  * @param planBuilder builds the strategy's plan from the fleet name and the migration
  */
 record TwoClusterPlanner(
@@ -31,6 +34,9 @@ record TwoClusterPlanner(
         return planBuilder.apply(fleet, snapshot.migration());
     }
 
+    /**
+     * Returns the values that the plan records about its cluster, which are compared later to detect an outdated plan.
+     */
     @Override
     public List<Fact> extractFacts(KafkaPlanningSnapshot snapshot) {
         return KafkaFacts.of(snapshot.migration());

@@ -5,7 +5,10 @@ import io.convoy.plan.review.Planner;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 
-/** Produces the planners of the two-cluster strategies as CDI beans. */
+/**
+ * Produces, as CDI beans, the planners for migrating Kafka clients to a separate new cluster. MirrorMaker copies the
+ * records there; drain-out copies none, and consumers read the old cluster to its end.
+ */
 @Singleton
 final class TwoClusterPlanners {
 

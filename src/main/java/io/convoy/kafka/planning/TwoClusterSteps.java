@@ -30,6 +30,10 @@ import java.util.Optional;
 /**
  * Builds the steps and the plan structure that both migrations to a separate Kafka cluster share: drain-out, which
  * copies no records, and MirrorMaker.
+ *
+ * <p>The arguments of {@code StepDraft.of} are the phase, the step's id, its title, its action and its expected
+ * duration; {@code undoneBy} gives the action for a rollback. The {@code DURATION} constants are such estimates, not
+ * limits.
  */
 record TwoClusterSteps(TwoClusterMigration migration) {
 
@@ -39,6 +43,7 @@ record TwoClusterSteps(TwoClusterMigration migration) {
     static final Duration OPERATOR_TIMEOUT = Duration.ofDays(7);
     private static final Duration DEFAULT_QUIET_TIME = Duration.ofMinutes(10);
 
+    /** The assumed rate of topic creation, from which the duration of that step is estimated. */
     private static final int TOPICS_PER_SECOND = 20;
 
     ChangePlan buildPlan(String fleet, String strategy, String summary, List<Finding> findings, List<StepDraft> steps) {

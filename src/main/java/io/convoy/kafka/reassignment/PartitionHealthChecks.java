@@ -13,9 +13,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks the conditions that every partition must meet before any replica is moved.
+ * Checks the conditions that every partition must meet before any replica is moved. The request's {@code decision}
+ * holds the original and the target replicas that Convoy chose earlier, by which it recognises its own reassignments.
  *
- * @param knownBrokers the source, destination and lost brokers
+ * @param knownBrokers the source brokers, the destination brokers, and the lost brokers, which are down and no longer
+ *     waited for
  */
 public record PartitionHealthChecks(ReassignmentRequest request, Set<BrokerId> knownBrokers) {
 
@@ -86,6 +88,11 @@ public record PartitionHealthChecks(ReassignmentRequest request, Set<BrokerId> k
         return replicas.leader().filter(replicas.inSync()::contains).isEmpty();
     }
 
+    /**
+     * Returns whether an online partition has fewer in-sync replicas than {@code min.insync.replicas}, not counting
+     * replicas that are being added. The minimum is capped at the size of the chosen target replica list or, if there
+     * is none or brokers are lost, at the number of existing replicas.
+     */
     private boolean isUnderMinInSync(PartitionState partition) {
         Replicas replicas = partition.replicas();
         long inSync =

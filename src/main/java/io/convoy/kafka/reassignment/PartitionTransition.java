@@ -146,6 +146,10 @@ record PartitionTransition(PartitionState current, List<BrokerId> target, CrossS
                 || !replicas().assigned().equals(target);
     }
 
+    /**
+     * Returns the target replicas that the {@code ADD} phase creates: only the future leader if the data is to be
+     * copied from the source once, and otherwise all of them.
+     */
     private List<BrokerId> firstReplicas() {
         return switch (copyMode) {
             case ONCE -> target.subList(0, 1);

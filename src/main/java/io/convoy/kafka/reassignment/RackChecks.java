@@ -15,7 +15,14 @@ import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 
-/** Checks that the destination has enough brokers and racks for the partitions to be moved. */
+/**
+ * Checks that the destination has enough brokers and racks for the partitions to be moved.
+ *
+ * <p>The number of racks is not checked in a rollback ({@code isRelaxed}), which only restores an earlier state.
+ *
+ * @param sides the brokers that are to be emptied and the brokers that receive their replicas
+ * @param brokers the brokers of both sides, by id
+ */
 record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
 
     RackChecks(SourceAndDestination sides) {

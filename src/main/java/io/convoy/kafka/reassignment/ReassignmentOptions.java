@@ -3,8 +3,9 @@ package io.convoy.kafka.reassignment;
 import java.util.Optional;
 
 /**
- * The options of a reassignment.
+ * The options for moving partitions from the source brokers to the destination brokers.
  *
+ * @param copyMode whether one or every new replica of a partition copies from the source
  * @param priorityTopic the topic whose partitions move before all others
  */
 public record ReassignmentOptions(CrossSiteCopyMode copyMode, Optional<String> priorityTopic) {

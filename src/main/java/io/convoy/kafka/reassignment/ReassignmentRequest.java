@@ -8,10 +8,12 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The input of the {@link ReassignmentPlanner}.
+ * The input of the {@link ReassignmentPlanner}, which plans how all replicas of a Kafka cluster move to other brokers.
  *
  * @param partitions all partitions of the cluster, including those of internal topics
- * @param decision the decision of an earlier planning pass; {@link AssignmentDecision#NONE} for the first pass
+ * @param sides the brokers that are to be emptied and the brokers that receive their replicas
+ * @param decision the original and the target replicas that an earlier planning pass chose; {@link
+ *     AssignmentDecision#NONE} for the first pass
  * @param traffic the known client traffic of the partitions that have no decided target
  */
 public record ReassignmentRequest(

@@ -15,6 +15,10 @@ import java.util.Optional;
 /**
  * Checks that the target placement fits on the destination's disks and can be reached without falling below {@code
  * min.insync.replicas}.
+ *
+ * <p>Disk space is not checked in a rollback ({@code isRelaxed}), which only restores an earlier state.
+ *
+ * @param sides the brokers that are to be emptied and the brokers that receive their replicas
  */
 record TargetPlacementChecks(SourceAndDestination sides) {
 

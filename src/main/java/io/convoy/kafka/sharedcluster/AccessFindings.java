@@ -8,7 +8,10 @@ import io.convoy.plan.model.Finding.Severity;
 import java.util.List;
 import java.util.Optional;
 
-/** Produces plan findings about Convoy's access to a Kafka cluster. */
+/**
+ * Produces the warnings and blocking errors (findings) that a migration plan shows about Convoy's access to a Kafka
+ * cluster.
+ */
 public final class AccessFindings {
 
     private AccessFindings() {}
@@ -30,6 +33,7 @@ public final class AccessFindings {
                         + " (access.securityProtocol) and that the login is correct. Then plan again.");
     }
 
+    /** Returns a warning if the inventory names credentials although its security protocol does not use SASL. */
     public static List<Finding> of(MigrationNodes nodes) {
         boolean hasUnusedCredentials =
                 nodes.cluster().access().flatMap(Access::credentials).isPresent()

@@ -11,7 +11,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the plan steps that add the new KRaft controllers to the quorum and retire the old ones. */
+/**
+ * Builds the plan steps that add the new KRaft controllers to the quorum and retire the old ones.
+ *
+ * <p>The arguments of {@code StepDraft.of} are the phase, the step's id, its title, its action and its expected
+ * duration; {@code undoneBy} gives the action for a rollback.
+ *
+ * @param voterChange the quorum's voters before and after the migration
+ */
 record ControllerSteps(SharedClusterMigration migration, VoterChange voterChange) {
 
     private static final Duration DURATION_PER_NODE = Duration.ofMinutes(1);

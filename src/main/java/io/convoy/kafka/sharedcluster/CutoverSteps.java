@@ -10,7 +10,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the plan steps that move the clients' bootstrap lists to the new brokers. */
+/**
+ * Builds the plan steps of the cutover, in which the clients' bootstrap lists are changed to the new brokers.
+ *
+ * <p>{@code LeaveClients} waits until no client is known to use the old brokers. If Convoy has JMX access, {@code
+ * NameClients(true)} first turns on the brokers' per-client request metrics, and {@code NameClients(false)} later turns
+ * them off. A {@code Gate} is a question that an operator must confirm. The arguments of {@code StepDraft.of} are the
+ * phase, the step's id, its title, its action and its expected duration.
+ */
 final class CutoverSteps {
 
     /**

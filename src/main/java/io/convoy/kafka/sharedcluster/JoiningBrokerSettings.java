@@ -22,7 +22,12 @@ import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 /** Derives the configuration of the brokers and controllers that join the source cluster. */
 final class JoiningBrokerSettings {
 
+    /**
+     * The {@code replica.fetch.backoff.ms} of the new brokers, which is low to shorten producer waits at leader
+     * changes.
+     */
     static final int BACKOFF_MILLIS = 50;
+    /** The {@code replica.fetch.wait.max.ms} of the new brokers, which is low for the same reason. */
     static final int FETCH_WAIT_MILLIS = 100;
 
     private static final String BOOTSTRAP_CONTROLLERS = "controller.quorum.bootstrap.servers";

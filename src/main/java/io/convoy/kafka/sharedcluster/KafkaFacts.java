@@ -15,6 +15,9 @@ import java.util.stream.Collectors;
  * Builds and reads the facts of a Kafka plan: named values, such as the cluster id and the brokers, that are recorded
  * during planning and compared later to detect an outdated plan. Topics are not among them, because they change
  * constantly and the migration lists them again at every poll.
+ *
+ * <p>A change to a {@code BINDING} fact makes the plan outdated, while a change to an {@code INFORMATIVE} fact does
+ * not.
  */
 public final class KafkaFacts {
 

@@ -14,6 +14,10 @@ public final class KafkaOverview {
 
     private KafkaOverview() {}
 
+    /**
+     * Builds the overview from the inventory and, if the cluster could be read, from the smallest free disk space of
+     * any broker and the size of each topic over all replicas.
+     */
     public static Overview of(MigrationNodes nodes, Optional<KafkaView> state) {
         Map<String, ByteSize> freeSpace = state.stream()
                 .flatMap(view -> view.brokers().stream())

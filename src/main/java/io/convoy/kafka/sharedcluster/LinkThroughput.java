@@ -24,6 +24,7 @@ record LinkThroughput(SharedClusterMigration migration) {
     private static final long AUTO_TUNED_BUFFER_BYTES = ByteSize.parse("4MiB").bytes();
 
     private static final long MAX_FETCH_BYTES = ByteSize.parse("16MiB").bytes();
+    /** The round-trip time from which socket buffers are taken to limit the throughput. */
     private static final Duration LONG_ROUND_TRIP = Duration.ofMillis(5);
     private static final String SEND_BUFFER_KEY = "socket.send.buffer.bytes";
     private static final String DEFAULT_SEND_BUFFER = "102400";
@@ -69,7 +70,8 @@ record LinkThroughput(SharedClusterMigration migration) {
 
     /**
      * Returns the settings that new brokers need to copy over a long distance; empty if the round trip is short or
-     * unknown.
+     * unknown. Socket buffers are left to the operating system. A fetch holds the bytes of two round trips at the
+     * desired rate, between 1 MiB and {@code MAX_FETCH_BYTES}, unless the old brokers already set a larger size.
      */
     Map<String, String> brokerSettings() {
         Map<String, String> settings = new TreeMap<>();

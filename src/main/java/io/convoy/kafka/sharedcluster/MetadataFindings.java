@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Produces plan findings about the KRaft quorum or the ZooKeeper ensemble that keeps a cluster's metadata. */
+/**
+ * Checks that the KRaft quorum or the ZooKeeper ensemble that keeps a cluster's metadata can be moved to the new nodes.
+ * The results are findings: notes, warnings and blocking errors that the migration plan shows to its reviewer.
+ */
 final class MetadataFindings {
 
     private static final String SUBJECT = "metadata";
@@ -106,6 +109,10 @@ final class MetadataFindings {
         return findings;
     }
 
+    /**
+     * Explains whether the new ZooKeeper servers will be promoted to the voters of the existing ensemble, replacing the
+     * old servers, or why they will form a separate ensemble instead.
+     */
     private static List<Finding> explainPromotion(PromotionAssessment promotion) {
         if (promotion.isPossible()) {
             return List.of(new Finding(

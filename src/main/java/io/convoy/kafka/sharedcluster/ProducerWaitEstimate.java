@@ -10,6 +10,7 @@ import java.util.Optional;
  * LinkBenchmark} and {@code SharedClusterMoveIT}.
  *
  * @param backoffMillis the time that an old broker waits before it fetches again after a leader change
+ * @param fetchWaitMillis the old brokers' {@code replica.fetch.wait.max.ms}
  */
 record ProducerWaitEstimate(int backoffMillis, int fetchWaitMillis) {
 

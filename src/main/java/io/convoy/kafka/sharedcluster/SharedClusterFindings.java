@@ -94,6 +94,10 @@ final class SharedClusterFindings {
                         "Name every broker's address in the inventory."));
     }
 
+    /**
+     * Checks the canary topic, to which Convoy writes test records to measure producer latency. Returns a blocker if
+     * the topic does not exist, a warning about those writes if it does, and empty if none is configured.
+     */
     private static Optional<Finding> checkCanary(SharedClusterMigration migration, KafkaView view) {
         return migration
                 .canaryTopic()

@@ -27,6 +27,10 @@ import java.util.Optional;
  * Builds the plan of the shared-cluster strategy: new brokers join the cluster and take over the partitions, and the
  * old brokers leave. The controllers or ZooKeeper servers are replaced too. Record order and group offsets are
  * preserved, because it remains one cluster throughout.
+ *
+ * <p>The arguments of {@code StepDraft.of} are the phase, the step's id, its title, its action and its expected
+ * duration; {@code undoneBy} gives the action for a rollback. Findings are the notes, warnings and blocking errors that
+ * the plan shows to its reviewer.
  */
 public final class SharedClusterPlanBuilder {
 
@@ -37,6 +41,7 @@ public final class SharedClusterPlanBuilder {
     private static final Duration DURATION_PER_NODE = Duration.ofMinutes(1);
     private static final Duration OPERATOR_DURATION = Duration.ofMinutes(15);
     private static final Duration OPERATOR_TIMEOUT = Duration.ofDays(7);
+    /** The fixed time that is added to the estimated duration of moving the partitions. */
     private static final Duration COPY_OVERHEAD = Duration.ofMinutes(1);
 
     /** The number of partitions that a broker copies at a time. */
@@ -263,6 +268,10 @@ public final class SharedClusterPlanBuilder {
                 .notUndone("The point of no return has been passed.");
     }
 
+    /**
+     * Builds the step that unregisters the stopped old brokers. The step's last argument is set to true if the cluster
+     * uses ZooKeeper, where brokers are unregistered automatically.
+     */
     private static StepDraft unregisterStep(SharedClusterMigration migration) {
         String source = migration.nodes().source().name();
         return StepDraft.of(

@@ -38,7 +38,10 @@ public record StrategyInputs(
         this(clients, metadata, version, capacity, statefulTopics, Optional.empty());
     }
 
-    /** The ways in which a cluster can keep its metadata. */
+    /**
+     * The ways in which a cluster can keep its metadata: in a dynamic KRaft quorum, in a KRaft quorum whose voters are
+     * fixed in the configuration, in a ZooKeeper ensemble of its own, or in one that others use too.
+     */
     public enum MetadataMode {
         QUORUM,
         STATIC_QUORUM,

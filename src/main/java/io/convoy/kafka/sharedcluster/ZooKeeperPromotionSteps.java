@@ -14,6 +14,9 @@ import java.util.Optional;
 /**
  * Builds the plan steps that make the new ZooKeeper servers the voting members of the existing ensemble and then stop
  * the old servers. They apply only if no other cluster uses the ensemble.
+ *
+ * <p>The arguments of {@code StepDraft.of} are the phase, the step's id, its title, its action and its expected
+ * duration. {@code notUndone} gives the reason why a rollback does not reverse the step.
  */
 final class ZooKeeperPromotionSteps {
 

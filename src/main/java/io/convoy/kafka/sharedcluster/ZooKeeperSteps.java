@@ -15,6 +15,9 @@ import java.util.Optional;
 /**
  * Builds the plan steps that migrate ZooKeeper metadata. The new servers join the ensemble as observers, and separate
  * from the old servers once all brokers use them.
+ *
+ * <p>The arguments of {@code StepDraft.of} are the phase, the step's id, its title, its action and its expected
+ * duration; {@code undoneBy} gives the action for a rollback.
  */
 final class ZooKeeperSteps {
 
@@ -69,6 +72,11 @@ final class ZooKeeperSteps {
                 .notUndone("This step changes nothing.");
     }
 
+    /**
+     * Returns the steps that make the new servers independent of the old ones. If possible, they are promoted to the
+     * voters of the existing ensemble. Otherwise they are forked: they restart as a separate ensemble, from which the
+     * copied data of other clusters is then deleted.
+     */
     static List<StepDraft> separationSteps(SharedClusterMigration migration, ZooKeeperMigration zooKeeper) {
         return zooKeeper.promotion().isPossible()
                 ? ZooKeeperPromotionSteps.of(migration, zooKeeper)

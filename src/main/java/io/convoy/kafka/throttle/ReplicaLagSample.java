@@ -31,6 +31,12 @@ public record ReplicaLagSample(Instant at, OptionalLong lag) {
         return Duration.between(at, now).compareTo(SAMPLE_INTERVAL) >= 0;
     }
 
+    /**
+     * Classifies the copy's progress between this sample and the next, so that the throttle rate can be adapted. The
+     * copy stands still if bytes remain and their number has not decreased.
+     *
+     * @param otherReplicasLag whether replicas that are not being moved are out of sync, which takes precedence
+     */
     CopyCondition assess(ReplicaLagSample nextSample, boolean otherReplicasLag) {
         if (otherReplicasLag) {
             return CopyCondition.OTHERS_LAG;

@@ -28,6 +28,7 @@ public class ThrottleLeases implements LeaseKind<Throttle> {
         this.connections = connections;
     }
 
+    /** Returns the background job that runs the cleanup of throttles. */
     @Override
     public Job job() {
         return Job.KAFKA_THROTTLES;
@@ -38,6 +39,7 @@ public class ThrottleLeases implements LeaseKind<Throttle> {
         return ledger.listThrottledClusters();
     }
 
+    /** Returns the cluster's recorded throttle, if any, together with the run that holds it. */
     @Override
     public List<Held<Throttle>> read(ClusterName cluster) {
         return ledger

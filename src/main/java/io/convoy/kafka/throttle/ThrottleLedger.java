@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Records the throttles that Convoy has set, at most one per cluster. A throttle is recorded before it is set, and
- * stays recorded until its removal has been verified.
+ * Records the Kafka replication throttles that Convoy has set, at most one per cluster. A throttle is recorded before
+ * it is set, and stays recorded until its removal has been verified.
  */
 public interface ThrottleLedger {
 

@@ -23,6 +23,9 @@ import java.util.TreeSet;
  * </ol>
  *
  * <p>Any Convoy instance may repeat any call, even after a crash in the middle of it.
+ *
+ * <p>A throttle belongs to a run, which is one execution of a migration plan. External settings are the cluster's
+ * throttle settings without Convoy's own changes.
  */
 @Singleton
 public class ThrottleManager {
@@ -124,6 +127,10 @@ public class ThrottleManager {
                         new ThrottleStatus("another Convoy task is changing the throttle", previousSample)));
     }
 
+    /**
+     * Samples the lag of the running copies, adapts the rate if the next sample is due, and applies the throttle again.
+     * The cluster is left alone if no sample is due and the throttle already covers every copy.
+     */
     private Optional<ThrottleStatus> adjustLocked(
             ThrottleContext throttleContext,
             Optional<Long> plannedRate,
@@ -176,6 +183,11 @@ public class ThrottleManager {
         return new ThrottleStatus(text, Optional.of(lagSample));
     }
 
+    /**
+     * Sets the throttle for {@code lists} on the cluster, and removes Convoy's entries from topics that no longer need
+     * them. The union of the old and the new throttle is stored before the cluster is changed, so that a crash leaves
+     * no setting unrecorded.
+     */
     private ThrottleRate applyThrottle(
             ThrottleContext throttleContext, RunId run, ThrottleLists lists, ThrottleRate rate) {
         Optional<Throttle> recorded = ledger.findThrottle(throttleContext.cluster());
@@ -233,6 +245,10 @@ public class ThrottleManager {
                 .orElse(ThrottleRemoval.COMPLETE);
     }
 
+    /**
+     * Removes the recorded settings and reads them back. Once they are gone, the database record is deleted, or reduced
+     * to the settings of brokers that are down.
+     */
     private ThrottleRemoval removeAndVerify(ThrottleContext throttleContext, Throttle recorded) {
         ThrottleConfigAdmin configAdmin = throttleContext.liveCluster().withAdmin(ThrottleConfigAdmin::new);
         ThrottleSettings actualSettings = configAdmin.readSettings(recorded.settings(), throttleContext.view());

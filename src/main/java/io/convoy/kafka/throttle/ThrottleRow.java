@@ -8,8 +8,8 @@ import jakarta.persistence.Table;
 import java.util.UUID;
 
 /**
- * A row of {@code kafka_throttle}: the throttle that a run has set on one cluster. The column {@code laid} holds its
- * settings in the format of {@link ThrottleText}.
+ * Stores the Kafka replication throttle that Convoy has set on one cluster, so that any Convoy instance can remove it
+ * later.
  */
 @Entity
 @Table(name = "kafka_throttle")
@@ -18,12 +18,17 @@ class ThrottleRow {
     @Id
     String cluster;
 
+    /** The id of the migration run that set the throttle. */
     @Column
     UUID run;
 
     @Column(name = "bytes_per_second")
     long bytesPerSecond;
 
+    /**
+     * The throttled-replica entries that Convoy added and the brokers' original rates, in the format of {@link
+     * ThrottleText}.
+     */
     @Column
     String laid;
 

@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Stores throttles in PostgreSQL. Each call commits its own transaction, so that a throttle is recorded before it is
- * set on the cluster.
+ * Stores in PostgreSQL the Kafka replication throttle that a migration run has set on each cluster, and audits its
+ * creation and removal. Each call commits its own transaction, so that a throttle is recorded before it is set on the
+ * cluster.
  */
 @ApplicationScoped
 class ThrottleStore implements PanacheRepositoryBase<ThrottleRow, String>, ThrottleLedger {

@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Formats and parses a throttle as text, with one setting per line: {@code TOPIC orders KEY 0:1,1:2} with Convoy's own
- * entries, {@code BROKER 1 KEY 5000000} with the broker's original rate, or {@code BROKER 1 KEY} if it had none.
+ * Converts a Kafka replication throttle to and from the text that is stored in the database. Each line holds one
+ * setting: {@code TOPIC orders KEY 0:1,1:2} with the {@code partition:broker} entries that Convoy added, {@code BROKER
+ * 1 KEY 5000000} with the broker's original rate, or {@code BROKER 1 KEY} if it had none. {@code KEY} stands for the
+ * Kafka configuration key.
  */
 final class ThrottleText {
 

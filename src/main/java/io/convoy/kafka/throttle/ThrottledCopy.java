@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The partitions that a throttle applies to and that are still being copied.
+ * The partitions that a Kafka replication throttle applies to and whose reassignment is still copying data.
  *
  * @param view the snapshot of their cluster
  */
@@ -28,6 +28,7 @@ record ThrottledCopy(List<PartitionState> partitions, KafkaView view) {
         return partitions.isEmpty();
     }
 
+    /** Returns the replicas and brokers that must stay throttled for these partitions. */
     ThrottleLists toLists() {
         Assignment currentAssignment = new Assignment(partitions.stream()
                 .collect(Collectors.toMap(

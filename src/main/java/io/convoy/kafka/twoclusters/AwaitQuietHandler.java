@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Waits until producers have stopped writing to a cluster, that is, until no partition's end offset has changed for the
- * period that the step specifies.
+ * Waits until producers have stopped writing to the Kafka cluster in the step's datacenter, that is, until no
+ * partition's end offset has changed for the duration {@code step.apart()}.
  */
 @Singleton
 class AwaitQuietHandler implements StatelessHandler<AwaitQuiet> {

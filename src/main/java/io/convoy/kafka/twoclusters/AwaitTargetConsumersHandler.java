@@ -17,7 +17,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Waits until the consumer groups have left the source and read the copies of their topics in the destination. */
+/**
+ * Waits until the consumer groups have left the source Kafka cluster and read the copies of their topics in the
+ * destination cluster. A copy is named {@code step.prefix()} plus the topic's name. An operator can exempt (waive) a
+ * group.
+ *
+ * <p>The handler also records in the run's notes, which persist between steps, that the destination may now hold data,
+ * so that a rollback does not delete it unchecked.
+ */
 @Singleton
 class AwaitTargetConsumersHandler implements StatelessHandler<ReadThere> {
 

@@ -11,7 +11,11 @@ import io.convoy.plan.model.TwoClusterStep.AwaitWrites;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
-/** Waits until records arrive in a cluster, or until the operator confirms that producers have nothing to send. */
+/**
+ * Waits until records arrive in the Kafka cluster in the step's datacenter, or until the operator confirms that
+ * producers have nothing to send. It detects records by comparing the topics' end offsets with those of the previous
+ * poll, which {@code WriteQuiescence} keeps.
+ */
 @Singleton
 class AwaitWritesHandler implements StepHandler<AwaitWrites, WriteQuiescence> {
 

@@ -17,8 +17,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The lag of every consumer group in a cluster.
+ * Shows how far the consumer groups of a Kafka cluster are from having read all records, that is, from having drained
+ * it.
  *
+ * @param consumption the partitions' offset ranges and the groups' committed offsets
  * @param lagByGroup for each lagging group, the number of unread offsets in each partition that it has not read to the
  *     end
  */

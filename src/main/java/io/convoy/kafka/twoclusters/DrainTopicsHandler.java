@@ -17,8 +17,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Waits until every consumer group has read a cluster to the end and nothing has been written for the period that the
- * step specifies.
+ * Waits until every consumer group has read the Kafka cluster in the step's datacenter to the end, and nothing has been
+ * written for the duration {@code step.apart()}.
+ *
+ * <p>A lagging group without members is reported to the operator at once (an objection). The operator can exempt
+ * (waive) a group, so that the step no longer waits for it.
  */
 @Singleton
 class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
@@ -67,6 +70,7 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
                 .orElseGet(() -> new Outcome.Waiting(drain.toProgress(), POLL_INTERVAL));
     }
 
+    /** Returns the lines for the run's report that show why the step is complete. */
     private static List<String> buildEvidence(DrainStatus drain, Duration quietTime) {
         List<String> evidence = new ArrayList<>();
         evidence.add("Nothing was written for " + quietTime.toSeconds()

@@ -93,6 +93,12 @@ public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
         return topics.values().stream().allMatch(topic -> topic.end() == 0);
     }
 
+    /**
+     * Returns the end offsets as a table for the run's report.
+     *
+     * @param method how the values were measured
+     * @param blindSpots what the measurement cannot detect
+     */
     public Measurement toMeasurement(String title, String method, List<String> blindSpots, Instant now) {
         List<List<String>> rows = topics.entrySet().stream()
                 .map(topic -> List.of(

@@ -12,6 +12,8 @@ import java.util.TreeSet;
 /**
  * Compares the consumer groups of two clusters, to see whether those of the source also read the destination.
  *
+ * <p>In the descriptions, "here" is the source cluster and "there" is the destination cluster.
+ *
  * @param covered descriptions of the groups that read both clusters
  * @param problemsByGroup the groups that do not, each with what it lacks
  * @param idle the groups that have no members in the source

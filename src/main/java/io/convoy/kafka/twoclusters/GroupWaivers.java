@@ -12,9 +12,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Lets an operator waive a consumer group, that is, exempt it so that steps no longer wait for that group. */
+/**
+ * Lets an operator waive a consumer group, that is, exempt it so that a migration's steps no longer wait for that
+ * group. A step reports each group that holds it up as an objection, which the operator can then waive.
+ */
 public final class GroupWaivers {
 
+    /** The type of these objections. A group's waiver is looked up under the key {@code group:NAME}. */
     private static final String TYPE = "group";
 
     private GroupWaivers() {}

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Waits until no group has active members in a cluster that is about to be stopped. */
+/**
+ * Waits until no group has active members in a Kafka cluster that is about to be stopped. It does not remove members
+ * itself. An operator can exempt (waive) a group.
+ */
 @Singleton
 class LeaveGroupsHandler implements StatelessHandler<LeaveGroups> {
 

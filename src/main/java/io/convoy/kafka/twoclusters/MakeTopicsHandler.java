@@ -15,8 +15,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Creates the source's topics in the destination. It first creates them with default settings, and then aligns their
- * partition counts and configurations.
+ * Creates the source Kafka cluster's topics in the destination cluster. It first creates them with default settings,
+ * and then aligns their partition counts and configurations.
+ *
+ * <p>The handler also records in the run's notes, which persist between steps, that the destination may now hold data,
+ * so that a rollback does not delete it unchecked.
  */
 @Singleton
 class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
@@ -76,6 +79,10 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
         }
     }
 
+    /**
+     * Returns the lines for the run's report: which topics exist and how they differ from the source's. {@code
+     * step.forCopies()} holds the settings that are overridden on the topics to which MirrorMaker copies.
+     */
     private static String[] buildEvidence(
             MakeTopics step, List<TopicDefinition> desiredTopics, TopicDiff diff, int brokerCount) {
         List<String> reducedTopics = desiredTopics.stream()

@@ -29,6 +29,10 @@ import java.util.stream.Collectors;
 /**
  * Keeps MirrorMaker running while a step depends on it. A dead worker is started again with its original settings, and
  * a worker with a failed connector or task is stopped so that it gets restarted.
+ *
+ * <p>Workers are started and stopped through the cluster's {@code Provisioner}, which either acts itself or returns an
+ * instruction for the operator. A {@code NodeOrder} specifies one worker, and {@code provide} starts that worker unless
+ * it is running.
  */
 @Singleton
 public class MirrorMakerReconciler {
@@ -169,6 +173,10 @@ public class MirrorMakerReconciler {
         return new TwoClusterMigration(MigrationNodes.of(cluster), Optional.empty());
     }
 
+    /**
+     * Stops the failed workers if the backoff since the last restart has passed, and describes the failure. A later
+     * call of {@code reconcile} starts them again.
+     */
     private MirrorProblem restartIfDue(MirrorFailure failure, Cluster cluster, List<NodeOrder> workers, Instant now) {
         LastRestart lastRestart = lastRestarts.getOrDefault(cluster.name(), new LastRestart(Instant.EPOCH, List.of()));
         boolean isNewFailure = !failure.failedAt().isBefore(lastRestart.at());

@@ -21,7 +21,13 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 
-/** Waits until MirrorMaker's recorded offsets are within the step's tolerance of the source's end offsets. */
+/**
+ * Waits until MirrorMaker has copied every partition of the source Kafka cluster to within {@code step.behind()}
+ * offsets of its end, and restarts failed MirrorMaker workers meanwhile.
+ *
+ * <p>The handler also records in the run's notes, which persist between steps, that the destination may now hold data,
+ * so that a rollback does not delete it unchecked.
+ */
 @Singleton
 class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
 

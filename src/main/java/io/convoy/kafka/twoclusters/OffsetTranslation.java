@@ -22,6 +22,11 @@ import java.util.TreeMap;
  */
 record OffsetTranslation(List<String> translatedGroups, Map<String, String> missingByGroup, String digest) {
 
+    /**
+     * Compares each group's committed offsets in the source cluster with those in the destination cluster.
+     *
+     * @param prefix the prefix that MirrorMaker adds to the names of copied topics, or an empty string
+     */
     static OffsetTranslation of(ConsumptionSnapshot source, ConsumptionSnapshot destination, String prefix) {
         List<String> translatedGroups = new ArrayList<>();
         Map<String, String> missingByGroup = new TreeMap<>();
@@ -67,6 +72,10 @@ record OffsetTranslation(List<String> translatedGroups, Map<String, String> miss
                 .toList();
     }
 
+    /**
+     * Estimates how many records the group will read twice, as the amount by which its lag in the destination exceeds
+     * its lag in the source.
+     */
     private static long countRedeliveredRecords(
             ConsumptionSnapshot source,
             ConsumptionSnapshot destination,

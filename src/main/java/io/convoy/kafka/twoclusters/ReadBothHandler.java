@@ -13,7 +13,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Waits until every active consumer group of the source also reads the same topics in the destination. */
+/**
+ * Waits until every active consumer group of the source Kafka cluster also reads the same topics in the destination
+ * cluster. An operator can exempt (waive) a group.
+ *
+ * <p>The handler also records in the run's notes, which persist between steps, that the destination may now hold data,
+ * so that a rollback does not delete it unchecked.
+ */
 @Singleton
 class ReadBothHandler implements StatelessHandler<ReadBoth> {
 

@@ -33,7 +33,11 @@ record TopicDiff(
     private static final Set<String> THROTTLE_KEYS =
             Set.of("leader.replication.throttled.replicas", "follower.replication.throttled.replicas");
 
-    /** Returns the topics that the step requires in the destination. */
+    /**
+     * Returns the topics that the step requires in the destination. {@code step.forCopies()} holds the settings to
+     * override on the topics to which MirrorMaker copies. If these copies have a name prefix, each topic is required
+     * twice: under its own name without the overrides, and under the prefixed name with them.
+     */
     static List<TopicDefinition> listDesiredTopics(List<TopicDefinition> source, MakeTopics step) {
         Map<String, String> overrides = step.forCopies().orElse(Map.of());
         List<TopicDefinition> desiredTopics = new ArrayList<>();

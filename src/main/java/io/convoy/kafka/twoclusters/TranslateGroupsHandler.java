@@ -17,8 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Waits until MirrorMaker has written translated offsets to the destination for every consumer group, and they have
- * stopped changing.
+ * Waits until MirrorMaker has written translated offsets to the destination Kafka cluster for every consumer group, and
+ * they have not changed for the duration {@code step.apart()}. An operator can exempt (waive) a group.
+ *
+ * <p>The handler also records which topics each group reads in the source, for the later check that it reads them in
+ * the destination.
  */
 @Singleton
 class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGroupsHandler.OffsetStability> {

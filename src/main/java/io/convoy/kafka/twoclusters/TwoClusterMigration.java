@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The inputs for planning a migration in which topics and clients move to a newly created cluster.
+ * The inputs for planning a Kafka migration in which topics and clients move to a newly created cluster. {@code
+ * source()} and {@code destination()} name the datacenters of the old and the new cluster.
  *
+ * @param nodes the old and the new datacenter and their nodes, from the inventory
  * @param sourceState the state of the running source; empty if it could not be read
  * @param accessFailure the reason why it could not be read, if an operator has to fix it
  */

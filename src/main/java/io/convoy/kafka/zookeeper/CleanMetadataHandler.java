@@ -14,6 +14,9 @@ import java.util.List;
  * Deletes the data of other clusters from the new ZooKeeper ensemble, which was split off from the old ensemble with a
  * copy of all its data. Every poll first verifies that writes no longer reach the old ensemble, where the deletion
  * would destroy the originals.
+ *
+ * <p>{@code step.servers()} are the new ensemble's servers and {@code step.others()} are the old ensemble's. A znode is
+ * external if it does not belong to the Kafka cluster that is being migrated.
  */
 @Singleton
 class CleanMetadataHandler implements StatelessHandler<CleanMetadata> {

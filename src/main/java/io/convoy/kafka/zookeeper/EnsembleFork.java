@@ -107,6 +107,10 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
                 : formFirstQuorum();
     }
 
+    /**
+     * Decides the next action once the new ensemble has a leader, which normally is to start one of the remaining
+     * servers.
+     */
     private ForkAction completeEnsemble() {
         if (anchor().hasState(ForkState.OBSERVES)) {
             return new ForkAction.Refuse(
@@ -123,6 +127,7 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         return stopped.isEmpty() ? awaitLeader() : new ForkAction.Start(stopped.get(0));
     }
 
+    /** Decides the next action while the new ensemble has no leader, following steps 1 to 3 of the class comment. */
     private ForkAction formFirstQuorum() {
         ForkServer anchor = anchor();
         List<PlannedServer> notYetStopped = selectServers(

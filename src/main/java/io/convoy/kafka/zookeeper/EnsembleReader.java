@@ -15,7 +15,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads the ZooKeeper ensemble that keeps a Kafka cluster's metadata. */
+/**
+ * Reads the state of the ZooKeeper ensemble that keeps a Kafka cluster's metadata, as input for planning its migration.
+ * This includes whether promotion is possible, that is, whether new servers can take over the ensemble's votes by
+ * dynamic reconfiguration.
+ */
 public final class EnsembleReader {
 
     private static final Pattern CLUSTER_ID = Pattern.compile("\"id\"\\s*:\\s*\"([^\"]+)\"");
@@ -111,6 +115,7 @@ public final class EnsembleReader {
         }
     }
 
+    /** Reads the Kafka cluster id and the ids of the registered brokers, as one ZooKeeper server sees them. */
     private static EnsembleView.Registration readRegistration(Endpoint server, String chroot) {
         try (ZnodeClient znodes = ZnodeClient.connect(server)) {
             znodes.sync();

@@ -37,8 +37,9 @@ public final class ExternalZnodes {
     private ExternalZnodes() {}
 
     /**
-     * Returns, for each path that the step would delete from the new ensemble, whether the old ensemble has that path
-     * too.
+     * Returns, for each path that the step would delete from the new ensemble, whether the old ensemble ({@code
+     * step.others()}) still has the original. The new ensemble started as a copy of the old one. Convoy's own temporary
+     * test znodes are skipped.
      */
     public static Map<String, Boolean> findOriginals(CleanMetadata step) {
         List<String> externalPaths;

@@ -31,6 +31,11 @@ import java.util.stream.Collectors;
 /**
  * Splits the new ZooKeeper servers, which observe the old ensemble, off into a separate ensemble. It begins once no
  * broker needs the old ensemble, and each poll stops or starts one server as {@link EnsembleFork} decides.
+ *
+ * <p>The split is called a fork. The anchor is the one new server that keeps serving the brokers while the others
+ * restart with the new configuration; it is restarted last, to complete their quorum. An order ({@code ForkOrders})
+ * specifies one server to the {@code Provisioner}, which either stops and starts it or returns an instruction for the
+ * operator.
  */
 @Singleton
 class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandler.ForkProgress> {

@@ -15,7 +15,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Waits until ZooKeeper servers observe the cluster's ensemble and have caught up with it, and checks their settings. */
+/**
+ * Waits until the new ZooKeeper servers have joined the Kafka cluster's existing ensemble as observers and have caught
+ * up with it, and compares their settings with the plan's. The mode {@code SILENT} means that a server does not
+ * respond, and {@code LOOKING} that it has found no leader.
+ */
 @Singleton
 class JoinObserversHandler implements StatelessHandler<JoinObservers> {
 

@@ -12,8 +12,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Waits until the old ZooKeeper servers have stopped. They have no vote any more, but they follow the leader as long as
- * they run.
+ * Waits until the old ZooKeeper servers ({@code step.leaving()}) have stopped, and the ensemble consists of only the
+ * new ones ({@code step.servers()}). The old servers have no vote any more, but they follow the leader as long as they
+ * run. A server counts as stopped when it does not respond (mode {@code SILENT}).
  */
 @Singleton
 class LeaveServersHandler implements StatelessHandler<LeaveServers> {

@@ -24,6 +24,10 @@ record ObserverCheck(
     /** Settings for which a value below the planned one rejects the brokers' connections or shortens their sessions. */
     private static final Set<String> CRITICAL_IF_LOWER = Set.of("maxClientCnxns", "maxSessionTimeout");
 
+    /**
+     * Adds each expected and actual value of this server to the comparison. The last argument of {@code compareSetting}
+     * says whether a difference is critical.
+     */
     void addTo(SettingsComparison comparison, Map<String, String> expectedSettings) {
         String node = server.node();
         comparison.compareSetting(

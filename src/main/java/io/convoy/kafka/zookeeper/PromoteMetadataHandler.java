@@ -28,6 +28,9 @@ import java.util.function.Function;
 /**
  * Moves the votes of a ZooKeeper ensemble from the old servers to the new ones. It begins once no broker needs the old
  * servers, and each poll makes one dynamic reconfiguration as {@link VotePromotion} decides.
+ *
+ * <p>{@code step.servers()} are the new servers, {@code step.leaving()} are the old ones, and {@code step.connect()} is
+ * the {@code zookeeper.connect} that every broker must use by now.
  */
 @Singleton
 class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {

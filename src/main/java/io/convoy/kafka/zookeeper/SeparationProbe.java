@@ -16,6 +16,11 @@ record SeparationProbe(List<PlannedServer> newServers, List<Endpoint> oldServers
 
     static final String PROBE_PREFIX = "/convoy-probe-";
 
+    /**
+     * Runs the test in both directions and reads the new ensemble's state. The labels {@code own} (written to the new
+     * servers) and {@code other} (written to the old ones) and the migration's run id only make the test znodes' names
+     * unique.
+     */
     SeparationEvidence collectEvidence() {
         List<Endpoint> servers =
                 newServers.stream().map(PlannedServer::parsedEndpoint).toList();

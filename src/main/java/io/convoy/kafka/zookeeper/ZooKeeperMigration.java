@@ -83,6 +83,10 @@ public record ZooKeeperMigration(
         return servers;
     }
 
+    /**
+     * Returns the id of the first new server. It lies above all existing ids, in the block that this cluster gets by
+     * its position among the sorted names of the clusters that share the ensemble.
+     */
     private int firstId() {
         TreeSet<ClusterName> sharingClusters = new TreeSet<>(source.sharedWith());
         sharingClusters.add(cluster);

@@ -43,6 +43,10 @@ final class CachingSecretReader {
                 .read();
     }
 
+    /**
+     * One cached Secret: its data, or else the message of the failure to read it. {@code expiresAt} is a {@code
+     * System.nanoTime} value.
+     */
     private final class Entry {
 
         private final String namespace;

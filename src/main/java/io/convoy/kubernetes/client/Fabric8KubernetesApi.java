@@ -171,6 +171,12 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
         return kind.isNamespaced() ? resourcesOf(kind).inNamespace(namespace) : resourcesOf(kind);
     }
 
+    /**
+     * Runs a request and converts its failure into a {@code KubernetesException}, whose boolean argument says whether
+     * the failure is permanent.
+     *
+     * @param subject what the request is about, for the error message
+     */
     private <T> T execute(String subject, Supplier<T> request) {
         try {
             return request.get();

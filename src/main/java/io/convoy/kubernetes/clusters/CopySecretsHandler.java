@@ -17,7 +17,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Copies secrets from the old namespace to the new one. Their contents are never stored or logged. */
+/**
+ * Copies the Secrets that a K8ssandraCluster uses from its namespace in the old Kubernetes cluster (the source side) to
+ * its namespace in the new one (the target side). Their contents are never stored or logged. A Secret that Convoy did
+ * not create is never overwritten.
+ */
 @Singleton
 final class CopySecretsHandler implements StatelessHandler<CopySecrets> {
 

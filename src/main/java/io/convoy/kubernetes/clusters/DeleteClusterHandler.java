@@ -17,7 +17,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Deletes the new K8ssandraCluster and waits until its operators have removed it and its datacenters. */
+/**
+ * Deletes the new K8ssandraCluster and waits until its operators have removed it and its datacenters.
+ *
+ * <p>The handler records in the run's notes that the deletion has begun ({@code BegunDeletion}), so that the checks
+ * against data loss, which run at every poll, accept that the nodes are down.
+ */
 @Singleton
 final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
 

@@ -59,6 +59,11 @@ final class KubernetesDiscovery implements PlatformDiscovery {
         }
     }
 
+    /**
+     * Lists the clusters in the requested namespace, or in all namespaces, as an inventory (a fleet). The namespace
+     * {@code default} and the name {@code any} are placeholders, because only the kubeconfig and the context select the
+     * API client.
+     */
     private Fleet readFleet(Map<String, String> accessOptions) {
         String namespace = accessOptions.getOrDefault("namespace", KubernetesApi.ALL_NAMESPACES);
         KubernetesApi api = kubernetesClients.getApi(toKubernetesAccess(accessOptions, "default", "any"));

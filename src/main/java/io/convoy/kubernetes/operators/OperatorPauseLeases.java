@@ -45,6 +45,7 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
                 .toList();
     }
 
+    /** Returns the cluster's stored pauses, each with the run that holds it and a description for the log. */
     @Override
     public List<Held<OperatorPause>> read(ClusterName cluster) {
         return ledger.listAllPauses().stream()
@@ -57,6 +58,7 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
                 .toList();
     }
 
+    /** Scales the operator back to zero if it was scaled up during the pause, and logs a warning. */
     @Override
     public void apply(Cluster cluster, OperatorPause pause, Optional<Position> position) {
         pauseManager
@@ -68,6 +70,10 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
                         change, pause.cluster()));
     }
 
+    /**
+     * Ends the run's pause, which scales the operator up again unless another run needs it paused. Returns the reason
+     * if the pause could not be ended yet.
+     */
     @Override
     public Optional<String> restore(Cluster cluster, OperatorPause pause, BooleanSupplier isStillAbandoned) {
         OperatorPauseManager.ScalingStatus result = pauseManager.resumeOperator(

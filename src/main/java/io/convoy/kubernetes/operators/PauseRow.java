@@ -12,7 +12,7 @@ import java.io.Serializable;
 import java.time.Instant;
 import java.util.UUID;
 
-/** A row of {@code operator_pause}: one run's pause of one operator Deployment. */
+/** Records that one migration run needs a Kubernetes operator paused, that is, its Deployment scaled to zero. */
 @Entity
 @Table(name = "operator_pause")
 @IdClass(PauseRow.Key.class)
@@ -28,6 +28,7 @@ class PauseRow {
     @Column(name = "deployment_uid")
     String deploymentUid;
 
+    /** The name of the cluster that the run migrates. */
     @Column
     String cluster;
 
@@ -37,9 +38,11 @@ class PauseRow {
     @Column
     String deployment;
 
+    /** The Deployment's replica count before the first run paused it, which is restored afterwards. */
     @Column
     int replicas;
 
+    /** When this run's pause was recorded. */
     @Column
     Instant since;
 

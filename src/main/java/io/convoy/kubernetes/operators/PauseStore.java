@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Stores operator pauses in PostgreSQL. Each call commits its own transaction, so that a pause is recorded before the
- * operator is scaled down.
+ * Stores in PostgreSQL which migration runs need which Kubernetes operators paused, that is, scaled to zero, and audits
+ * each change. Each call commits its own transaction, so that a pause is recorded before the operator is scaled down.
  */
 @ApplicationScoped
 class PauseStore implements PanacheRepositoryBase<PauseRow, PauseRow.Key>, PauseLedger {

@@ -58,6 +58,10 @@ final class K8ssandraPlanner implements Planner {
         return datacenterPlanner.describeClients(cluster);
     }
 
+    /**
+     * Reads both Kubernetes clusters and builds the Kubernetes steps to insert. If they cannot be read, it builds the
+     * steps from the inventory alone and adds a finding that blocks the plan.
+     */
     private PlatformPhases buildPhases(Cluster cluster) {
         KubernetesSides.requireAccessSettings(cluster);
         try {

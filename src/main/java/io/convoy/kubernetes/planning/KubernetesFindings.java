@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 /**
  * Collects the findings of a K8ssandra migration: conditions on Kubernetes that block it, and risks that a reviewer
  * must know. This class performs no I/O.
+ *
+ * <p>The old (source) side is the Kubernetes cluster that runs the K8ssandraCluster now, and the new (target) side is
+ * the one that it moves to. Each finding has a subject, which names what it is about, a message and a remedy.
  */
 final class KubernetesFindings {
 

@@ -73,6 +73,10 @@ final class KubernetesPhases {
                         : Optional.empty());
     }
 
+    /**
+     * Returns the observed values (facts) that the plan relies on. A change to a {@code BINDING} fact requires a new
+     * plan, whereas a change to an {@code INFORMATIVE} one does not.
+     */
     private List<Fact> facts() {
         List<Fact> facts = new ArrayList<>();
         facts.add(new Fact("kubernetes.old", migration.sourceAccess().toString(), Weight.BINDING));

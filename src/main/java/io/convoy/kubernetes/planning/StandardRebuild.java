@@ -23,6 +23,10 @@ record StandardRebuild(KubernetesMigration migration) implements PlatformPhases.
     private static final String PHASE = "rebuild";
     private static final Duration SHORT_STEP_DURATION = Duration.ofSeconds(10);
 
+    /**
+     * Returns the steps that rebuild one new datacenter. Its sibling is another new datacenter that already has the
+     * data; without one, this datacenter is the first.
+     */
     @Override
     public List<StepDraft> planRebuild(DatacenterRebuildInput input) {
         return input.sibling()

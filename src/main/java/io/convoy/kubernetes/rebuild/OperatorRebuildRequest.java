@@ -30,6 +30,12 @@ record OperatorRebuildRequest(KubernetesSides.KubernetesSide side, K8ssandraData
         return side.requireCluster().rebuildingDatacenter().equals(Optional.of(datacenter.resourceName()));
     }
 
+    /**
+     * Requests the rebuild by patching the K8ssandraCluster.
+     *
+     * @param source the datacenter to stream from
+     * @param replicas the replication factor of each user keyspace in the datacenter that is rebuilt
+     */
     void submit(String source, Map<String, Integer> replicas) {
         String replication =
                 JSON.valueToTree(Map.of(datacenter.cassandraName(), replicas)).toString();
@@ -45,6 +51,7 @@ record OperatorRebuildRequest(KubernetesSides.KubernetesSide side, K8ssandraData
                 "spec", Map.of("cassandra", Map.of("rebuild", Map.of("sourceDc", source)))));
     }
 
+    /** Removes the annotations that request the rebuild. An existing CassandraTask is left in place. */
     void withdraw() {
         Map<String, Object> removedAnnotations = new HashMap<>();
         removedAnnotations.put(K8ssandraCluster.REBUILD_ANNOTATION, null);

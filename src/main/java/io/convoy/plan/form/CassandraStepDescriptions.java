@@ -40,7 +40,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** The texts that describe each kind of Cassandra step to a plan's reviewer. */
+/**
+ * The texts that describe each kind of Cassandra step to a plan's reviewer.
+ *
+ * <p>Each entry gives the step's class, the state that the step establishes, the equivalent manual command, the effect
+ * on clients and the remaining risk.
+ *
+ * <p>In the texts, a permit is Convoy's time-limited permission for a job to change the schema, a waived client or
+ * keyspace is one that an operator has exempted from a check, and the evidence is what a completed step reports. Of the
+ * steps' fields, {@code apart} is the observation period, {@code beforeRoles} means that {@code system_auth} has not
+ * been copied yet, {@code chosen} holds the inventory's own settings, {@code allAtOnce} means that all clients switch
+ * together, {@code standstill} that they are stopped, and {@code again} that a comparison is repeated.
+ */
 final class CassandraStepDescriptions {
 
     static final List<StepDescription<?>> ALL = List.of(

@@ -21,7 +21,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The texts that describe to a plan's reviewer the steps that are not specific to one kind of cluster. */
+/**
+ * The texts that describe to a plan's reviewer the steps that are not specific to one kind of cluster.
+ *
+ * <p>Each entry gives the step's class, the state that the step establishes, the equivalent manual command, the effect
+ * on clients and the remaining risk. A {@code Pretend} step stands in for work on a simulated cluster.
+ */
 final class GeneralStepDescriptions {
 
     static final List<StepDescription<?>> ALL = List.of(

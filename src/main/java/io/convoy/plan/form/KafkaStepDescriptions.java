@@ -21,7 +21,13 @@ import io.convoy.plan.model.KafkaStep.UpgradeQuorum;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The texts that describe to a plan's reviewer each kind of step within one Kafka cluster. */
+/**
+ * The texts that describe to a plan's reviewer each kind of step within one Kafka cluster.
+ *
+ * <p>Each entry gives the step's class, the state that the step establishes, the equivalent manual command, the effect
+ * on clients and the remaining risk. In the texts, the two sides are the old and the new datacenter, the link is the
+ * network between them, and a waived client is one that an operator has exempted from a check.
+ */
 final class KafkaStepDescriptions {
 
     private static final String BOOTSTRAP_OPTION = " --bootstrap-server $BROKERS ";

@@ -32,6 +32,11 @@ import java.util.stream.Collectors;
 /**
  * The texts that describe to a plan's reviewer each kind of step that moves a K8ssandra cluster between two Kubernetes
  * clusters.
+ *
+ * <p>Each entry gives the step's class, the state that the step establishes, the equivalent manual command, the effect
+ * on clients and the remaining risk. The old and the new side are the two Kubernetes clusters; in commands, {@code
+ * $OLD} and {@code $NEW} stand for their {@code --context} and {@code --namespace} options. The evidence is what a
+ * completed step reports.
  */
 final class KubernetesStepDescriptions {
 

@@ -34,6 +34,10 @@ final class OverviewMarkdown {
         return lines;
     }
 
+    /**
+     * Returns the diagram label of one datacenter (site): its name, its provider and region ({@code place}), its node
+     * counts and sizes ({@code machines}), and its free disk space if known.
+     */
     private static String siteLabel(Site site) {
         String freeSpaceText = site.free()
                 .map(size -> "<br/>at least " + size + " of disk free on each")

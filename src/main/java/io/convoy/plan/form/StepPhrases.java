@@ -9,6 +9,10 @@ final class StepPhrases {
 
     private StepPhrases() {}
 
+    /**
+     * Lists the brokers by id and node name, for use after the words "the brokers". Without any, it returns "that run
+     * now" to complete that phrase.
+     */
     static String brokers(List<PlannedBroker> brokers) {
         return brokers.isEmpty()
                 ? "that run now"

@@ -22,7 +22,13 @@ import io.convoy.plan.model.TwoClusterStep.ReadThere;
 import io.convoy.plan.model.TwoClusterStep.TranslateGroups;
 import java.util.List;
 
-/** The texts that describe to a plan's reviewer each kind of step that migrates from one Kafka cluster to another. */
+/**
+ * The texts that describe to a plan's reviewer each kind of step that migrates from one Kafka cluster to another.
+ *
+ * <p>Each entry gives the step's class, the state that the step establishes, the equivalent manual command, the effect
+ * on clients and the remaining risk. Each cluster is named after its datacenter; in commands, {@code $} plus that name
+ * stands for its bootstrap servers. {@code FoundCluster} is the step that waits for the new brokers to form a cluster.
+ */
 final class TwoClusterStepDescriptions {
 
     static final List<StepDescription<?>> ALL = List.of(

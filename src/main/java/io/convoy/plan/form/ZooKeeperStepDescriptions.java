@@ -19,6 +19,9 @@ import java.util.stream.Stream;
 
 /**
  * The texts that describe to a plan's reviewer each kind of step that moves Kafka's metadata to new ZooKeeper servers.
+ *
+ * <p>Each entry gives the step's class, the state that the step establishes, the equivalent manual command, the effect
+ * on clients and the remaining risk.
  */
 final class ZooKeeperStepDescriptions {
 
@@ -83,6 +86,10 @@ final class ZooKeeperStepDescriptions {
                 .toList());
     }
 
+    /**
+     * Describes how to split the new servers off into a separate ensemble (a fork) by hand. The first server keeps
+     * serving the brokers while the others are stopped, and its restart completes the new majority.
+     */
     private static String describeManualFork(ForkMetadata step) {
         List<String> names = step.servers().stream().map(PlannedServer::node).toList();
         int majority = Math.min(names.size(), names.size() / 2 + 1);

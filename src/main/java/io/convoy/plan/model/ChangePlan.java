@@ -11,6 +11,8 @@ import java.util.Optional;
  * The immutable plan for migrating one cluster. It contains no timestamp or revision, so that the same input produces
  * the same bytes.
  *
+ * @param fleet the name of the inventory's fleet that contains the cluster
+ * @param strategy the name of the migration method, which selects the planner
  * @param summary a few sentences that describe the migration
  * @param findings the results of the planner's checks
  * @param facts the values that the plan relies on; the plan is stale when they change

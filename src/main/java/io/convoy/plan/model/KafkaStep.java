@@ -7,12 +7,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The steps that migrate an Apache Kafka cluster. */
+/**
+ * The steps that migrate an Apache Kafka cluster by replacing its brokers, ZooKeeper servers or controllers. Each
+ * record is plain data in a plan; a separate handler executes it.
+ */
 public sealed interface KafkaStep extends Step {
 
     /**
      * Checks that every partition on these brokers can be moved: it has a leader, is in sync and is not being
      * reassigned.
+     *
+     * @param source the ids of the old brokers
      */
     record CheckPartitions(List<Integer> source) implements KafkaStep {
         public CheckPartitions {

@@ -38,6 +38,9 @@ public record PlanPhases(List<Phase> all) {
      */
     public record RollbackEstimate(Phase phase, Duration workTime, Duration operatorWait) {
 
+        /**
+         * Returns the estimate for a rollback that starts one phase later, and so must undo {@code nextPhase} as well.
+         */
         private RollbackEstimate including(Phase nextPhase) {
             return new RollbackEstimate(
                     nextPhase,

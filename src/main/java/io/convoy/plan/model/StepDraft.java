@@ -10,8 +10,11 @@ import java.util.Map;
 /**
  * A plan step that has not been numbered yet.
  *
+ * @param phase the name of the plan phase that the step belongs to
  * @param slug the step's id without the number, for example {@code replicate-orders}
+ * @param apply the step to execute
  * @param why what would go wrong without the step, or in another order
+ * @param expected the expected duration
  * @param limit the duration after which the step needs an operator's attention
  */
 public record StepDraft(

@@ -14,7 +14,10 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The database row of an approval. Rows are marked as withdrawn and never deleted. */
+/**
+ * The database row of an approval, which is a reviewer's consent that one revision of a cluster's migration plan may be
+ * run. Rows are marked as withdrawn and never deleted.
+ */
 @Entity
 @Table(name = "approval")
 class ApprovalRow {
@@ -26,9 +29,11 @@ class ApprovalRow {
     @Column(nullable = false)
     String cluster;
 
+    /** The number of the approved plan revision. */
     @Column(nullable = false)
     int revision;
 
+    /** The digest of the exact plan content that was reviewed. */
     @Column(nullable = false)
     String digest;
 

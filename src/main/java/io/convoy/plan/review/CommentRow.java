@@ -14,7 +14,10 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The database row of a plan comment. Rows are marked as resolved and never deleted. */
+/**
+ * The database row of a reviewer's comment on a cluster's migration plan. Rows are marked as resolved and never
+ * deleted.
+ */
 @Entity
 @Table(name = "plan_comment")
 class CommentRow {
@@ -26,9 +29,11 @@ class CommentRow {
     @Column(nullable = false)
     String cluster;
 
+    /** The number of the plan revision that the author read. */
     @Column(nullable = false)
     int revision;
 
+    /** The id of the plan step that the comment refers to, or null for the whole plan. */
     @Nullable
     String step;
 
@@ -49,6 +54,7 @@ class CommentRow {
     @Nullable
     Instant resolvedAt;
 
+    /** The answer given when the comment was resolved, which may be empty. It is null while the comment is open. */
     @Nullable
     String resolution;
 

@@ -89,6 +89,9 @@ public record PlanDifference(
         return changes;
     }
 
+    /**
+     * Indexes the steps by slug, which is the step id without its leading number, as {@code StepId.word()} returns it.
+     */
     private static Map<String, PlannedStep> indexBySlug(ChangePlan plan) {
         Map<String, PlannedStep> stepsBySlug = new LinkedHashMap<>();
         plan.steps().forEach(step -> stepsBySlug.put(step.id().word(), step));

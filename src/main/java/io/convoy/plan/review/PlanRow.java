@@ -8,7 +8,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/** The database row of one plan revision. Rows are never updated. */
+/** The database row of one revision of a cluster's migration plan. Rows are never updated. */
 @Entity
 @Table(name = "plan")
 class PlanRow {
@@ -23,6 +23,7 @@ class PlanRow {
     @Column(nullable = false)
     int revision;
 
+    /** The digest of {@code document}, to which an approval refers. */
     @Column(nullable = false)
     String digest;
 
@@ -30,6 +31,7 @@ class PlanRow {
     @Column(nullable = false)
     String document;
 
+    /** Whether the planner's checks found a problem that prevents the plan's approval. */
     @Column(nullable = false)
     boolean blocked;
 

@@ -22,7 +22,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Creates, finds, compares and approves change plans. */
+/**
+ * Creates, finds, compares and approves change plans, each of which lists the steps that migrate one cluster.
+ *
+ * <p>A plan records facts, which are the cluster properties that it relies on, and findings, which are the results of
+ * the planner's checks. It is stale once a significant fact has changed.
+ */
 @ApplicationScoped
 public class PlanService {
 

@@ -6,6 +6,7 @@ import io.convoy.program.model.ProgramMember;
 /** The decision whether the migration of one waiting cluster may start now. */
 public sealed interface AdmissionDecision {
 
+    /** Returns the cluster with its wave and its position in the fleet's migration schedule. */
     ProgramMember member();
 
     default ClusterName cluster() {

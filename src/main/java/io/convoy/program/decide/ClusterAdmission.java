@@ -24,6 +24,9 @@ import java.util.Optional;
  * <li>Every cluster that may start does start, so a cluster that does not fit a limit does not block those behind it.
  * <li>Every cluster that has not started gets exactly one decision.
  * </ul>
+ *
+ * <p>The {@code roster} lists the scheduled clusters (members) in order, and the {@code situation} is a snapshot of
+ * their progress. A wave's pilots are the clusters that must migrate before the rest of that wave.
  */
 public final class ClusterAdmission {
 

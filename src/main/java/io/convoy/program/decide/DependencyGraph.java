@@ -10,7 +10,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Builds the graph of which clusters wait for which, as adjacency lists of indexes, and finds cycles in it. */
+/**
+ * Builds the graph of which clusters wait for which, as adjacency lists of indexes, and finds cycles in it.
+ *
+ * <p>A cluster's index is its position in the fleet's migration schedule (the program), which {@code
+ * ProgramMember.place()} returns. {@code after()} lists what a cluster or wave waits for, and {@code subject()} holds
+ * the cluster properties that selectors match.
+ */
 public final class DependencyGraph {
 
     private DependencyGraph() {}

@@ -3,7 +3,12 @@ package io.convoy.program.decide;
 import io.convoy.program.model.Wave;
 import java.util.List;
 
-/** Determines which waves must be paused because too many clusters have failed. This class performs no I/O. */
+/**
+ * Determines which waves must be paused because too many clusters have failed. This class performs no I/O.
+ *
+ * <p>A wave is a group of clusters that are started together. The {@code roster} lists the scheduled clusters, and the
+ * {@code situation} is a snapshot of their progress. A cluster has failed if it needs an operator or was rolled back.
+ */
 public final class FailureThresholds {
 
     private FailureThresholds() {}

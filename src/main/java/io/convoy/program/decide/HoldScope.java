@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 /**
  * The clusters that a hold (a pause of migrations) applies to, written as {@code program} for all clusters, {@code
  * wave:NAME}, {@code cluster:NAME} or {@code region:PROVIDER/REGION}.
+ *
+ * <p>A {@code SchedulingSubject} is a cluster with its scheduling properties (traits), such as its regions. A {@code
+ * ProgramMember} is such a cluster once it is assigned to a wave, and the roster lists all members.
  */
 public record HoldScope(String value) {
 

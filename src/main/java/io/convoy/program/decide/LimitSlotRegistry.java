@@ -25,6 +25,10 @@ final class LimitSlotRegistry {
         this.durationModel = durationModel;
     }
 
+    /**
+     * Returns how much a cluster ({@code subject}) uses of each limit that applies to it, registering slots that are
+     * new. A cluster in two regions gets a share of each region's slot.
+     */
     List<ProgramMember.LimitShare> sharesOf(SchedulingSubject subject) {
         List<ProgramMember.LimitShare> shares = new ArrayList<>();
         for (LimitBound bound : bounds) {

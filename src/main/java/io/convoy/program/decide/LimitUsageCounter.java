@@ -11,12 +11,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts how much of each concurrency limit ({@link LimitSlot}) is in use. A cluster counts while it migrates and
  * during the observation period afterwards (its soak).
+ *
+ * <p>A slot is one limit for one group of clusters, such as one region. A cluster's shares are the amounts that it uses
+ * of each slot. {@code PAST_RETURN} limits count only the clusters that have passed their point of no return.
  */
 final class LimitUsageCounter {
 
     private final ProgramRoster roster;
     private final ProgramSituation situation;
+    /** The amount in use, indexed like {@code roster.slots()}. */
     private final long[] used;
+    /**
+     * For each slot, when the first observation period ends and frees capacity, or null if no cluster of that slot is
+     * under observation.
+     */
     private final @Nullable Instant[] earliestSoakEnd;
 
     private LimitUsageCounter(ProgramRoster roster, ProgramSituation situation) {

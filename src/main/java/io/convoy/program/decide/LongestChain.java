@@ -11,6 +11,8 @@ import java.util.Map;
 /**
  * Orders clusters by the length of the chain that each one starts: its own migration plus the longest sequence of
  * clusters that depend on it. This is critical-path list scheduling (Graham 1969; Hu 1961).
+ *
+ * <p>Each {@code SchedulingSubject} is one cluster, and {@code expected()} is the estimated duration of its migration.
  */
 final class LongestChain {
 

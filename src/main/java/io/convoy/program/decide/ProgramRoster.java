@@ -16,6 +16,10 @@ import java.util.stream.Stream;
  * The clusters of a program (the schedule of a fleet's migration) in the order in which they are considered for
  * starting, wave by wave. It also holds how much of each concurrency limit each cluster uses. It is rebuilt whenever
  * the program or the inventory changes.
+ *
+ * <p>A {@code SchedulingSubject} is a cluster with its scheduling properties, and a member is such a cluster with its
+ * wave and position. A slot is one limit for one group of clusters, such as one region, and a share is the amount that
+ * a cluster uses of a slot.
  */
 public final class ProgramRoster {
 

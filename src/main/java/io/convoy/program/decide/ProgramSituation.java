@@ -15,6 +15,7 @@ import java.util.Map;
 public record ProgramSituation(
         List<ClusterProgress> clusterProgress, Map<String, WaveControlState> waves, List<Hold> holds, Instant now) {
 
+    /** Returns the progress of a scheduled cluster, whose {@code place()} is its index in {@code clusterProgress}. */
     public ClusterProgress progressOf(ProgramMember member) {
         return clusterProgress.get(member.place());
     }

@@ -13,7 +13,13 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Assigns the clusters of a fleet to the waves of a program. */
+/**
+ * Assigns the clusters of a fleet to the waves of a program, which is the schedule of the fleet's migration. A wave is
+ * a group of clusters that are started together, and each {@code SchedulingSubject} is one cluster.
+ *
+ * <p>Clusters that a wave lists by name are assigned first. Each remaining cluster goes to the first wave whose
+ * selector matches it, or to none.
+ */
 final class WaveAssigner {
 
     /** A cluster's assignment to a wave, with its zero-based position in that wave. */

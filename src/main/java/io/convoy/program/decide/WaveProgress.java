@@ -8,7 +8,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Summarises the progress of each wave, and determines the wave-level reasons why its clusters may not start yet. */
+/**
+ * Summarises the progress of each wave, and determines the wave-level reasons why its clusters may not start yet.
+ *
+ * <p>A wave is a group of clusters that are started together, and the program is the schedule of all waves. A wave's
+ * pilots are the clusters that migrate first. A soak is the observation period after a cluster or wave has ended.
+ */
 final class WaveProgress {
 
     private final ProgramSituation situation;
@@ -23,7 +28,9 @@ final class WaveProgress {
         int unfinished;
         int failed;
         int unfinishedPilots;
+        /** When the last of the finished clusters ended, or {@code Instant.MIN} if none has. */
         Instant lastEnd = Instant.MIN;
+        /** When the observation period of the last finished pilot ends, or {@code Instant.MIN} if none has finished. */
         Instant pilotsSoakEnd = Instant.MIN;
     }
 

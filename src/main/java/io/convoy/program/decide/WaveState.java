@@ -1,6 +1,9 @@
 package io.convoy.program.decide;
 
-/** The life cycle state of a wave. Clusters can start only in a started wave. */
+/**
+ * The life cycle state of a wave, which is a group of clusters whose migrations are started and tracked together.
+ * Clusters can start only in a started wave.
+ */
 public enum WaveState {
     PLANNED,
     STARTED,

@@ -37,7 +37,9 @@ final class CalendarEvent {
     private final DateStart start;
     private final CalendarTimeResolver timeResolver;
     private final CalendarTimeResolver.LocalTimeConverter converter;
+    /** The occurrences that another event with a {@code RECURRENCE-ID} moves or cancels. */
     private final ExcludedOccurrences overridden;
+    /** The occurrences that this event's {@code EXDATE} properties remove. */
     private final ExcludedOccurrences excluded;
 
     private CalendarEvent(
@@ -98,6 +100,10 @@ final class CalendarEvent {
                 && !overridden.contains(startTime.toLocalDate(), instant);
     }
 
+    /**
+     * Adds the start times that the rule produces. Local times are passed to the library as if they were UTC, so the
+     * rule's {@code UNTIL} is removed and applied here instead, in the event's real zone.
+     */
     private void addRecurrences(Recurrence rule, Instant until, Set<LocalDateTime> startTimes) {
         ICalDate ruleEnd = rule.getUntil();
         Recurrence unboundedRule =

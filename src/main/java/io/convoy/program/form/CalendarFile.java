@@ -49,6 +49,7 @@ public final class CalendarFile {
     /**
      * One occurrence of an event.
      *
+     * @param busy false if the event is marked as free time
      * @param days the first and last day, for an all-day event
      */
     private record Occurrence(String summary, boolean busy, Span span, Optional<DayRange> days) {}

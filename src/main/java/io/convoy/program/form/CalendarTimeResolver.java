@@ -33,7 +33,7 @@ final class CalendarTimeResolver {
         Instant toInstant(LocalDateTime local);
     }
 
-    /** Returns the date and time exactly as written, without a zone. */
+    /** Returns the date and time exactly as written, without a zone. A leap second (60) becomes second 59. */
     static LocalDateTime toLocalDateTime(ICalDate date) {
         DateTimeComponents parts = date.getRawComponents();
         return parts == null

@@ -49,12 +49,16 @@ public final class ProgramSerializer {
     /** Treats a section without entries as an empty collection, but rejects a null entry. */
     private static final JsonSetter.Value ABSENT_IS_EMPTY = JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.FAIL);
 
+    /**
+     * Matches the {@code kind: Inventory} header of a fleet inventory file, which an operator may submit by mistake.
+     */
     private static final Pattern INVENTORY = Pattern.compile("(?m)^[\\s{]*\"?kind\"?\\s*:\\s*\"?Inventory\\b");
 
     /** Matches text that may be a YAML anchor, an alias or the start of another document. */
     private static final Pattern REFERENCE = Pattern.compile("(?m)[:\\s,\\[{-][&*]\\w|^---\\s");
 
     private static final int MAX_DEPTH = 30;
+    /** The maximum length of a document in characters, about three million. */
     private static final int MAX_LENGTH = 3 << 20;
 
     static final ObjectMapper JSON = configure(JsonMapper.builder()).build();
@@ -103,7 +107,8 @@ public final class ProgramSerializer {
 
     /**
      * Rejects aliases and multiple documents, because Jackson would read an alias as plain text and ignore a second
-     * document.
+     * document. The check reuses the inventory's parser, so its advice about a {@code defaults} section, which programs
+     * lack, is removed from the messages.
      */
     private static void rejectYamlReferences(String text) {
         if (!REFERENCE.matcher(text).find()) {

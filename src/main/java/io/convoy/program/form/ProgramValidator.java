@@ -22,6 +22,10 @@ import java.util.Set;
 /**
  * Validates the limits, selectors, waves and windows of a parsed program (the schedule of a fleet's migration),
  * regardless of how it was submitted.
+ *
+ * <p>Each problem carries the JSON pointer of its element in the program file. In that file, {@code pace} holds the
+ * figures for estimating durations, {@code pilots} is the number of clusters that migrate first in a wave, a soak is
+ * the observation period after a migration, and {@code pastReturn} limits the clusters past their point of no return.
  */
 final class ProgramValidator {
 

@@ -16,6 +16,7 @@ import java.util.Optional;
  */
 public record Dependency(Selector clusters, Selector after, Optional<Dimension> sharing) {
 
+    /** Returns whether this rule makes the cluster {@code dependent} wait for the cluster {@code prerequisite}. */
     public boolean requiresWaiting(SchedulingSubject dependent, SchedulingSubject prerequisite) {
         return !dependent.name().equals(prerequisite.name())
                 && clusters.matches(dependent)

@@ -28,6 +28,10 @@ public record ProgramMember(
         shares = List.copyOf(shares);
     }
 
+    /**
+     * Returns whether this is one of the wave's first clusters, which must migrate before the rest of the wave may
+     * start.
+     */
     public boolean isPilot() {
         return placeInWave < wave.pilotCount();
     }

@@ -8,7 +8,13 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One condition of a {@link Selector} of clusters, such as {@code kind=kafka} or {@code nodes<=12}. */
+/**
+ * One condition of a {@link Selector} of clusters, such as {@code kind=kafka} or {@code nodes<=12}.
+ *
+ * @param field {@code name}, {@code nodes} (a count), {@code data} (a size) or the name of a cluster property such as
+ *     {@code region}
+ * @param values the alternatives, of which one must match; for {@code !=} on a text field, none may
+ */
 public record Condition(String field, Comparison comparison, List<String> values) {
 
     private static final String QUOTED_LABEL = "label:\"[^\"]*+(?:\"\"[^\"]*+)*+\"";

@@ -9,6 +9,10 @@ import java.util.regex.Pattern;
  * A property by which limits group clusters, such as {@code region}, {@code team}, {@code label:app} or {@code
  * label:"cost center"}.
  *
+ * <p>{@code fleet} puts all clusters into one group, {@code kind} is Cassandra or Kafka, and a {@code zone} is written
+ * as {@code provider/region/rack}. {@code zookeeper} groups the Kafka clusters that share an ensemble, and {@code link}
+ * groups the clusters that migrate between the same two regions.
+ *
  * @param word the dimension's name, with a label's name unquoted
  */
 public record Dimension(@JsonValue String word) {

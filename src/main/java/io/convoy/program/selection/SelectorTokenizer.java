@@ -12,6 +12,7 @@ final class SelectorTokenizer {
 
     private static final String LABEL = "label:";
     private static final String QUOTE = "\"";
+    /** The characters after which a value may start, and so a quote may open. */
     private static final String BEFORE_VALUES = "=<>,";
 
     private SelectorTokenizer() {}

@@ -25,10 +25,13 @@ import java.util.Optional;
 final class CronOpenings {
 
     private static final CronParser UNIX = new CronParser(CronDefinitionBuilder.instanceDefinitionFor(CronType.UNIX));
+    /** An arbitrary day, for computations that do not depend on the date. */
     private static final LocalDate ANY_DAY = LocalDate.EPOCH;
 
     private final ExecutionTime schedule;
+    /** Fires at midnight on each date that the cron expression matches. */
     private final ExecutionTime daySchedule;
+    /** Fires at the cron expression's times of day, on every date. */
     private final ExecutionTime timeOfDaySchedule;
     private final List<MergedOpening> dailyOpenings;
     private final Duration length;

@@ -63,6 +63,10 @@ final class ConfiguredPrograms {
                         missingProgram(name, name.equals(DEFAULT_PROGRAM_NAME) ? PREFIX + "command" : key + "command"));
     }
 
+    /**
+     * Returns the server's environment without Convoy's secrets. A variable counts as one if a server setting refers to
+     * it, or if an inventory may use it as a secret.
+     */
     private ProgramEnvironment inheritedEnvironment() {
         Set<String> references = Expressions.withoutExpansion(() -> StreamSupport.stream(
                         config.getPropertyNames().spliterator(), false)

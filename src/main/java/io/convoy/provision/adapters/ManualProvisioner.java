@@ -20,6 +20,10 @@ import java.util.stream.Collectors;
  *
  * <p>A closed port shows only that a node is not serving. The node may still have its data, so this provisioner never
  * reports it as deleted.
+ *
+ * <p>A {@code NodeOrder} describes one node. Its configuration files are written by the CLI command {@code convoy
+ * orders}. The boolean of each {@code ActionRequired} says whether the operator must confirm the result, which is
+ * needed only for a deletion.
  */
 final class ManualProvisioner implements Provisioner {
 

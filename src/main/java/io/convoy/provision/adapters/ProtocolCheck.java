@@ -28,6 +28,9 @@ import org.eclipse.microprofile.config.Config;
 /**
  * Tests whether an external provisioning program follows the protocol in {@code docs/provisioning.md}, and reports one
  * line for each rule tested. It stops at the first broken rule.
+ *
+ * <p>The program is called with a verb and an order, which is the JSON description of one node. {@code look} queries
+ * the node's state, {@code provide} creates or starts it, {@code stop} stops it and {@code retire} deletes it.
  */
 public final class ProtocolCheck {
 

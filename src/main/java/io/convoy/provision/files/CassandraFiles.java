@@ -15,6 +15,9 @@ import java.util.regex.Pattern;
  * <p>A key that the node's planned settings lack keeps Cassandra's built-in default, which for directories is below
  * {@code cassandra.storagedir}. This class adds only the node's own address and, if an earlier Convoy release created
  * the plan, the settings from {@link EarlierOrders}.
+ *
+ * <p>The {@code NodeOrder} describes the node. Its settings are a flat map in which dots separate the levels of nested
+ * YAML keys.
  */
 final class CassandraFiles {
 
@@ -22,7 +25,9 @@ final class CassandraFiles {
     private static final String PARAMETERS = "parameters";
     private static final String CLASS_NAME = "class_name";
     private static final String INDENT = "  ";
+    /** Matches a key or value that can be written in YAML without quotes. */
     private static final Pattern PLAIN = Pattern.compile("(?!(?i)null$)-?[A-Za-z0-9][A-Za-z0-9._/+-]*");
+    /** Matches a value that is already an inline YAML mapping or list. */
     private static final Pattern FLOW_COLLECTION = Pattern.compile("\\{\\P{Cntrl}*}|\\[\\P{Cntrl}*]");
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}\\u2028\\u2029]");
 

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
  *
  * <p>Only the rendered configuration files get these values. The settings map that the tool also receives stays as it
  * was approved, so a tool that applies the map to its own template keeps its own listeners and authenticator.
+ *
+ * <p>An order ({@code NodeOrder}) is the description of one node, with its settings, that this tool receives.
  */
 final class EarlierOrders {
     /**

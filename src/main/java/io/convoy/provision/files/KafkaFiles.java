@@ -5,13 +5,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Renders the files of a Kafka broker, a controller or a MirrorMaker worker. */
+/**
+ * Renders the configuration files of a Kafka broker, a controller or a MirrorMaker worker from the node's description
+ * ({@code NodeOrder}). {@code EarlierOrders} first adds the settings that plans from earlier Convoy releases lack.
+ */
 final class KafkaFiles {
 
     /** The default log directory. Kafka's own default is below {@code /tmp}, which many systems empty at every boot. */
     private static final String DEFAULT_LOG_DIRECTORY = "/var/lib/kafka/data";
 
     private static final String CLUSTER_ID = "cluster.id";
+    /**
+     * A key that, like {@code cluster.id}, becomes an argument of {@code kafka-storage.sh format} and is left out of
+     * {@code server.properties}.
+     */
     private static final String INITIAL_CONTROLLERS = "initial.controllers";
 
     private KafkaFiles() {}

@@ -4,7 +4,10 @@ import io.convoy.provision.NodeOrder;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Renders {@code zoo.cfg} and the {@code myid} file, which belongs in the data directory. */
+/**
+ * Renders {@code zoo.cfg} and the {@code myid} file, which belongs in the data directory, from a ZooKeeper node's
+ * description (its order).
+ */
 final class ZooKeeperFiles {
 
     /**

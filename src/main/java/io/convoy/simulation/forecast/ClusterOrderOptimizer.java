@@ -23,10 +23,15 @@ import java.util.stream.Collectors;
  * step takes its expected time. It simulates the order that each {@link PriorityRule} produces, and then tries to
  * improve the best order by moving late-finishing clusters forward. The result never ends later than the original
  * order, and each wave's pilots (its trial clusters) stay first. The search is deterministic.
+ *
+ * <p>The program is the migration schedule, and its roster lists the clusters (members) in starting order. A member's
+ * {@code place()} is its index in that list.
  */
 public final class ClusterOrderOptimizer {
 
+    /** The number of attempts to improve the best order by moving one cluster forward. */
     private static final int RANDOM_TRIES = 24;
+    /** The number of last-finishing clusters from which each attempt picks one at random. */
     private static final int LATE_CLUSTER_COUNT = 12;
 
     private final Program program;
@@ -101,6 +106,9 @@ public final class ClusterOrderOptimizer {
         }
     }
 
+    /**
+     * Simulates a schedule with expected durations and no failures, so the fixed seed has no effect on the end times.
+     */
     private SimulationResult simulate(Program candidate) {
         return Simulator.simulate(
                 Scenario.fromStart(ProgramRoster.of(candidate, fleet), start, RandomnessModel.DETERMINISTIC), 1);

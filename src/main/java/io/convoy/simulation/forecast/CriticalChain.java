@@ -92,6 +92,10 @@ final class CriticalChain {
                 .findFirst();
     }
 
+    /**
+     * Returns whether a cluster that ended at {@code end} stops delaying others exactly at {@code at}: either
+     * immediately, or after the observation period (soak) of the cluster or of its wave.
+     */
     private static boolean releasesAt(ProgramMember member, Instant end, Instant at) {
         Duration clusterSoak = member.wave().clusterSoakDuration();
         Duration waveSoak = member.wave().soak().orElse(Duration.ZERO);

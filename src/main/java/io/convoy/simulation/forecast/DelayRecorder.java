@@ -16,7 +16,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Records what delayed each cluster's start in a simulation, and when each cluster was at which step. */
+/**
+ * Records what delayed each cluster's start in a simulation, and when each cluster was at which step.
+ *
+ * <p>A segment is a period in which a run had one activity: a step's name, {@code back} during a rollback, {@code
+ * attention} after a failure, or an empty string while it waits.
+ */
 final class DelayRecorder implements SimulationListener {
 
     /** A reason that kept a cluster from starting, from the given instant on. */
@@ -76,6 +81,10 @@ final class DelayRecorder implements SimulationListener {
         return previous.getClass().equals(next.getClass());
     }
 
+    /**
+     * Ends the run's current segment and starts the next. {@code step.gave-up} means that the step failed, and the
+     * suffix {@code .last} marks the run's final step, after which no segment follows.
+     */
     @Override
     public void onRunAction(Instant at, SimulatedRun run, String action, Actor actor) {
         closeSegment(run.member, at);

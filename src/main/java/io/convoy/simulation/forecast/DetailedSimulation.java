@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  * @param auditActions the entries that the server would have written to its audit log
  * @param criticalChain the sequence of clusters that waited for each other and so determined the end
  * @param unfinishedReasons what permanently blocks each cluster that never finished
+ * @param segments the successive activities of each cluster's runs
  */
 public record DetailedSimulation(
         SimulationResult result,

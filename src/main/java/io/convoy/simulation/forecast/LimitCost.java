@@ -19,8 +19,13 @@ import java.util.function.Function;
  */
 public record LimitCost(String what, Duration sooner) {
 
+    /**
+     * A number of concurrent clusters that no fleet reaches. It replaces a removed limit, because a schedule without
+     * any limit migrates one cluster at a time.
+     */
     private static final int NO_LIMIT = 1_000_000;
 
+    /** The migration schedule (program) with the named rule removed. */
     private record RelaxedProgram(String ruleName, Program program) {}
 
     /**
@@ -73,6 +78,7 @@ public record LimitCost(String what, Duration sooner) {
         return program.withWaves(program.waves().stream().map(transform).toList());
     }
 
+    /** Returns the wave without the observation periods (soaks) after the wave and after each of its clusters. */
     private static Wave withoutSoak(Wave wave) {
         return new Wave(
                 wave.name(),
@@ -87,6 +93,10 @@ public record LimitCost(String what, Duration sooner) {
                 wave.failures());
     }
 
+    /**
+     * Returns a wave that waits neither for earlier waves nor for its own pilot clusters, which otherwise migrate
+     * first.
+     */
     private static Wave withoutOrdering(Wave wave) {
         return new Wave(
                 wave.name(),

@@ -19,6 +19,10 @@ import java.util.Map;
  */
 record PriorityRule(double shareExponent, double demandExponent, double windowFactor) {
 
+    /**
+     * Returns the 15 parameter combinations that the optimiser tries. A window factor of 1 ignores time restrictions,
+     * and 1000 in effect puts all restricted clusters first.
+     */
     static List<PriorityRule> all() {
         List<PriorityRule> rules = new ArrayList<>();
         for (double windowFactor : new double[] {1, 3, 1000}) {

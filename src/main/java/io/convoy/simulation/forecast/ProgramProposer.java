@@ -111,6 +111,10 @@ public final class ProgramProposer {
         return parts;
     }
 
+    /**
+     * Proposes to migrate 5 % of the fleet at once, but between 1 and 10 clusters. Of these, at most half (but at least
+     * one) may be in one region, one on a ZooKeeper ensemble and two in one team.
+     */
     private static Limits proposeLimits(int clusterCount) {
         int maxConcurrent = Math.max(1, Math.min(10, clusterCount / 20));
         return new Limits(
@@ -141,6 +145,13 @@ public final class ProgramProposer {
                 .toList();
     }
 
+    /**
+     * Creates the wave with the given index, which waits for the previous wave. Every migrated cluster is observed for
+     * one day.
+     *
+     * <p>The trial wave ({@code pilots}) tolerates no failure and is followed by a wait of seven days. Each later wave
+     * migrates one cluster before the rest, tolerates two failures and is followed by a wait of two days.
+     */
     private static Wave createWave(int index, List<List<SchedulingSubject>> waves) {
         boolean isPilotWave = index == 0;
         List<ClusterName> clusters =

@@ -27,6 +27,10 @@ import java.util.TreeMap;
 /**
  * Records the audit entries that the real server would have written during a simulation, so that the same audit log
  * checker can verify real and simulated migrations.
+ *
+ * <p>The action names and detail keys must therefore match the server's. Durations are in seconds: {@code soak} is the
+ * observation period after a migration, and {@code longest} is a step's 90th-percentile duration. {@code passesReturn}
+ * marks the step that passes the point of no return.
  */
 final class SimulatedAuditLog implements SimulationListener {
 

@@ -32,7 +32,8 @@ public record DurationCalibration(double median, double p90, double atomicStepP9
     }
 
     /**
-     * Estimates the calibration from finished steps.
+     * Estimates the calibration from finished steps. The median is the geometric mean of the ratios, and the P90
+     * reflects the standard error of that mean.
      *
      * @param ratios each step's actual duration divided by its expected duration
      * @param atomicRatios the ratios of the uninterruptible steps among them
@@ -51,6 +52,10 @@ public record DurationCalibration(double median, double p90, double atomicStepP9
                 Math.exp(mean), Math.exp(mean + RandomnessModel.Z_SCORE_P90 * standardError), p90Ratio(atomicRatios));
     }
 
+    /**
+     * Returns the 90th percentile by the nearest-rank method, but at least 1. With too few samples it returns the
+     * default.
+     */
     private static double p90Ratio(List<Double> ratios) {
         if (ratios.size() < MIN_SAMPLES_FOR_P90) {
             return DEFAULT_ATOMIC_STEP_P90;

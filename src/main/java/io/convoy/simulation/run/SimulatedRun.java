@@ -4,7 +4,10 @@ import io.convoy.execution.run.RunState;
 import io.convoy.program.model.ProgramMember;
 import java.util.UUID;
 
-/** The mutable state of one run in a simulation. */
+/**
+ * The mutable state of one run in a simulation. A run is one execution of a cluster's migration steps, forwards or as a
+ * rollback.
+ */
 public final class SimulatedRun {
 
     /** The execution state of the run's current step. */
@@ -15,6 +18,7 @@ public final class SimulatedRun {
         FAILED
     }
 
+    /** The cluster that the run migrates. */
     public final ProgramMember member;
     final StepSchedule schedule;
     final int runNumber;
@@ -81,6 +85,7 @@ public final class SimulatedRun {
         return activeState().direction() == RunState.Direction.BACK;
     }
 
+    /** Returns whether no attempt at any step of this run has begun in the simulation yet. */
     boolean isFirstStep() {
         return !started;
     }

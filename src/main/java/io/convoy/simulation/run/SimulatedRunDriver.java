@@ -17,7 +17,16 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Advances simulated runs from step to step, as far as {@link StepAdmission} allows. */
+/**
+ * Advances simulated runs from step to step, as far as {@link StepAdmission} allows.
+ *
+ * <p>A run is withheld while a pause, a closed maintenance window or a concurrency limit keeps it from continuing. It
+ * is driven ({@code isDriven()}) if it continues without an operator's command. {@code member.place()} is the cluster's
+ * index in the schedule.
+ *
+ * <p>Each random draw is keyed by an {@code occurrence} number. The factors 1000 and 100 pack the run number, step
+ * index and attempt into that key, so that a repeated attempt gets a new draw.
+ */
 public final class SimulatedRunDriver {
 
     public static final Actor SIMULATED_OPERATOR = new Actor("simulated-operator");
@@ -137,6 +146,10 @@ public final class SimulatedRunDriver {
         scheduleStepEnd(run);
     }
 
+    /**
+     * Draws the current attempt's duration and result, and schedules its end. Run number 0 means that the run started
+     * before the simulation, so the time already spent in its current step is deducted.
+     */
     private void scheduleStepEnd(SimulatedRun run) {
         SimulatedStep simulatedStep = run.currentStep();
         if (run.isRollingBack()) {

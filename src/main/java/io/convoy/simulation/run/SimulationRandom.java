@@ -11,12 +11,21 @@ import java.util.UUID;
  */
 final class SimulationRandom {
 
+    /**
+     * The base of the stream numbers for operators' decisions. It lies far above the step indexes, which number the
+     * streams for step durations.
+     */
     private static final int REACTION_STREAM = 1_000_000;
+    /** The stream number from which run ids are drawn. */
     private static final int RUN_ID_STREAM = 2_000_000;
     private static final int MAX_REDRAWS = 64;
 
     private final long seed;
     private final RandomnessModel randomness;
+    /**
+     * The log-normal factor by which all expected durations are scaled in this simulation. It is drawn once, with the
+     * index -1, which belongs to no cluster.
+     */
     private final double durationFactor;
 
     SimulationRandom(long seed, RandomnessModel randomness) {
@@ -43,6 +52,7 @@ final class SimulationRandom {
 
     /**
      * Draws a step's total duration from a log-normal distribution, conditional on it being at least the elapsed time.
+     * If {@code MAX_REDRAWS} draws are all too short, the result is 110 % of the elapsed time.
      */
     private long drawDurationSeconds(SimulatedStep simulatedStep, Duration elapsed, SplittableRandom random) {
         double median = simulatedStep.expected().toSeconds() * durationFactor;
@@ -85,6 +95,7 @@ final class SimulationRandom {
         return drawDelaySeconds(randomness.failureModel().retryDelay(), memberIndex, occurrence);
     }
 
+    /** Draws a delay of at least one second from a log-normal distribution with the given median and a sigma of 0.7. */
     private long drawDelaySeconds(Duration median, int memberIndex, int occurrence) {
         double factor = randomness.variesDurations()
                 ? Math.exp(0.7
@@ -99,6 +110,13 @@ final class SimulationRandom {
         return new UUID(random.nextLong(), random.nextLong());
     }
 
+    /**
+     * Creates the generator for one draw by mixing its key into the seed with the SplitMix64 constants.
+     *
+     * @param memberIndex the cluster's index in the schedule
+     * @param stream the purpose of the draw
+     * @param occurrence distinguishes repeated draws for the same cluster and purpose
+     */
     private SplittableRandom randomFor(int memberIndex, int stream, int occurrence) {
         long mixed = seed;
         mixed = (mixed ^ memberIndex) * 0x9E3779B97F4A7C15L;

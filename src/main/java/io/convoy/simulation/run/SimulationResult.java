@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of one simulation.
+ * The result of one simulation of a fleet's migration.
  *
+ * @param roster the scheduled clusters (members) in order; a member's {@code place()} is its index
+ * @param start when the simulation began
  * @param starts when each cluster's first run started, indexed like {@code roster.members()}; {@link Instant#MAX} if it
  *     never did
  * @param ends when each cluster's last run ended, in the same form

@@ -43,6 +43,9 @@ public final class Simulator {
     private static final int MAX_RUNS_PER_CLUSTER = 3;
 
     private final Scenario scenario;
+    /**
+     * The scheduled clusters (members) in order. A member's {@code place()} is its index here and in the arrays below.
+     */
     private final ProgramRoster roster;
     private final SimulationRandom simulationRandom;
     private final SimulationListener listener;
@@ -56,8 +59,16 @@ public final class Simulator {
 
     private final int[] runCounts;
     private final Instant[] starts;
+    /**
+     * The next epoch second at which a waiting cluster's reason to wait expires, so that the simulator must check again
+     * which clusters may start.
+     */
     private long nextAdmissionSecond = EventQueue.NEVER;
     private long lastEventSecond;
+    /**
+     * The number of times that waves were paused for failures. It keys the random reaction time, together with the
+     * index -1, which belongs to no cluster.
+     */
     private int pauseCount;
 
     private Simulator(Scenario scenario, long seed, SimulationListener listener) {

@@ -14,7 +14,9 @@ import java.util.List;
  */
 public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration elapsed) {
 
+    /** The assumed 90th percentile of a step's duration, as a multiple of its median. */
     private static final double DEFAULT_P90_FACTOR = 1.6;
+    /** The same multiple for the preflight check, which is assumed to vary less. */
     private static final double LOW_P90_FACTOR = 1.2;
     /**
      * The upper bound on the expected duration of a default step that cannot be interrupted, so that it fits into a
@@ -63,6 +65,11 @@ public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration
         return of(defaultSteps("join-brokers", "move-partitions", "move-controllers", subject, durationModel));
     }
 
+    /**
+     * Splits a cluster's estimated duration into typical steps. The preparation time goes to the preflight check (5 %),
+     * joining (30 %) and provisioning (the rest). The completion time goes to the cutover (15 %), retirement (40 %) and
+     * verification (the rest). Joining and the cutover are atomic, that is, uninterruptible, and are therefore capped.
+     */
     private static List<SimulatedStep> defaultSteps(
             String joinStep,
             String copyStep,

@@ -33,10 +33,14 @@ record CalendarDay(LocalDate date, List<CalendarLine> lines) {
             return entry.kind().label();
         }
 
+        /**
+         * Returns the entry's description, preceded by the selector of the clusters to which it applies, if it has one.
+         */
         public String detail() {
             return entry.select().map(select -> "For " + select + ". ").orElse("") + entry.detail();
         }
 
+        /** Returns whether the entry concerns a single cluster. */
         public boolean isOfCluster() {
             return entry.cluster().isPresent();
         }

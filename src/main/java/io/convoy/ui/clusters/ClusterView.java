@@ -23,10 +23,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param datacenters the datacenters in the inventory, which are shown until the live nodes have been probed
  * @param why the explanation of why the cluster is or is not migrating
+ * @param status the last known state of the nodes
  * @param permits the time-limited permissions that client jobs currently hold to change the schema
  * @param operatorFreeze an operator's ban on schema changes, if any
  * @param plans the plan revisions, newest first
  * @param approval the active approval of a plan, if any
+ * @param history the recent changes that inventory imports made to the cluster
  */
 record ClusterView(
         ClusterSummary cluster,
@@ -60,6 +62,7 @@ record ClusterView(
         return operatorFreeze.orElse(null);
     }
 
+    /** Returns whether an operator can ban schema changes on this cluster, which is possible only for Cassandra. */
     public boolean canBeFrozen() {
         return cluster.kind().equals(ClusterKind.CASSANDRA.word());
     }
@@ -72,6 +75,7 @@ record ClusterView(
         return why.expectedStart().orElse(null);
     }
 
+    /** Returns when the nodes' status was last read, or null if it has not been. */
     public @Nullable Instant seenAt() {
         return status.asOf().orElse(null);
     }

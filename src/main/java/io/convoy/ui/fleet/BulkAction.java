@@ -3,7 +3,13 @@ package io.convoy.ui.fleet;
 import io.convoy.identity.roles.Permission;
 import java.util.Locale;
 
-/** An action that the console can apply to several clusters at once. API clients apply it to one cluster at a time. */
+/**
+ * An action that the console can apply to several clusters at once. API clients apply it to one cluster at a time.
+ *
+ * <p>{@code PLAN} creates migration plans. {@code HOLD} pauses the clusters' migrations, and {@code RELEASE} lifts that
+ * pause. {@code SKIP} excludes the clusters from the fleet's migration. {@code WAVE} assigns them to a wave, which is a
+ * group of clusters that are started together.
+ */
 enum BulkAction {
     PLAN("Make plans", Permission.PLAN_MAKE, false, "Make plans for %s", "Made plans for %s"),
     HOLD("Hold", Permission.MOVE_STOP, true, "Hold %s", "Held %s"),

@@ -32,6 +32,11 @@ class BulkActionExecutor {
         this.bulkPlanner = bulkPlanner;
     }
 
+    /**
+     * Applies the chosen action ({@code preview.order()}) to the eligible clusters. A hold pauses a cluster's migration
+     * and is set without an expiry. A move to another wave is one update for all clusters, so its empty per-cluster
+     * action only records each success.
+     */
     BulkResult execute(BulkPreview preview, String reason, Actor actor) {
         List<ClusterName> clusters = preview.eligibleClusters();
         return switch (preview.order().action()) {

@@ -27,6 +27,10 @@ class BulkPlanner {
     private static final int TIMEOUT_SECONDS = 20;
 
     private final PlanService plans;
+    /**
+     * The background workers, keyed by number. Tasks with the same key run one after another, so concurrent requests
+     * share the same {@code CONCURRENCY} workers.
+     */
     private final KeyedTasks<Integer> workers;
 
     BulkPlanner(PlanService plans, KeyedTasksFactory tasksFactory) {

@@ -13,7 +13,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The effect that a bulk action would have on each selected cluster. */
+/**
+ * The effect that a bulk action would have on each selected cluster.
+ *
+ * @param order the action that the user chose, with its argument
+ * @param verdicts for each cluster, whether the action applies to it ({@code possible()}) and a description of the
+ *     effect or of the reason for exclusion ({@code words()})
+ */
 record BulkPreview(BulkOrder order, Map<ClusterName, Verdict> verdicts) {
 
     /**

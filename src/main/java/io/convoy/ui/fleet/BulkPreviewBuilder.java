@@ -20,7 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Determines what a bulk action would do to each selected cluster. */
+/**
+ * Determines what a bulk action would do to each selected cluster.
+ *
+ * <p>The {@code BulkOrder} is the action that the user chose. A {@code Verdict} is its predicted effect on one cluster,
+ * or the reason why that cluster is excluded.
+ */
 @Singleton
 class BulkPreviewBuilder {
 
@@ -57,6 +62,10 @@ class BulkPreviewBuilder {
         return order.action() == BulkAction.WAVE ? applyProgramChecks(preview) : preview;
     }
 
+    /**
+     * Returns the state of the wave to which the clusters are to move. Other actions get {@code PLANNED} as an unused
+     * placeholder.
+     */
     private static WaveState targetWaveState(BulkOrder order, List<WaveReport> waves) {
         if (order.action() != BulkAction.WAVE) {
             return WaveState.PLANNED;
@@ -74,6 +83,7 @@ class BulkPreviewBuilder {
                 : Optional.of(Verdict.excluded("You have no role that allows " + permission + " for it"));
     }
 
+    /** Excludes the clusters whose move to the wave would make the fleet's migration schedule (the program) invalid. */
     private BulkPreview applyProgramChecks(BulkPreview preview) {
         Map<ClusterName, Verdict> verdicts = new LinkedHashMap<>(preview.verdicts());
         waveReassigner

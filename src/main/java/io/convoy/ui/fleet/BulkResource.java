@@ -117,6 +117,10 @@ class BulkResource {
         return executeIfUnchanged(new BulkOrder(BulkAction.WAVE, wave == null ? "" : wave), filter, form);
     }
 
+    /**
+     * Executes the chosen action ({@code order}) only if its predicted effects still match the preview that the user
+     * saw, whose fingerprint the form sends as {@code seen}. Otherwise it responds with status 412 and a new preview.
+     */
     private Response executeIfUnchanged(BulkOrder order, ClusterFilter filter, BulkForm form) {
         String reason = form.requireValidReason(order.action());
         BulkPreview preview = previewBuilder.buildPreview(order, form.resolveSelectedClusters(fleet, filter));

@@ -6,6 +6,11 @@ import io.convoy.program.decide.WaveState;
 /**
  * Predicts what a bulk action would do to a cluster.
  *
+ * <p>The resulting {@code Verdict} describes the effect, or why the cluster is excluded. A hold is a pause of a
+ * cluster's migration, and a wave is a group of clusters that are started together. In the messages, "move" means
+ * migrate.
+ *
+ * @param order the action that the user chose, with its argument
  * @param state the state of the target wave, if the action moves clusters to a wave
  */
 record BulkVerdictPredictor(BulkOrder order, WaveState state) {

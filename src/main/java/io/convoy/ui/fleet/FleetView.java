@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  *
  * @param found the clusters that match the filter, in display order
  * @param fleet all clusters that the user may see
+ * @param address the URL of the current page, from which the links are derived
+ * @param grouping the attribute by which clusters are grouped, if any
  * @param number the one-based page number
  */
 record FleetView(
@@ -49,6 +51,7 @@ record FleetView(
                 .toList();
     }
 
+    /** Returns the filters to offer, which are those that have several values or are in use. */
     public List<FacetFilter> choices() {
         return Arrays.stream(Facet.values())
                 .map(facet -> new FacetFilter(facet, facet.values(fleet, address.value(facet.parameter()))))
@@ -107,10 +110,12 @@ record FleetView(
         return new ListLink(title, sortKey, url, order, isNumber);
     }
 
+    /** Returns the one-based position of this page's first cluster among all matches, or 0 if there are none. */
     public int first() {
         return found.isEmpty() ? 0 : (number - 1) * ROWS_PER_PAGE + 1;
     }
 
+    /** Returns the one-based position of this page's last cluster among all matches. */
     public int last() {
         return Math.min(found.size(), number * ROWS_PER_PAGE);
     }

@@ -28,6 +28,10 @@ public enum Section {
         this.permission = permission;
     }
 
+    /**
+     * Returns the section's label in the navigation. {@code Program} is the fleet's migration schedule, and {@code
+     * Evidence} lists the reports on what was checked during migrations.
+     */
     public String title() {
         return title;
     }

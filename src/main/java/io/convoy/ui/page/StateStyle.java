@@ -3,11 +3,12 @@ package io.convoy.ui.page;
 import java.util.Map;
 
 /**
- * The icon, colour and label of a state. All three are used, so that the state is accessible without colour vision or
- * with a screen reader.
+ * The icon, colour and label with which the web console shows the state of a run, step or node. All three are used, so
+ * that the state is accessible without colour vision or with a screen reader.
  *
  * @param icon the symbol's id in {@code icons.svg}
- * @param colour {@code good}, {@code moving}, {@code warn}, {@code bad} or {@code quiet}
+ * @param colour the name of a colour in the style sheet: {@code good}, {@code moving} (in progress), {@code warn},
+ *     {@code bad} or {@code quiet} (neutral)
  * @param word the label
  */
 public record StateStyle(String icon, String colour, String word) {

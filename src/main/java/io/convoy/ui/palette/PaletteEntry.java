@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 /**
  * An entry of the command palette. The entry for an action only links to the action's button, so the palette itself
  * changes nothing.
+ *
+ * @param kind the category that is shown with the entry, such as {@code page}, {@code cluster} or {@code action}
+ * @param address the URL that the entry opens
  */
 record PaletteEntry(String title, String kind, String address) {
 

@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One step on the review page.
+ * One step of a migration plan on the review page.
  *
+ * @param text the step with its descriptions for reviewers
  * @param approved whether the step is unchanged from the approved revision
  */
 record PlanStepRow(StepText text, boolean approved, List<PlanComment> comments) {
@@ -22,14 +23,17 @@ record PlanStepRow(StepText text, boolean approved, List<PlanComment> comments) 
         return text.planned().title();
     }
 
+    /** Returns HTML that describes the state of the cluster after the step. */
     public RawString result() {
         return toHtml(text.result());
     }
 
+    /** Returns HTML that explains what would go wrong without the step, or in another order. */
     public RawString why() {
         return toHtml(text.planned().why());
     }
 
+    /** Returns the equivalent manual command, or an empty string if there is none. */
     public String command() {
         return text.command().orElse("");
     }

@@ -40,7 +40,13 @@ final class ReviewView {
      */
     record SimilarSteps(List<PlanStepRow> detailed, List<PlanStepRow> summarised) {}
 
-    /** A step that differs from the approved revision. */
+    /**
+     * A step that differs from the approved revision.
+     *
+     * @param kind {@code added}, {@code removed} or {@code changed}
+     * @param what the step's id and title
+     * @param fields one line per changed field, with its old and new value
+     */
     record StepChange(String kind, String what, List<String> fields) {}
 
     public String cluster() {
@@ -63,14 +69,17 @@ final class ReviewView {
         return PlanStepRow.toHtml(plan().summary());
     }
 
+    /** Returns who created this revision. */
     public String by() {
         return review.revision().createdBy().name();
     }
 
+    /** Returns when this revision was created. */
     public java.time.Instant at() {
         return review.revision().createdAt();
     }
 
+    /** Returns the expected duration of the whole plan. */
     public Duration expected() {
         return plan().expected();
     }
@@ -99,6 +108,7 @@ final class ReviewView {
         return review.approval().orElse(null);
     }
 
+    /** Returns the unresolved comments, which prevent an approval. */
     public List<PlanComment> open() {
         return review.openComments();
     }
@@ -108,6 +118,7 @@ final class ReviewView {
         return review.findCommentsOn(Optional.empty());
     }
 
+    /** Returns the cluster's datacenters before, during and after the migration. */
     public List<TopologyStage> stages() {
         return plan().overview().map(TopologyStage::of).orElse(List.of());
     }
@@ -117,6 +128,7 @@ final class ReviewView {
         return plan().overview().map(Overview::data).orElse(List.of());
     }
 
+    /** Returns the plan's phases, each of which is one chapter of the page. */
     public List<PhaseSection> chapters() {
         return review.document().chapters().stream().map(this::toPhaseSection).toList();
     }

@@ -44,6 +44,10 @@ record LimitRow(LimitUse use, String bars, long fullHours) {
                         .count());
     }
 
+    /**
+     * Returns the SVG path of one hour's vertical bar. Its height is the usage as a fraction of the limit's maximum
+     * ({@code most()}), capped at the full height.
+     */
     private static String barPath(LimitSample sample, Instant now) {
         long x =
                 Duration.between(now.minus(TrendStore.RETENTION), sample.hour()).toHours();

@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Serves the editor for the program (the schedule of the fleet's migration), which previews the effect of a change
  * before it is saved.
+ *
+ * <p>A trial is that preview: a simulation of how the draft would shift the forecast end times.
  */
 @Path("/ui/program/change")
 @Blocking
@@ -92,6 +94,10 @@ class ProgramEditorResource {
             List<ProgramVersions.Version> versions)
             implements TemplateInstance {}
 
+    /**
+     * Shows the stored schedule in the editor. If {@code change} holds assignments such as {@code limits.clusters=12},
+     * separated by semicolons or line breaks, they are applied to the draft and previewed, but not saved.
+     */
     @GET
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(hidden = true)
@@ -196,6 +202,10 @@ class ProgramEditorResource {
         }
     }
 
+    /**
+     * Shows the draft again with the reason for its rejection. The status is 412 if the stored schedule was changed
+     * concurrently, and otherwise 422.
+     */
     private Response renderRejection(Draft draft, Refusal refusal) {
         return Response.status(refusal.kind() == Refusal.Kind.CHANGED ? 412 : 422)
                 .entity(createPage(draft, null, refusal.detail(), refusal.problems()))

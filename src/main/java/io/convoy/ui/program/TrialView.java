@@ -10,7 +10,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The predicted effect of a change to the fleet's migration schedule, prepared for the editor page. */
+/**
+ * The predicted effect of a change to the fleet's migration schedule, prepared for the editor page.
+ *
+ * @param trial the comparison of simulations with and without the change
+ */
 record TrialView(Trial trial) {
 
     private static final int MAX_CLUSTERS_SHOWN = 50;
@@ -33,6 +37,7 @@ record TrialView(Trial trial) {
             return shift.then().likely().orElse(null);
         }
 
+        /** Describes how the end shifts, for example {@code 2 d sooner}. */
         public String later() {
             return shift.later()
                     .map(EndShiftRow::describeShift)
@@ -81,10 +86,12 @@ record TrialView(Trial trial) {
                 .toList();
     }
 
+    /** Returns the number of clusters that would finish sooner. */
     public long sooner() {
         return trial.sooner();
     }
 
+    /** Returns the number of affected clusters that would not finish sooner. */
     public long later() {
         return trial.later();
     }
@@ -93,6 +100,7 @@ record TrialView(Trial trial) {
         return trial.changes().stream().map(DiffLine::new).toList();
     }
 
+    /** Returns the clusters that would never migrate under the proposed schedule, each with the reason. */
     public Map<String, String> never() {
         return trial.never();
     }

@@ -15,7 +15,10 @@ import java.util.List;
  */
 record WaveActionButton(String word, String verb, Permission permission, List<String> consequences) {
 
-    /** Returns the actions that the wave's state allows. */
+    /**
+     * Returns the actions that the wave's state allows. {@code Progress::isAhead} selects the clusters whose migration
+     * has yet to start.
+     */
     static List<WaveActionButton> listAvailable(Timeline.Wave wave) {
         String startEffect = Plurals.format(wave.count(Progress::isAhead), "cluster")
                 + " may start, each as soon as its plan is approved and windows, limits and holds allow it.";

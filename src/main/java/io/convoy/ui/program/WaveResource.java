@@ -25,7 +25,8 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Serves the page of one wave, which shows what its clusters wait for, and handles the buttons that start and stop it.
+ * Serves the page of one wave (a group of clusters that are started together), which shows what its clusters wait for,
+ * and handles the buttons that start and stop it.
  */
 @Path("/ui/waves/{name}")
 @Blocking
@@ -46,6 +47,10 @@ class WaveResource {
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record WavePage(PageView page, WaveTableRow wave, List<WaveActionButton> actions) implements TemplateInstance {}
 
+    /**
+     * Shows a wave with its clusters expanded. The timeline is loaded for a range of only one second, because the range
+     * just selects maintenance windows, which this page does not show.
+     */
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)

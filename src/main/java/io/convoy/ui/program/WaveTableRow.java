@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One wave of the Gantt chart as a table row.
  *
+ * <p>A wave is a group of clusters that are started together, and a {@code Bar} is one cluster's migration on the
+ * chart. {@code end()} is the median forecast of the end, and {@code latest()} is its 90th percentile. Unknown times
+ * are null.
+ *
  * @param open whether the wave's clusters are listed too
  */
 record WaveTableRow(Wave wave, boolean open) {
@@ -44,6 +48,7 @@ record WaveTableRow(Wave wave, boolean open) {
             return bar.end().latest().orElse(null);
         }
 
+        /** Returns why the cluster has not started, or an empty string if it has. */
         public String waits() {
             return bar.waitsFor().map(Waits::reason).orElse("");
         }
@@ -57,10 +62,12 @@ record WaveTableRow(Wave wave, boolean open) {
         return wave.state().name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 
+    /** Returns the number of the wave's clusters that have been migrated. */
     public long moved() {
         return wave.count(progress -> progress == Progress.MOVED);
     }
 
+    /** Returns the total number of clusters in the wave. */
     public int all() {
         return wave.clusters().size();
     }

@@ -82,6 +82,10 @@ class AuditResource {
         return new AuditPage(page, fields, toRows(matches), olderUrl);
     }
 
+    /**
+     * Returns the search criteria by form field name. {@code who} is the actor, and {@code act} is the name of the
+     * action.
+     */
     private static Map<String, String> searchFields(AuditSearch search) {
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("who", nullToEmpty(search.who()));

@@ -8,7 +8,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One audit entry as a table row. */
+/**
+ * One audit entry as a row of the console's audit table. {@code entry.act()} is the entry's content: who did what to
+ * which object, and when.
+ */
 record AuditTableRow(AuditEntry entry) {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -26,10 +29,12 @@ record AuditTableRow(AuditEntry entry) {
         return entry.act().actor().name();
     }
 
+    /** Returns the action's dotted name, such as {@code inventory.imported}. */
     public String act() {
         return entry.act().act();
     }
 
+    /** Returns the object of the action, such as {@code cluster:orders}. */
     public String subject() {
         return entry.act().subject();
     }

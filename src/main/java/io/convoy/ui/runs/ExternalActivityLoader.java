@@ -39,14 +39,21 @@ class ExternalActivityLoader {
     /**
      * The activity of other parties during a run.
      *
-     * @param drift the changes to the cluster that its plan does not explain
+     * @param drift the reported changes to the cluster that its plan does not explain, each with whether an operator
+     *     has accepted it
      * @param permits the time-limited permissions that client jobs currently hold to change the schema
      * @param deliveries the most recent webhook deliveries
      */
     record ExternalActivity(
             List<ReportedDrift.ToldChange> drift, List<Permit> permits, List<WebhookDeliveryRow> deliveries) {}
 
-    /** One webhook delivery. The response text is omitted, because only administrators may read it. */
+    /**
+     * One webhook delivery. The response text is omitted, because only administrators may read it.
+     *
+     * @param at when the message was sent
+     * @param type the message's event type
+     * @param verdict how the attempt ended, as display text
+     */
     record WebhookDeliveryRow(Instant at, String type, String receiver, String verdict) {
 
         static WebhookDeliveryRow of(Delivery delivery) {

@@ -35,6 +35,12 @@ class RunOverrideFormResource {
         this.commands = commands;
     }
 
+    /**
+     * Overrides the step that blocks the run.
+     *
+     * @param lose the names of the items that the override would lose, each of which the operator must accept
+     *     explicitly
+     */
     @POST
     @Path("/override")
     @RequiresPermission(Permission.MOVE_OVERRIDE)
@@ -48,6 +54,7 @@ class RunOverrideFormResource {
         return redirectToRun(id, "Your override was recorded");
     }
 
+    /** Lets the current step ignore the named objections, such as clients that still use the old nodes. */
     @POST
     @Path("/waive")
     @RequiresPermission(Permission.MOVE_OVERRIDE)

@@ -74,6 +74,10 @@ record RunPageView(
                 .orElseGet(() -> phases.get(phases.size() - 1));
     }
 
+    /**
+     * Returns the question that the current step asks an operator, if any. A step that requests a confirmation without
+     * being a question itself is waiting for nodes to be deleted by hand, so it gets a fixed text.
+     */
     private static Optional<GateQuestion> findQuestion(Run run, StepReport currentStep) {
         if (currentStep
                 .findRequest(run.state())

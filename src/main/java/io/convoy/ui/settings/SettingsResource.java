@@ -92,11 +92,17 @@ class SettingsResource {
             return token.expiresAt().orElse(null);
         }
 
+        /** Returns when the token was last used, or null if it never was. */
         public java.time.@Nullable Instant used() {
             return token.lastUsedAt().orElse(null);
         }
     }
 
+    /**
+     * Sends webhook events to a receiver again.
+     *
+     * @param after the sequence number of the audit entry after which to resume; may be blank
+     */
     @POST
     @Path("/redelivery")
     @RequiresPermission(Permission.PROGRAM_WRITE)

@@ -9,7 +9,14 @@ import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One action item on the console's start page. */
+/**
+ * One action item on the console's start page, that is, something that an operator must do.
+ *
+ * <p>The item's kind says what is needed: fixing a failed run ({@code REPAIR}), answering a step's question ({@code
+ * ANSWER}), manual work on nodes ({@code ACT}), resuming a run ({@code RESUME}), lifting a pause ({@code HOLD}),
+ * changing the migration schedule ({@code PROGRAM}), fixing a receiver ({@code WEBHOOK}), approving or creating a plan
+ * ({@code REVIEW}, {@code PLAN}) or starting a group of clusters ({@code WAVE}).
+ */
 record ActionItemRow(AgendaBody.Item item) {
 
     private static final Map<String, StateStyle> STYLES_BY_KIND = Map.of(

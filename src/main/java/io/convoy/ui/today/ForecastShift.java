@@ -16,6 +16,10 @@ import java.util.Optional;
  */
 record ForecastShift(Instant since, Duration later) {
 
+    /**
+     * Compares the current forecast with the median end ({@code likely()}) of the oldest sample, which comes first in
+     * {@code samples}. The result is empty if there are no samples.
+     */
     static Optional<ForecastShift> of(Instant currentEnd, List<TrendStore.EndSample> samples) {
         return samples.stream()
                 .findFirst()

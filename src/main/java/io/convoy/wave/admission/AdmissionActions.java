@@ -17,6 +17,9 @@ import java.util.TreeMap;
 
 /**
  * Carries out the scheduler's decisions by starting runs and pausing waves. Its methods join the caller's transaction.
+ *
+ * <p>Admission is the decision that a cluster's migration (its run) may start. A wave is a group of clusters that are
+ * started together, and a {@code ProgramMember} is one cluster in that schedule.
  */
 @ApplicationScoped
 class AdmissionActions {
@@ -54,6 +57,7 @@ class AdmissionActions {
         audit.record(Actor.CONVOY, "run.admitted", member.cluster().value(), auditDetails(member, run, approval));
     }
 
+    /** Pauses the waves in which more clusters have failed than their limit tolerates. */
     void pauseWaves(List<FailureThresholds.Breach> breaches) {
         store.lockProgram();
         breaches.forEach(breach -> waves.pauseWave(breach.wave().name(), breach.reason(), Actor.CONVOY));

@@ -30,6 +30,9 @@ import org.jboss.logging.Logger;
  *
  * <p>Each candidate's plan is first compared with the live cluster, outside any transaction. The rules are then
  * evaluated again and the run is started in one transaction, which holds the lock on the stored schedule.
+ *
+ * <p>A cluster that the rules allow to start is admitted. The roster lists the scheduled clusters (members), and the
+ * situation is a snapshot of their progress.
  */
 @ApplicationScoped
 class AdmissionCycle {

@@ -22,6 +22,9 @@ import java.util.Optional;
  * Decides whether a run must wait before its next step. It must wait while its cluster is on hold or outside its
  * maintenance windows. It must also wait before its point of no return if too many other clusters have already passed
  * theirs.
+ *
+ * <p>These rules come from the program, which is the schedule of the fleet's migration. Its roster lists the scheduled
+ * clusters (members).
  */
 @ApplicationScoped
 class ProgramStartPermission implements StartPermission {
@@ -71,6 +74,10 @@ class ProgramStartPermission implements StartPermission {
         return calibrator.current().p90Duration(expected);
     }
 
+    /**
+     * Extracts what the scheduling rules need to know about a step. {@code longest()} is its 90th-percentile duration,
+     * and {@code isWayBack()} is true during a rollback.
+     */
     private static NextStep toNextStep(UpcomingStep upcomingStep) {
         return new NextStep(
                 upcomingStep.planned().apply().canBeInterrupted(),

@@ -97,6 +97,10 @@ class SituationReader {
                 Optional.empty());
     }
 
+    /**
+     * Returns whether a cluster may migrate again after its run has ended, because an operator has since requested a
+     * retry or approved a plan. A {@code SkipDecision} that does not skip is such a retry.
+     */
     private static boolean isRestartAuthorized(Run endedRun, Optional<SkipDecision> skipDecision, StoredFacts facts) {
         boolean wasRetried = skipDecision
                 .filter(decision ->

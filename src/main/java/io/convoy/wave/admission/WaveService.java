@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Starts, pauses, resumes and aborts waves. */
+/**
+ * Starts, pauses, resumes and aborts waves, which are groups of clusters whose migrations are started and tracked
+ * together. Each change is written to the audit log.
+ */
 @ApplicationScoped
 public class WaveService {
 
@@ -88,6 +91,10 @@ public class WaveService {
                 .map(Actor::new);
     }
 
+    /**
+     * Stores the wave as started. This acknowledges the failures so far and records the wave's current clusters, so
+     * that clusters added later wait for another start.
+     */
     private void markStarted(String name, Actor actor) {
         Wave wave = requireWave(name);
         store.lockProgram();

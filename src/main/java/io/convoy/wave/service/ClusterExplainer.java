@@ -25,6 +25,10 @@ import java.util.Set;
 /**
  * Explains to an operator why a cluster is or is not migrating, based on the cluster's run or, if it has not started,
  * on the scheduling rules.
+ *
+ * <p>The result carries a code for the kind of reason. This class adds three codes to those of the scheduling rules:
+ * {@code BLOCKED} (the plan has a blocking finding), {@code STALE} (the cluster has changed since planning) and {@code
+ * NOBODY} (no operator has a permission that the plan needs). {@code Explanation.keptBy()} returns the code.
  */
 @ApplicationScoped
 public class ClusterExplainer {
@@ -60,6 +64,7 @@ public class ClusterExplainer {
 
     /**
      * Explains a cluster that is in no wave, is skipped or has a run. Returns empty if the cluster is waiting to start.
+     * A cluster in no wave is treated as {@code MOVING}, so that its latest run, if any, is explained.
      */
     private Optional<Explanation> explainUnlessWaitingToStart(ClusterName cluster) {
         ProgramRoster roster = reports.currentRoster();

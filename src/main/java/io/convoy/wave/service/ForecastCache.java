@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public class ForecastCache {
 
     private static final String TASK_KEY = "the program";
+    /** The limit on the number of simulations times the number of clusters, which bounds the cost of one forecast. */
     private static final int SIMULATED_CLUSTER_BUDGET = 40_000;
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
     /**
@@ -34,6 +35,7 @@ public class ForecastCache {
      */
     private static final Duration MAX_AGE_WHILE_IDLE = Duration.ofMinutes(10);
 
+    /** The minimum interval between refreshes, as a multiple of the last simulation's duration. */
     private static final int REFRESH_INTERVAL_FACTOR = 20;
 
     private final ForecastService forecasts;
@@ -49,6 +51,10 @@ public class ForecastCache {
      * @param computeTime how long the simulation took
      */
     private record CachedForecast(ForecastSnapshot snapshot, long auditSequence, Duration computeTime) {
+        /**
+         * Compares by identity, because the roster (the ordered list of clusters to migrate) stays the same instance
+         * until the schedule or the inventory changes.
+         */
         boolean matchesRoster(ProgramRoster roster) {
             return snapshot.roster() == roster;
         }

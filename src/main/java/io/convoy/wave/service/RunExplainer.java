@@ -12,7 +12,14 @@ import io.convoy.program.decide.WithholdReason;
 import java.util.List;
 import java.util.Optional;
 
-/** Explains why a cluster's run is or is not progressing: what it is doing, or what it is waiting for. */
+/**
+ * Explains why a cluster's run is or is not progressing: what it is doing, or what it is waiting for.
+ *
+ * <p>A run is one execution of a cluster's migration plan. It is driven ({@code isDriven()}) while Convoy polls it
+ * without an operator's command. The boolean of an {@code Explanation} says whether the run is making progress. The
+ * upper-case string is the API's code for the kind of wait, such as {@code ASKS} for a step that awaits an operator's
+ * answer and {@code WAITS} for one that has not begun.
+ */
 final class RunExplainer {
 
     private final Run run;

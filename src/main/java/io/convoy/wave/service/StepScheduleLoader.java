@@ -30,6 +30,7 @@ import java.util.Optional;
 @ApplicationScoped
 class StepScheduleLoader {
 
+    /** The assumed 90th percentile of a step's duration, as a multiple of its expected duration. */
     private static final double P90_FACTOR = 1.6;
 
     private final RunService runs;

@@ -7,7 +7,10 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 
-/** A row of {@code cluster_choice}, which stores a {@link SkipDecision}. */
+/**
+ * The database row of an operator's latest decision to skip or retry one cluster's migration. It stores a {@link
+ * SkipDecision}.
+ */
 @Entity
 @Table(name = "cluster_choice")
 class ChoiceRow {
@@ -15,12 +18,15 @@ class ChoiceRow {
     @Id
     String cluster;
 
+    /** True if the cluster is left out of the fleet's migration, and false if it is retried with its approved plan. */
     @Column
     boolean skips;
 
+    /** The operator's reason for skipping the cluster, or an empty string for a retry. */
     @Column
     String reason;
 
+    /** The name of the operator who decided. */
     @Column(name = "chosen_by")
     String by;
 

@@ -15,12 +15,17 @@ import org.jspecify.annotations.Nullable;
 @Table(name = "hold")
 class HoldRow {
 
+    /**
+     * The paused clusters: {@code program} for all, {@code wave:NAME}, {@code cluster:NAME} or {@code
+     * region:PROVIDER/REGION}.
+     */
     @Id
     String scope;
 
     @Column
     String reason;
 
+    /** When the pause expires, or null if it lasts until it is released. */
     @Column(name = "hold_until")
     @Nullable
     Instant until;

@@ -19,6 +19,7 @@ class ProgramRow {
     @Column
     String document;
 
+    /** The schedule's version, which increases with every change. It is incremented by the store, not by JPA. */
     @Column
     long version;
 

@@ -14,7 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@code wave_state}. */
+/**
+ * The database row of the state of one wave, which is a group of clusters whose migrations are started and tracked
+ * together. A wave that was never started, paused or aborted has no row.
+ */
 @Entity
 @Table(name = "wave_state")
 class WaveRow {
@@ -22,9 +25,14 @@ class WaveRow {
     @Id
     String name;
 
+    /** The name of a {@code WaveState}, such as {@code STARTED} or {@code PAUSED}. */
     @Column
     String state;
 
+    /**
+     * The number of failed clusters that an operator accepted when starting or resuming the wave. Only further failures
+     * count towards the failure limit.
+     */
     @Column(name = "failures_borne")
     int failuresBorne;
 

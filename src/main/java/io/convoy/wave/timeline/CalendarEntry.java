@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 /**
  * An event in the calendar of the fleet's migration.
  *
+ * <p>Entries are derived from the Gantt timeline, in which a {@code Bar} is one cluster's migration and a {@code Lane}
+ * is one maintenance window or change freeze.
+ *
  * @param cluster the cluster that the event concerns; empty for maintenance windows, change freezes and pauses of
  *     several clusters
  * @param select the clusters to which a window or freeze applies; empty for all
@@ -49,6 +52,7 @@ public record CalendarEntry(
         }
     }
 
+    /** The length that an instantaneous event, such as a migration's start, is given in the calendar. */
     private static final Duration MILESTONE_DURATION = Duration.ofMinutes(30);
 
     /** Returns the entries that overlap a time range, ordered by their start. */

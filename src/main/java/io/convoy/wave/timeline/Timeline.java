@@ -40,6 +40,7 @@ public record Timeline(
         ROLLED_BACK,
         SKIPPED;
 
+        /** Returns whether the cluster's migration has yet to start. */
         public boolean isAhead() {
             return this == EXPECTED || this == NEVER;
         }
@@ -78,6 +79,7 @@ public record Timeline(
                     .count();
         }
 
+        /** Returns whether every cluster of the wave has been migrated, rolled back or skipped. */
         public boolean isOver() {
             return clusters.stream()
                     .noneMatch(bar -> bar.progress().isAhead()

@@ -33,7 +33,14 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Builds a {@link Timeline} from the stored state of the fleet's migration and its forecast. */
+/**
+ * Builds a {@link Timeline} from the stored state of the fleet's migration and its forecast.
+ *
+ * <p>The timeline is shown as a Gantt chart. A {@code Bar} is one cluster's migration, and a {@code Lane} is one
+ * maintenance window or change freeze. An {@code Outcome} is an end time, with its median ({@code likely}) and 90th
+ * percentile ({@code latest}). The roster lists the scheduled clusters (members), and the situation is a snapshot of
+ * their progress.
+ */
 final class TimelineBuilder {
 
     /**

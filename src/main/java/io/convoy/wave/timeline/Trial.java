@@ -75,6 +75,7 @@ public record Trial(
                 proposed.expectedSchedule().unfinishedReasons());
     }
 
+    /** Returns the diff of two schedules as YAML, with two lines of context. */
     static List<LineChange> diffPrograms(Program current, Program proposed) {
         return LineChange.keepChangesWithContext(
                 LineChange.between(ProgramSerializer.toYaml(current), ProgramSerializer.toYaml(proposed)), 2);
@@ -91,6 +92,7 @@ public record Trial(
                 .toList();
     }
 
+    /** Returns the number of clusters that finish sooner under the proposed change. */
     public long sooner() {
         return clusters.stream()
                 .filter(shift -> shift.later().filter(Duration::isNegative).isPresent())

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 @ApplicationScoped
 public class WhatIfService {
 
+    /** The limit on the number of simulations times the number of clusters, which bounds the cost of one forecast. */
     private static final int SIMULATED_CLUSTER_BUDGET = 10_000;
 
     private final ForecastService forecasts;

@@ -25,7 +25,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Collects everything that currently needs an operator's action. */
+/**
+ * Collects everything that currently needs an operator's action.
+ *
+ * <p>The items come from runs, missing or unapproved plans, clusters that the scheduling rules keep from starting
+ * (withheld clusters), a wrong clock and failing webhook subscribers. The roster lists the scheduled clusters, and the
+ * situation is a snapshot of their progress.
+ */
 @ApplicationScoped
 public class ActionItemService {
 
@@ -107,6 +113,9 @@ public class ActionItemService {
                 items);
     }
 
+    /**
+     * Returns an item for a webhook receiver whose last delivery failed, or that has a problem with a secret reference.
+     */
     private static Optional<ActionItem> findSubscriberItem(SubscriberReport report, Optional<String> secretProblem) {
         return Optional.of(report)
                 .filter(subscriber -> subscriber.attempts() > 0 || secretProblem.isPresent())

@@ -21,6 +21,9 @@ import java.util.Map;
  *
  * <p>The graph has one vertex per cluster and two per wave, which stand for "the wave's pilots have migrated" and "the
  * wave has ended".
+ *
+ * <p>A cluster's vertex is its index in the schedule ({@code member.place()}). The waves' vertices follow those of the
+ * clusters.
  */
 final class ClusterDependencyGraph {
 

@@ -35,6 +35,11 @@ final class ProgramActionItems {
             "CLOSED", new ItemTemplate(Kind.PROGRAM, "Add a longer window to the program", "program"),
             "OVER_LIMIT", new ItemTemplate(Kind.PROGRAM, "Raise a limit of the program", "program"));
 
+    /**
+     * The texts of one kind of action item, in which {@code %s} stands for the wave's name.
+     *
+     * @param command the arguments of the suggested {@code ./convoy} command
+     */
     private record ItemTemplate(Kind kind, String action, String command) {}
 
     private final ProgramRoster roster;
@@ -60,6 +65,11 @@ final class ProgramActionItems {
                                 .stream());
     }
 
+    /**
+     * Finds the template for a waiting (withheld) cluster. The reason {@code WAVE_STANDS} means that its wave is not
+     * started, so the wave's state selects the template. {@code CLOSED} means that no maintenance window is open long
+     * enough.
+     */
     private Optional<ItemTemplate> findTemplate(Withheld decision) {
         String kind = decision.reason().kind();
         String key = kind.equals("WAVE_STANDS")

@@ -8,7 +8,11 @@ import io.convoy.wave.today.ActionItem.Kind;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates the action items for runs that wait for an operator. */
+/**
+ * Creates the action items, which are the entries of the operators' to-do list, for runs that wait for an operator.
+ * Each item suggests a {@code ./convoy} subcommand, such as {@code explain} or {@code answer}, and counts the clusters
+ * that cannot start until the run continues.
+ */
 final class RunActionItems {
 
     private final ProgramRoster roster;

@@ -7,9 +7,11 @@ import java.util.Collection;
 /**
  * The number of scheduled clusters in each migration state.
  *
+ * @param clusters the total
  * @param moved the migrated clusters
  * @param moving the migrating clusters, excluding those in {@code trouble}
  * @param trouble the migrating clusters that cannot continue without an operator
+ * @param waiting the clusters that have not started
  * @param out the clusters that were rolled back or skipped
  */
 public record Standings(long clusters, long moved, long moving, long trouble, long waiting, long out) {

@@ -9,24 +9,34 @@ import org.apache.kafka.common.network.InvalidReceiveException;
 import org.jboss.logging.Logger;
 
 /**
- * Memory for the answers that a client has not read to their end, up to a limit. Each client reads on a thread of its own, so a
- * cluster uses up only its own limit, however many brokers it claims to have.
+ * A memory pool that limits the total size of the broker responses (answers) that one Kafka client has not finished
+ * reading.
+ *
+ * <p>Usage is counted per thread. Each client reads on its own thread, so a cluster can exhaust only its own client's
+ * limit, however many brokers it reports.
  */
 final class AnswerMemory implements MemoryPool {
 
     private static final Logger LOG = Logger.getLogger("io.convoy.kafka.client");
 
-    /** Weakly, since clients give a buffer back only when its connection fails. */
+    /**
+     * The response buffers that the current thread has allocated. The references are weak, because a Kafka client
+     * releases a buffer only when its connection fails.
+     */
     private static final ThreadLocal<List<WeakReference<ByteBuffer>>> UNREAD = ThreadLocal.withInitial(ArrayList::new);
 
     private final long limitBytes;
+    /** Whether the warning about an oversized response has been logged. It is logged only once. */
     private final AtomicBoolean told = new AtomicBoolean();
 
     AnswerMemory(long limitBytes) {
         this.limitBytes = limitBytes;
     }
 
-    /** Beyond the limit it throws what makes the client close that one connection. */
+    /**
+     * Allocates a buffer for one response. Beyond the limit it throws {@code InvalidReceiveException}, which makes the
+     * Kafka client close only that connection.
+     */
     @Override
     public ByteBuffer tryAllocate(int bytes) {
         if (bytes > availableMemory()) {
@@ -59,12 +69,19 @@ final class AnswerMemory implements MemoryPool {
         return limitBytes - UNREAD.get().stream().mapToLong(AnswerMemory::held).sum();
     }
 
+    /**
+     * Returns how many bytes a buffer counts towards the limit: its capacity while it is being filled, and 0 once it is
+     * full or has been garbage-collected.
+     */
     private static long held(WeakReference<ByteBuffer> reference) {
         ByteBuffer buffer = reference.get();
         return buffer != null && buffer.hasRemaining() ? buffer.capacity() : 0;
     }
 
-    /** Never: a client would stop reading, and wait for memory that only reading sets free. */
+    /**
+     * Always returns false. Otherwise the Kafka client would stop reading and wait for memory that only further reading
+     * can free.
+     */
     @Override
     public boolean isOutOfMemory() {
         return false;

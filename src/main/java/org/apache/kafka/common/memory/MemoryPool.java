@@ -3,12 +3,19 @@ package org.apache.kafka.common.memory;
 import java.nio.ByteBuffer;
 
 /**
- * Stands in for the interface of the same name in kafka-clients, whose {@code NONE} reserves as many bytes as an answer announces:
- * see {@code docs/decisions/0016-a-limit-for-kafkas-answers.md}.
+ * Replaces the kafka-clients interface of the same name in order to limit the memory for broker responses. This copy
+ * comes first on the class path.
+ *
+ * <p>The library's own {@code NONE} allocates as many bytes as a response's first four bytes announce, so a web server
+ * on the wrong port could cause an {@code OutOfMemoryError}. The client has no setting for a limit. See {@code
+ * docs/decisions/0016-a-limit-for-kafkas-answers.md}.
  */
 public interface MemoryPool {
 
-    /** What every client reads its answers into, those of a login too. */
+    /**
+     * The pool from which every Kafka client takes its response buffers, including those for SASL logins. The library
+     * dictates the name. Each client gets an eighth of the maximum heap, and at most 512 MiB.
+     */
     MemoryPool NONE = new AnswerMemory(Math.min(Runtime.getRuntime().maxMemory() / 8, 512 << 20));
 
     ByteBuffer tryAllocate(int bytes);
