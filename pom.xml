@@ -58,8 +58,6 @@
     <!-- .ci/full gives each of its lanes its own. -->
     <it.directory>target</it.directory>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
-    <!-- The migrations of the default build often wait for servers, so they run side by side. They share no address and no directory. -->
-    <it.forks>2</it.forks>
     <!-- K8ssandra's real CRDs. Where the directory is missing, the tests use the lab's minimal ones. -->
     <convoy.lab.crds>${project.basedir}/../shared/crds</convoy.lab.crds>
     <argLine/>
@@ -489,7 +487,7 @@
           <trimStackTrace>true</trimStackTrace>
           <!-- Tests of one package share clusters. -->
           <runOrder>alphabetical</runOrder>
-          <!-- One whole migration per engine and family of strategies; the profile "full" has the rest. -->
+          <!-- The demo, which migrates one cluster of each engine; the profile "full" has the rest. -->
           <includes>
             <include>**/*MigrationIT.java</include>
           </includes>
@@ -661,7 +659,6 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <argLine>@{argLine} ${tests.jvm}</argLine>
-              <forkCount>${it.forks}</forkCount>
               <redirectTestOutputToFile>true</redirectTestOutputToFile>
             </configuration>
           </plugin>
@@ -672,7 +669,6 @@
       <!-- Every claim about real servers that the default build leaves out, and nothing that it has shown. -->
       <id>full</id>
       <properties>
-        <it.forks>1</it.forks>
         <sbom.phase>package</sbom.phase>
       </properties>
       <build>
@@ -704,7 +700,6 @@
       <!-- A million simulated programs, a hundred thousand attacks on the API, and every kind of step killed at the commit of its outcome: takes hours. -->
       <id>nightly</id>
       <properties>
-        <it.forks>1</it.forks>
         <tests.jvm>-XX:+UseParallelGC</tests.jvm>
         <sbom.phase>package</sbom.phase>
       </properties>

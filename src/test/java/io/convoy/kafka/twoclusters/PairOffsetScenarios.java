@@ -8,7 +8,7 @@ import io.convoy.lab.kafkaclients.PairWitness;
 import io.convoy.plan.model.KafkaStep.MeasureOffsets;
 import java.util.List;
 
-/** The scenarios of {@link DrainOutMigrationIT} for the offsets in the evidence, which run on that test's clusters. */
+/** The scenarios of {@link DrainOutIT} for the offsets in the evidence, which run on that test's clusters. */
 record PairOffsetScenarios(KafkaRig rig, LabSteps steps) {
 
     void measureOffsets(String stepName) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Moves of 100 TB in a time of their own: how much longer they take than their copies. */
-class MoveAtScaleTest {
+class MoveAtScaleIT {
 
     private static final long TOTAL = 100_000_000_000_000L;
 
@@ -19,7 +19,7 @@ class MoveAtScaleTest {
         move(20_000, 30, 50, Duration.ofSeconds(10));
     }
 
-    /** Half a minute of processor time: {@code -Dtest=MoveAtScaleTest -Dconvoy.scale=true}. */
+    /** Half a minute of processor time: {@code -Dtest=MoveAtScaleIT -Dconvoy.scale=true}. */
     @Test
     @EnabledIfSystemProperty(named = "convoy.scale", matches = "true")
     void soDoTwiceAsManyBrokersWithSmallPartitions() {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Begins with a home of an earlier version, which trusted everybody on the machine, and whose Convoy was killed. */
-class OwnPostgresTest {
+class OwnPostgresIT {
 
     @TempDir
     private static Path directory;

@@ -14,7 +14,7 @@ import io.convoy.simulation.run.Simulator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class OrderSearchTest {
+class OrderSearchIT {
 
     private static final Program BEFORE = Program2023.program();
     private static final List<SchedulingSubject> FLEET = Program2023.fleet(BEFORE.durationModelOrDefault());
