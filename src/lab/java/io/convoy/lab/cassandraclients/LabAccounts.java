@@ -9,6 +9,8 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.nodes.LabCluster;
+import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
+import com.datastax.oss.driver.api.core.metadata.Node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -114,11 +116,15 @@ public final class LabAccounts {
      */
     private static boolean tryReadRolesFromAllReplicas(CqlSession session) {
         try {
-            session.execute(SimpleStatement.newInstance("SELECT * FROM system_auth.roles")
-                    .setConsistencyLevel(DefaultConsistencyLevel.ALL));
+            // A coordinator that still has the old replication reads only one replica, so each node coordinates once.
+for (Node node : session.getMetadata().getNodes().values()) {
+  if (node.getDistance() != NodeDistance.IGNORED) {
+    session.execute(SimpleStatement.newInstance("SELECT * FROM system_auth.roles").setConsistencyLevel(DefaultConsistencyLevel.ALL).setNode(node));
+  }
+}
             return true;
         } catch (DriverException e) {
-            // The caller retries the read, and the driver then chooses another coordinator node.
+            // A node that is still starting cannot coordinate yet.
             return false;
         }
     }
