@@ -55,7 +55,8 @@ final class AuditChainVerifier {
 
     /**
      * Checks, after all entries were read, that the log was not cut off or extended. Returns an error message if the
-     * last entry differs from the separately stored head, or if a signed checkpoint refers to a later entry.
+     * last entry differs from the separately stored end of the hash chain (the head). It also returns one if a signed
+     * checkpoint refers to an entry beyond the last one.
      */
     Optional<String> verifyEnd() {
         if (verifiedHead.sequence() < storedHead.sequence()) {

@@ -58,8 +58,8 @@ public class AuditCheckpointWriter {
     }
 
     /**
-     * Writes a checkpoint if the log has a new entry other than the record of the last checkpoint. Two entries are
-     * read, because one of them may be that record.
+     * Writes a checkpoint if the audit log has grown since the last one. Writing a checkpoint itself adds an audit
+     * entry, which does not count as growth. Two new entries are therefore read, because one may be that entry.
      */
     @Scheduled(
             every = "{convoy.audit.checkpoint-every:10m}",

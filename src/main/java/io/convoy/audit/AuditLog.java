@@ -48,8 +48,8 @@ public class AuditLog {
     }
 
     /**
-     * Writes the entries that the current transaction has buffered now instead of at commit, which locks the row that
-     * holds the end of the hash chain. Code that takes further locks just before the commit calls this first, so that
+     * Writes the current transaction's buffered entries now instead of at commit. Writing them locks the row that holds
+     * the end of the hash chain. Code that takes further locks just before the commit calls this method first, so that
      * all transactions lock in the same order.
      */
     public void flush() {

@@ -70,8 +70,8 @@ class AuditStore {
             """;
 
     /**
-     * Reads only the start of the JSON details, which can be as large as a document. A summary needs only the comment,
-     * which comes first.
+     * The query for entry summaries. It reads only the start of each entry's JSON details, which can hold a whole
+     * document. A summary needs only the comment, which comes first in the details.
      */
     private static final String LIST_SUMMARIES = """
             select sequence, at, actor, left(details, 4000)

@@ -71,8 +71,8 @@ final class CheckpointSigningKey {
         Base64.Encoder base64 = Base64.getEncoder();
         String text = base64.encodeToString(keyPair.getPrivate().getEncoded()) + "\n"
                 + base64.encodeToString(keyPair.getPublic().getEncoded()) + "\n";
-        // The key is written to a temporary file and then renamed, so that a crash cannot leave an empty key file. Only
-        // the owner can read a temporary file.
+        // The key file appears under its final name only once it is completely written, so that a crash cannot leave it
+        // empty. createTempFile also makes the file readable only by its owner.
         Path temporaryFile = Files.createTempFile(file.toAbsolutePath().getParent(), "audit", ".tmp");
         try {
             Files.writeString(temporaryFile, text, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
@@ -84,7 +84,11 @@ final class CheckpointSigningKey {
         }
     }
 
-    /** Creating a link fails atomically if the name exists. A move checks first, so it is used only where the file system has no links. */
+    /**
+     * Gives the temporary file its final name without replacing an existing file. A hard link is preferred, because
+     * creating one fails atomically if the name exists. The fallback for file systems without links is a move, whose
+     * check for an existing file is not atomic.
+     */
     private static void publishOnce(Path temporaryFile, Path file) throws IOException {
         try {
             Files.createLink(file, temporaryFile);

@@ -32,7 +32,8 @@ class PendingAuditEntries {
         if (synchronization == null) {
             synchronization = new WriteBeforeCommit(new ArrayList<>());
             transactions.putResource(PendingAuditEntries.class, synchronization);
-            // An interposed synchronization runs after Hibernate's, which flushes the rest of the transaction.
+            // Register the synchronization as interposed, so that it runs after Hibernate's own has flushed the
+            // transaction's other changes.
             transactions.registerInterposedSynchronization(synchronization);
         }
         synchronization.entries.add(entry);

@@ -20,7 +20,10 @@ public record Actor(@JsonValue String name) {
         return new Actor(person + "/" + token);
     }
 
-    /** Returns the name without the token part, which is the same for all tokens of one person. */
+    /**
+     * Returns the {@code person} part of a name of the form {@code person/token}, or the whole name if it has no slash.
+     * All tokens of one person give the same result.
+     */
     public String person() {
         int slash = name.indexOf('/');
         return slash < 0 ? name : name.substring(0, slash);

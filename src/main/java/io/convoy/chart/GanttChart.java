@@ -133,9 +133,9 @@ public final class GanttChart {
         List<TimeAxis.Tick> ticks = axis.ticks();
         double nextTickX = Double.MAX_VALUE;
         double nextHeadingX = Double.MAX_VALUE;
-        // Ticks are drawn from right to left, and a label that would overlap its right neighbour is omitted. The first
-        // tick lies before the chart and is clamped to its left edge, so in a collision it is that label that should be
-        // omitted.
+        // Ticks are drawn from right to left, and a label that would overlap its right neighbour is omitted. This order
+        // makes the first tick lose any collision. Its label is the one to omit, because that tick lies before the
+        // chart's start and is drawn at the left edge instead.
         for (int index = ticks.size() - 1; index >= 0; index--) {
             TimeAxis.Tick tick = ticks.get(index);
             double x = axis.toX(tick.at());

@@ -43,8 +43,8 @@ public final class SimulationChart {
     private SimulationChart() {}
 
     /**
-     * Returns the SVG document. The time axis extends 2 % beyond the last end, and the legend starts to the right of
-     * the title, with about 6 pixels for each character.
+     * Returns the simulation's Gantt chart as an SVG document. The time axis extends 2 % beyond the end of the last
+     * migration. The legend starts to the right of the title, and its layout assumes about 6 pixels per character.
      */
     public static String render(DetailedSimulation simulation) {
         SimulationResult result = simulation.result();

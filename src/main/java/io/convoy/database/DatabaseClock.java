@@ -71,8 +71,9 @@ public class DatabaseClock extends Clock {
     }
 
     /**
-     * Returns how far the local clock is certainly ahead of the database's clock; the result is negative if it is behind.
-     * The error of the measurement is subtracted, so that a slow query or a paused process does not look like a wrong clock.
+     * Returns how far the local clock is ahead of the database's clock; the result is negative if it is behind. Only
+     * the part that exceeds the measurement error counts, so that a slow query or a paused process does not look like a
+     * wrong clock.
      */
     public Duration localClockOffset() {
         TimeSample last = lastSample.get();

@@ -23,7 +23,7 @@ class FlywayTimeoutCustomizer implements FlywayConfigurationCustomizer, Callback
 
     private int originalTimeoutMillis;
 
-    /** Registers this callback, and makes Flyway retry its lock without limit (-1). */
+    /** Registers this object as a Flyway callback, and makes Flyway retry acquiring its lock without limit (-1). */
     @Override
     public void customize(FluentConfiguration configuration) {
         configuration.callbacks(this).lockRetryCount(-1);

@@ -27,7 +27,9 @@ public final class RestoreMarker {
         }
     }
 
-    /** Returns the time of the backup if the database is marked. */
+    /**
+     * Returns the time of the backup from which the database was restored; empty if the database has no restore marker.
+     */
     public static Optional<String> find(Connection connection) throws SQLException {
         return queryText(connection, "select to_regclass('unconfirmed_restore')::text")
                         .isPresent()

@@ -207,9 +207,9 @@ public record Evidence(
     }
 
     /**
-     * Returns whether the report lists a step as a check. Steps that wait for new Kafka servers count if they also
-     * verify the servers' settings. In older plans they have no settings and must not count, because the recorded
-     * digests of those runs' reports would change.
+     * Returns whether the report lists a step as a check. A step that waits for new Kafka servers is a check only if it
+     * also verifies their settings. In older plans these steps have no settings. Listing them as checks would change
+     * the reports of past runs, whose digests are already recorded.
      */
     private static boolean isCheck(Step step) {
         return CHECK_STEP_KINDS.contains(step.tag())

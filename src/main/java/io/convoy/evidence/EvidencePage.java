@@ -73,7 +73,7 @@ public final class EvidencePage {
         return new FileTemplate(document.evidence().cluster(), new RawString(renderBody(document))).render();
     }
 
-    /** Renders the content below the title, for a page that has its own style sheet. */
+    /** Renders the report's content without its title, to be embedded in a page that supplies the style sheet. */
     public static String renderBody(EvidenceDocument document) {
         Evidence evidence = document.evidence();
         return new BodyTemplate(

@@ -128,9 +128,11 @@ public class EvidenceReports {
     }
 
     /**
-     * Converts an audit entry into a decision for the report, or returns empty if it belongs to another run. {@code
-     * entry.act()} is the logged event, and its own {@code act()} is the action's name. The detail {@code overruled}
-     * lists the objections of checks that the operator has set aside.
+     * Converts an audit entry into an operator's decision for the report, or returns empty if it belongs to another
+     * run.
+     *
+     * <p>{@code entry.act()} is the logged event, and {@code entry.act().act()} is the name of its action. The entry's
+     * detail {@code overruled} lists the objections that checks raised and the operator overruled.
      */
     private static Optional<OperatorDecision> toDecision(AuditEntry entry, Run run) {
         JsonNode details = parseDetails(entry);

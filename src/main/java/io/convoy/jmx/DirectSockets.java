@@ -7,8 +7,8 @@ import java.time.Duration;
 import jdk.net.ExtendedSocketOptions;
 
 /**
- * Opens plain TCP connections directly to an address. This is a record because RMI reuses its connections, and its
- * background thread for a remote machine, only for socket factories that are equal.
+ * Opens plain TCP connections directly to an address. This is a record because RMI compares socket factories with
+ * {@code equals}. Only equal factories share RMI's connections and its background thread for a remote machine.
  */
 record DirectSockets(String address, Duration connectTimeout) implements HostSockets {
 

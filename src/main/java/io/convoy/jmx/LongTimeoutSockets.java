@@ -75,7 +75,7 @@ record LongTimeoutSockets(HostSockets delegate) implements HostSockets {
 
         @Override
         public void setKeepAlive(boolean enabled) {
-            // Keep-alive was already enabled when the socket was opened.
+            // Nothing needs to be done, because keep-alive was enabled when the socket was opened.
         }
     }
 }

@@ -25,9 +25,9 @@ record RemoteReference(String address, int port, ObjID id) {
     private static final byte FORMAT_WITH_SOCKET_FACTORY = 1;
 
     /**
-     * Adapts {@code HostSockets} to RMI's socket factory interface. RMI reuses a connection only for an equal factory,
-     * so two clusters that use the same IP addresses but are reached through different sockets never share a
-     * connection.
+     * Adapts {@code HostSockets} to RMI's socket factory interface. RMI reuses a connection only if the factories are
+     * equal, and this record's equality includes {@code sockets}. Two clusters that have the same IP addresses but
+     * different {@code HostSockets} therefore never share a connection.
      */
     private record ClientSocketFactory(String address, HostSockets sockets) implements RMIClientSocketFactory {
         @Override

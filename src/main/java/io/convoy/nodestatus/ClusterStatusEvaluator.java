@@ -25,7 +25,10 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 class ClusterStatusEvaluator {
 
-    /** The minimum time between updates of a cluster's stored request time, so that most status reads write nothing. */
+    /**
+     * The minimum time between updates of the stored time at which a cluster's status was last requested, so that most
+     * status reads write nothing.
+     */
     private static final Duration REQUEST_TIME_RESOLUTION = Duration.ofSeconds(30);
 
     private final StatusStore store;
@@ -61,9 +64,9 @@ class ClusterStatusEvaluator {
     }
 
     /**
-     * Assesses the cluster's availability and whether its schema may change (the verdict), and increments the stored
-     * version if the verdict's digest has changed. If another writer increments it first, the row is read and assessed
-     * again.
+     * Assesses the cluster's availability and whether its schema may change. If the digest of this verdict differs from
+     * the stored one, it increments the status's stored version. If another writer increments the version first, the
+     * status is read and assessed again.
      */
     private ClusterStatus evaluateAndVersion(ClusterName cluster, StatusStore.StoredStatus stored, Instant now) {
         Verdict verdict =

@@ -46,7 +46,10 @@ final class NodeStatusMerger {
         this.now = now;
     }
 
-    /** Returns all nodes after a successful probe. */
+    /**
+     * Returns the status of every node after a successful probe: the observed nodes, those that have left the cluster,
+     * and those that are only in the inventory.
+     */
     List<NodeStatus> mergeObservation(List<ObservedNode> observedNodes) {
         List<NodeStatus> nodes = new ArrayList<>();
         observedNodes.forEach(node -> nodes.add(toNodeStatus(node)));

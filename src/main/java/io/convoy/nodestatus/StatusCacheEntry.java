@@ -71,7 +71,7 @@ final class StatusCacheEntry {
         return newest;
     }
 
-    /** Records that the database showed no change at the given time. */
+    /** Records that the cached status still matched the database at the given {@code System.nanoTime()}. */
     void confirmUnchangedAt(long nanoTime) {
         confirmedAt = nanoTime;
     }

@@ -18,11 +18,12 @@ record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<Node
     private static final int MAX_NAMED_NODES = 3;
 
     /**
-     * Assesses a probe result at the given time.
+     * Decides from a probe result whether the cluster's nodes are available and whether schema changes are allowed at
+     * the given time.
      *
      * @param freeze whether running migrations currently allow schema changes, regardless of the nodes' state
-     * @param timeToLive how long the probe result is valid, which is also how long a client that is refused a schema
-     *     change is told to wait
+     * @param timeToLive how long the probe result is valid. It is also the retry delay for a client whose schema change
+     *     is refused because of the nodes' state.
      */
     static Verdict of(ClusterObservation observation, SchemaPermission freeze, Instant now, Duration timeToLive) {
         Optional<String> unknownReason = findReasonUnknown(observation, now, timeToLive);

@@ -36,9 +36,10 @@ public class NodeDeletionGuard {
     }
 
     /**
-     * Checks that the cluster no longer uses the step's nodes and has no unaccepted drift, and then withdraws the
-     * nodes, which may stop them. Returns the result that the step must report while its nodes may not be deleted, such
-     * as waiting or blocked, or empty if they may be deleted.
+     * Returns the outcome that holds the step back, such as waiting or blocked, or empty if its nodes may be deleted.
+     *
+     * <p>It checks that the cluster no longer uses the nodes, and that an operator has accepted every unplanned change
+     * to the cluster (drift). It then ends the nodes' remaining roles, such as voting in a quorum, which may stop them.
      */
     public Optional<Outcome> checkStep(RetireNodes step, StepContext context) {
         return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, step.nodes()))
@@ -47,9 +48,9 @@ public class NodeDeletionGuard {
     }
 
     /**
-     * Checks the given subset of the step's nodes and, if the cluster no longer uses them, withdraws them, which may
-     * stop them. Drift is not checked. Returns the result that the step must report while any of them may not be
-     * deleted, or empty if all may.
+     * Checks that the cluster no longer uses the given nodes of the step, and then ends their remaining roles, such as
+     * voting in a quorum. This may stop the nodes. Changes made to the cluster outside the run are not checked. Returns
+     * empty if all the nodes may be deleted, and otherwise the outcome that holds the step back.
      */
     Optional<Outcome> checkNodes(RetireNodes step, StepContext context, List<PlannedNode> nodes) {
         return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, nodes)

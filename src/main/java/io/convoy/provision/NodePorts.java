@@ -138,7 +138,7 @@ public final class NodePorts {
         };
     }
 
-    /** Returns the port of the node's own endpoint, or else the port of the first endpoint. */
+    /** Returns the port of the endpoint that has the node's address or, if none has, the port of the first endpoint. */
     private static Optional<Integer> portOf(PlannedNode node, List<Endpoint> endpoints) {
         return endpoints.stream()
                 .filter(endpoint -> node.address().equals(Optional.of(endpoint.host())))

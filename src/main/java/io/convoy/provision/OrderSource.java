@@ -5,11 +5,11 @@ import io.convoy.plan.model.Step;
 import java.util.Optional;
 
 /**
- * Supplies the configuration that a step gives to existing nodes, so that the operator can prepare the files in
- * advance.
+ * Supplies the new configuration with which a step restarts existing nodes, so that the operator can prepare the files
+ * in advance.
  *
- * <p>The description of a node with its settings is called an order. Implementations cover the steps that restart nodes
- * with new settings, and express those settings as a {@code ProvisionNodes} step, which is not executed.
+ * <p>An order is the description of a node with its settings. Implementations return the orders in the form of a {@code
+ * ProvisionNodes} step, which only carries the data and is never executed.
  */
 public interface OrderSource {
 

@@ -28,9 +28,11 @@ class ProvisionNodesHandler implements StatelessHandler<ProvisionNodes> {
     }
 
     /**
-     * Performs one poll. {@code provide} takes a node's description (its order), performs the next action that is
-     * needed for that node to run, and is safe to repeat. {@code askAgain()} is the poll interval, and {@code "run"}
-     * completes the progress text "2 of 3 nodes run".
+     * Polls the provisioner once for each of the step's nodes.
+     *
+     * <p>{@code provide} takes a node's description (its order) and performs the next action that is needed for that
+     * node to run. It is safe to repeat. {@code askAgain()} is the poll interval. The argument {@code "run"} is the
+     * verb in the progress text "2 of 3 nodes run".
      */
     @Override
     public Outcome advance(ProvisionNodes step, StepContext context) {

@@ -38,8 +38,8 @@ public interface ProvisionSettings {
         Optional<List<String>> command();
 
         /**
-         * The program's entire environment. {@code NAME} passes on a variable of the server, and {@code NAME=value}
-         * sets one.
+         * The complete list of the provisioning program's environment variables. {@code NAME} passes on a variable of
+         * the Convoy server, and {@code NAME=value} sets one.
          */
         Optional<List<String>> environment();
 

@@ -9,7 +9,7 @@ public interface Provisioner {
     /** Returns the node's current state without changing anything. */
     ProvisionState readState(NodeOrder order);
 
-    /** Performs the next action that is needed for the node to run. */
+    /** Performs the next action that brings the node closer to running, such as creating or starting it. */
     ProvisionState provide(NodeOrder order);
 
     /** Starts a stopped node with its existing data, replacing its configuration with the settings in {@code order}. */

@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 /**
  * Asks the provisioner to delete every node of the step, and polls until none is left.
  *
- * <p>The preconditions for deletion are checked in each poll, and again just before each running node is deleted. A
- * node that its {@link NodeMembershipCheck} reports as in use is left untouched. No node is deleted while the cluster
- * has changes that its plan does not explain and no operator has accepted. A node that is deleted by hand counts as
- * gone only when it has stopped and the operator has confirmed the deletion.
+ * <p>{@code NodeDeletionGuard} checks the preconditions for deletion in each poll, and again just before each running
+ * node is deleted. It may also remove the nodes from a quorum and stop them, keeping their disks. A node that its
+ * {@link NodeMembershipCheck} reports as in use is left untouched. Unplanned changes to the cluster block all deletions
+ * until an operator accepts them. A node that is deleted by hand counts as gone only when it has stopped and the
+ * operator has confirmed the deletion.
  *
- * <p>The guard's checks may also remove the nodes from a quorum and stop them, keeping their disks. A {@code NodeOrder}
- * describes one node to the provisioner, and {@code askAgain()} is the poll interval.
+ * <p>A {@code NodeOrder} describes one node to the provisioner, and {@code askAgain()} is the poll interval.
  */
 @Singleton
 class RetireNodesHandler implements StatelessHandler<RetireNodes> {
@@ -55,8 +55,8 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
                 tally.add(node, stateBefore);
                 continue;
             }
-            // All nodes were checked as unused at the start of this poll. That check may read every partition of the
-            // cluster, so it is repeated only for a node that still runs and may have received data since.
+            // The start of this poll has already checked that all nodes are unused. That check may read every partition
+            // of the cluster, so it is repeated only for a node that still runs and may have received data since.
             Optional<Outcome> obstacle = stateBefore instanceof ProvisionState.Stopped
                     ? Optional.empty()
                     : guard.checkNodes(step, context, List.of(node));

@@ -75,8 +75,8 @@ public final class BankDemoCluster implements DemoCluster {
     }
 
     /**
-     * Creates the TLS key and starts the old nodes. The machine image holds the default settings of every node that is
-     * created later, here the secrets for TLS.
+     * Creates the TLS key and starts the old nodes. The TLS secrets go into the lab's "machine image", a set of default
+     * settings for every node that is created later.
      */
     @Override
     public void start() {

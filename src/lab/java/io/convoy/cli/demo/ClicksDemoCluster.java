@@ -25,8 +25,8 @@ public final class ClicksDemoCluster implements DemoCluster {
 
     private static final int BROKER_COUNT = 3;
     /**
-     * The partition count of the topics of the witnesses, the demo's clients that write numbered records and check that
-     * none is lost.
+     * The partition count of the topics that the witnesses use. A witness is a demo client that writes numbered records
+     * and checks that none is lost.
      */
     private static final int WITNESS_PARTITIONS = 6;
     private static final ZooKeeperLayout ENSEMBLE =
@@ -70,11 +70,12 @@ public final class ClicksDemoCluster implements DemoCluster {
      * Creates topics of several kinds and loads records into them.
      *
      * <ul>
-     * <li>Two {@code history} topics of three partitions each hold the data. Every broker has a replica, so the size is
-     * divided by the broker count.
+     * <li>Two {@code history} topics of three partitions each hold the data. Every broker has a replica of each
+     * partition, so the amount written is {@code dataSize} divided by the broker count.
      * <li>{@code two-zones} and {@code compacted} are empty and have three partitions, with two and three replicas
      * respectively.
-     * <li>The other cluster gets two small {@code seen} topics of one partition each.
+     * <li>The second Kafka cluster, which shares this cluster's ZooKeeper, gets two small {@code seen} topics of one
+     * partition each.
      * </ul>
      */
     @Override

@@ -47,7 +47,7 @@ public record DemoDirectory(Path directory) {
      * Deletes the Convoy server's data from an earlier demo. The data of the Cassandra and Kafka nodes is deleted
      * separately, by {@code Lab}.
      */
-    @SuppressWarnings("try") // The lock is only held, never referenced.
+    @SuppressWarnings("try") // The try block holds the lock but never uses its variable.
     public void deleteServerData() {
         Path home = home().directory();
         deleteIfExists(serverLog());

@@ -61,7 +61,7 @@ final class DemoHold {
         narrator.printLine("Released: no step was started during the hold.");
     }
 
-    /** Counts all steps that the audit record lists as started. */
+    /** Counts all steps that the audit log lists as started. */
     private long countStartedSteps() {
         long startedSteps = 0;
         String cursor = "0";

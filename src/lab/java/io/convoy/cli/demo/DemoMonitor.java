@@ -12,7 +12,8 @@ import java.util.Map;
 
 /**
  * Polls the demo's runs until all have ended, or until one needs an operator's action that the demo does not perform. A
- * run is the migration of one cluster. Its <em>driver</em> answers the steps that wait for a person.
+ * run is the migration of one cluster. Each run has a {@code DemoRunDriver}, which answers the steps that wait for an
+ * operator.
  */
 final class DemoMonitor {
 
@@ -23,8 +24,8 @@ final class DemoMonitor {
     /** Pauses all runs once, midway, to demonstrate that feature. */
     private final DemoHold hold;
     /**
-     * The demo's migration schedule. Its concurrency limit applies to the real clusters, which are in the tier {@code
-     * gold}.
+     * The demo's migration schedule. It limits how many clusters of the tier {@code gold} migrate at a time. These are
+     * the clusters that run on local servers, as opposed to the simulated ones.
      */
     private final DemoProgram program;
     private volatile String status = INITIAL_STATUS;

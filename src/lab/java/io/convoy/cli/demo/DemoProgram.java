@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates and starts the demo's program (its migration schedule): a pilot wave with the real clusters, and a parallel
- * wave with the simulated ones.
+ * Creates and starts the demo's program (its migration schedule). A pilot wave holds the real clusters, whose nodes run
+ * as local processes. A parallel wave holds the simulated clusters, which have no servers.
  */
 final class DemoProgram {
 
@@ -22,7 +22,9 @@ final class DemoProgram {
     /**
      * Creates the demo's migration schedule without sending it to the server.
      *
-     * @param concurrency how many of the real clusters may be migrated at the same time
+     * @param realClusters the clusters whose nodes run as local processes
+     * @param simulatedClusters the clusters that have no servers
+     * @param concurrency how many of {@code realClusters} may be migrated at the same time
      */
     DemoProgram(
             ConvoyClient client,
@@ -40,8 +42,8 @@ final class DemoProgram {
     }
 
     /**
-     * Lets a second real cluster start once the first has reached its cutover. From then on the first run mostly waits,
-     * so the two do not compete for the CPU.
+     * Raises the concurrency limit to two once the first cluster with real servers has reached its cutover, so that a
+     * second one can start. From then on the first run mostly waits, so the two do not compete for the CPU.
      *
      * @return whether this call raised the limit
      */
@@ -64,8 +66,8 @@ final class DemoProgram {
 
     /**
      * Sends the program (the waves and concurrency limits) to the server, and returns its waves. In the demo's
-     * inventory, the real clusters are in the tier {@code gold} and the simulated ones belong to the team {@code
-     * neighbours}. The overall limit allows two simulated clusters in addition to the real ones.
+     * inventory, the clusters with real servers are in the tier {@code gold}, and the simulated clusters belong to the
+     * team {@code neighbours}. The overall limit allows two simulated clusters in addition to those with real servers.
      */
     private List<Map<String, Object>> saveProgram() {
         List<Map<String, Object>> waves = new ArrayList<>(List.of(Map.of("name", "pilot", "clusters", realClusters)));

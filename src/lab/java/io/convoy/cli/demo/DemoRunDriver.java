@@ -47,7 +47,8 @@ final class DemoRunDriver {
      * Fetches the run and answers its current step if that waits for an answer. The result is empty if the run has not
      * started.
      *
-     * @param otherRunsActive whether the run may still be waiting for other runs
+     * @param otherRunsActive whether other runs may still delay this run's start; if true, the start timeout begins
+     *     again
      */
     Optional<RunDetail> poll(boolean otherRunsActive) {
         Optional<RunSummary> latest = RunView.findLatest(client, cluster);
@@ -85,8 +86,8 @@ final class DemoRunDriver {
         workload.startPhase(undoing ? ROLLING_BACK : step.phase());
         String kind = RunView.findActiveKind(step);
         // The leave-clients step waits for Kafka clients to reconnect with the new bootstrap servers. The demo restarts
-        // its clients only after the step's first poll, because Convoy would take an earlier connection for one that
-        // still uses the old servers.
+        // its clients only after the step's first poll. Convoy would assume that a client that connected before that
+        // poll still uses the old servers.
         boolean hasBeenPolled = !kind.equals("leave-clients") || step.progress().isPresent();
         if (INTERACTIVE_STEP_KINDS.contains(kind) && hasBeenPolled && answeredSteps.add(step.id() + undoing)) {
             answerStep(runId, step, undoing);

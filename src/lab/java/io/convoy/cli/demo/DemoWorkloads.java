@@ -33,7 +33,7 @@ final class DemoWorkloads implements AutoCloseable {
         workloadsByCluster.values().forEach(workload -> workload.startPhase(name));
     }
 
-    /** Verifies each cluster's data and returns one report for each. */
+    /** Verifies each cluster's data and returns one report per cluster. */
     List<DemoReport> collectReports(Map<String, RunDetail> runs, boolean rolledBack) {
         // The checks that use the clusters' own command-line tools run in parallel, because each starts separate
         // processes and takes seconds.

@@ -82,8 +82,8 @@ public final class K8ssandraDemoCluster implements DemoCluster {
     }
 
     /**
-     * Starts the Kubernetes API servers and creates the source cluster. The machine image holds the default settings of
-     * every node, here one that saves work on schema changes.
+     * Starts the Kubernetes API servers and creates the source cluster. It first sets the lab's default settings for
+     * every node (the machine image), so that the nodes skip the flush on schema changes.
      */
     @Override
     public void start() {

@@ -42,8 +42,8 @@ public final class OrdersDemoCluster implements DemoCluster {
     }
 
     /**
-     * Starts the old nodes and creates the CQL roles. The machine image holds the default settings of every node, here
-     * one that saves work on schema changes.
+     * Starts the old nodes and creates the CQL roles. It first sets the simulated machine image, which holds the
+     * default settings of every node, so that nodes skip the flush after a schema change.
      */
     @Override
     public void start() {
@@ -137,10 +137,7 @@ public final class OrdersDemoCluster implements DemoCluster {
                 .toList();
     }
 
-    /**
-     * Returns the specifications from which the old nodes are created. A {@code NodeOrder} is a request for one node,
-     * and is unrelated to this cluster's name.
-     */
+    /** Returns the provisioning request ({@code NodeOrder}) for each of the cluster's old nodes. */
     static List<NodeOrder> nodeOrders() {
         return IntStream.rangeClosed(1, NODE_COUNT)
                 .mapToObj(OrdersDemoCluster::createNodeOrder)

@@ -13,9 +13,9 @@ import java.util.Map;
 /**
  * The Kafka cluster {@code payments} of {@code inventory/demo.yaml}. Its two brokers also form the KRaft quorum.
  *
- * <p>The {@code Lab} runs the brokers as local processes. A layout gives their cluster, their datacenter, the first
- * three octets of their loopback addresses and their number; {@code orders()} returns the specifications from which
- * they are created.
+ * <p>The {@code Lab} runs the brokers as local processes. One {@code KafkaLayout} describes the old brokers and another
+ * the new ones: their cluster, datacenter, loopback address prefix and count. Its {@code orders()} method returns one
+ * specification for each broker.
  */
 public final class PaymentsDemoCluster implements DemoCluster {
 
@@ -55,9 +55,9 @@ public final class PaymentsDemoCluster implements DemoCluster {
     }
 
     /**
-     * Fills one {@code history} topic of four partitions, and creates the witnesses' topics. Both brokers hold a
-     * replica, so one division by the broker count gives the size of a single copy. The second halves it again, so that
-     * the cluster stores half of {@code dataSize}.
+     * Fills one {@code history} topic of four partitions, and creates the topics of the witnesses, the demo clients
+     * that check for lost records. The topic gets a quarter of {@code dataSize}. Both brokers hold a replica, so the
+     * cluster stores half of {@code dataSize}.
      */
     @Override
     public void loadData(ByteSize dataSize) {

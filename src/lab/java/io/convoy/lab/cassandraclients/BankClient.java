@@ -18,8 +18,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class BankClient {
 
     /**
-     * Claims a number for an owner. The initial insert uses the owner {@code first} and every repeated one uses {@code
-     * second}, so a row with {@code second} shows that an acknowledged transaction was lost.
+     * Claims a number for an owner. The initial insert of a number uses the owner {@code first}, and every later insert
+     * of it uses {@code second} and must be rejected. A row with {@code second} therefore shows that the acknowledged
+     * initial insert was lost.
      */
     private static final String CLAIM = "INSERT INTO bank.claims (id, owner) VALUES (?, ?) IF NOT EXISTS";
     private static final long PAUSE_MILLIS = 300;

@@ -55,7 +55,10 @@ public final class LabAccounts {
         awaitLoginOnEveryNode(application);
     }
 
-    /** Creates both roles in a new cluster that has several datacenters of one node each. */
+    /**
+     * Creates the roles {@code operator} and {@code application} in a new cluster that has several datacenters of one
+     * node each.
+     */
     public static void createRolesInEachDatacenter(Map<String, String> nodeByDatacenter) {
         CqlClientConfig application = applicationLogin(
                 List.copyOf(nodeByDatacenter.values()),
@@ -116,7 +119,8 @@ public final class LabAccounts {
      */
     private static boolean tryReadRolesFromAllReplicas(CqlSession session) {
         try {
-            // A coordinator that still has the old replication reads only one replica, so each node coordinates once.
+            // Send the query through every node, because a coordinator that still has the old replication reads only
+            // one replica.
 for (Node node : session.getMetadata().getNodes().values()) {
   if (node.getDistance() != NodeDistance.IGNORED) {
     session.execute(SimpleStatement.newInstance("SELECT * FROM system_auth.roles").setConsistencyLevel(DefaultConsistencyLevel.ALL).setNode(node));
@@ -124,7 +128,7 @@ for (Node node : session.getMetadata().getNodes().values()) {
 }
             return true;
         } catch (DriverException e) {
-            // A node that is still starting cannot coordinate yet.
+            // The query fails while a node is still starting and cannot coordinate requests yet.
             return false;
         }
     }

@@ -65,8 +65,8 @@ public record LabTlsKey(Path keyStoreFile) {
     }
 
     /**
-     * Returns the key store's path and password, keyed by the {@code env:} references with which a request to provision
-     * a node refers to them.
+     * Returns the secrets that a node needs for TLS: the key store's path and password. Each is keyed by the {@code
+     * env:} reference that stands for it in the node's settings.
      */
     public Map<String, String> nodeSecrets() {
         Map<String, String> secrets = new TreeMap<>();

@@ -112,8 +112,9 @@ public final class TableDropper implements AutoCloseable {
         if (tables.size() >= MAX_TABLES) {
             return;
         }
-        // Every attempt uses a new name. Cassandra grants the creator the right to drop a table in a second write. If
-        // that write fails, the table exists, and a retry with the same name would neither create nor grant anything.
+        // Every attempt uses a new name. Cassandra creates a table in one write and grants its creator the right to
+        // drop it in a second. If only the second write fails, a retry with the same name would find the table existing
+        // and would never grant that right.
         String table = "scratch_" + nextTableNumber++;
         if (!runIfPermitted(
                 table,

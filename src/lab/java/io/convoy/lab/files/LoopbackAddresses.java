@@ -52,8 +52,8 @@ public final class LoopbackAddresses {
     }
 
     /**
-     * Returns the second octet that the cluster's nodes or seeds already use. A new cluster gets the first free one,
-     * searching from a position that the hash of its name determines.
+     * Chooses the second octet of a cluster's loopback addresses. It is the one that the cluster's nodes or seeds
+     * already use. A new cluster gets the first free one, and the hash of its name determines where that search starts.
      */
     private int chooseClusterOctet(String cluster, Collection<String> seeds) {
         Optional<Integer> existingOctet = Stream.concat(

@@ -47,8 +47,9 @@ public final class ServerLaunchStore {
     }
 
     /**
-     * Returns the launch record with its process filled in, if it has none and its pid file names a live process. This
-     * recovers a server whose launching process died before it could store the pid.
+     * Fills in the missing process of a launch record from the server's pid file, if that file names a live process.
+     * Otherwise it returns the record unchanged. This recovers a server whose launching process died before it could
+     * store the pid.
      */
     public ServerLaunch resolveProcess(ServerLaunch launch) {
         if (launch.process() != null) {
@@ -64,8 +65,8 @@ public final class ServerLaunchStore {
     }
 
     /**
-     * Cancels an attempt to start a server whose process has not appeared yet. It creates the attempt's pid file, which
-     * the process must create itself in order to start.
+     * Cancels an attempt to start a server whose process has not appeared yet. A process starts only if it can create
+     * the attempt's pid file, so this method creates that file first.
      *
      * @return false if the process has already started and is alive
      */

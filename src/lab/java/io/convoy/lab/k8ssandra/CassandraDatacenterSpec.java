@@ -95,7 +95,7 @@ record CassandraDatacenterSpec(String context, KubernetesObject resource) {
         return pods;
     }
 
-    /** Builds the specification (order) from which the local Cassandra process behind a pod is started. */
+    /** Builds the specification of the local Cassandra process that stands in for a pod. */
     private NodeOrder buildNodeOrder(String pod, String rack, List<String> seeds) {
         Map<String, String> settings =
                 TestClusterSettings.of(clusterName(), seeds.isEmpty() ? List.of(NodeOrder.ADDRESS_PLACEHOLDER) : seeds);

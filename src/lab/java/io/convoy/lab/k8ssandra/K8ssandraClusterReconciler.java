@@ -158,9 +158,9 @@ final class K8ssandraClusterReconciler {
     }
 
     /**
-     * Returns the node counts of the datacenters that have been up at some time, by Cassandra name. The system
-     * keyspaces keep their replicas in these datacenters, even if the current reconciliation pass has not reached them
-     * yet.
+     * Returns the node count of each datacenter that has been up at some time, keyed by its name in Cassandra. The
+     * system keyspaces keep their replicas in these datacenters, including any that the current reconciliation pass has
+     * not processed yet.
      */
     private static Map<String, Integer> findInitialisedSizes(Collection<KubernetesObject> datacenters) {
         Map<String, Integer> sizes = new TreeMap<>();

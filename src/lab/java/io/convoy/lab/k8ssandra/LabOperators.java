@@ -23,7 +23,7 @@ public final class LabOperators implements AutoCloseable {
         this.loops = loops;
     }
 
-    /** Installs and starts the operators, which run their Cassandra nodes in the given lab. */
+    /** Installs and starts the simulated Kubernetes operators, which run their Cassandra nodes in the given lab. */
     public static LabOperators start(KubernetesLab kubernetes, Lab lab) {
         installOperators(
                 kubernetes.oldCluster(),

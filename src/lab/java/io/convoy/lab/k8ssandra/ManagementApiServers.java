@@ -12,8 +12,8 @@ final class ManagementApiServers implements AutoCloseable {
 
     private final Map<String, ManagementApiServer> byAddress = new ConcurrentHashMap<>();
     /**
-     * The pods whose next rebuild a test has asked to fail. That rebuild removes the entry, so that a retry can
-     * succeed.
+     * The pods whose next rebuild must fail, at a test's request. A pod is removed from the set when that rebuild runs,
+     * so that a retry can succeed.
      */
     private final Set<String> podsWithFailingRebuild = ConcurrentHashMap.newKeySet();
 

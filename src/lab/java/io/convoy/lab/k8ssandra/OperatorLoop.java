@@ -100,7 +100,8 @@ final class OperatorLoop implements Runnable, AutoCloseable {
             try {
                 reconciler.accept(object);
             } catch (KubernetesClientException | LabException | DriverException e) {
-                // The object was changed concurrently, or a node is not ready yet. The next pass retries.
+                // Reconciling fails if the object was changed concurrently or a node is not ready yet. The next pass
+                // retries.
                 LOG.infof("%s %s/%s: %s", kind.plural(), cluster.context(), object.name(), e.getMessage());
             }
         }

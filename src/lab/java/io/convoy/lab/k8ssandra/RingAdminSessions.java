@@ -74,8 +74,7 @@ final class RingAdminSessions implements AutoCloseable {
                     return ClusterAdministrator.login(new CqlClientConfig(
                             datacenter.getValue(), datacenter.getKey(), superuser.getKey(), superuser.getValue()));
                 } catch (DriverException e) {
-                    // The login is tried on the next datacenter, which may have the replicas of the role that this one
-                    // lacks.
+                    // This datacenter may have no replica of the role, so try the login on the next one.
                 }
             }
         }

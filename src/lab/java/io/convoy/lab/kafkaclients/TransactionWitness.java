@@ -126,7 +126,8 @@ public final class TransactionWitness implements AutoCloseable {
                 producer.commitTransaction();
                 break;
             } catch (TimeoutException e) {
-                // Kafka allows a timed-out commit to be retried and then reports its outcome.
+                // Retry until the deadline. Kafka allows a timed-out commit to be retried, and the retry reports the
+                // commit's outcome.
                 if (System.nanoTime() > deadline) {
                     throw e;
                 }

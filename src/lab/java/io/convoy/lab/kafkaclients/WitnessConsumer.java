@@ -122,7 +122,7 @@ final class WitnessConsumer {
 
         @Override
         public void onPartitionsAssigned(Collection<TopicPartition> partitions) {
-            // Consumption resumes at the group's committed offsets.
+            // Nothing needs to be done, because the consumer resumes at the group's committed offsets.
         }
     }
 

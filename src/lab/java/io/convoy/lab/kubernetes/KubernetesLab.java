@@ -42,8 +42,8 @@ public final class KubernetesLab implements AutoCloseable {
     }
 
     /**
-     * Starts both clusters with only the resource definitions installed, which takes a few seconds. If the binaries are
-     * missing, the exception explains how to install them.
+     * Starts the old and the new Kubernetes cluster and installs only K8ssandra's resource definitions, which takes a
+     * few seconds. If the server binaries are missing, the exception explains how to install them.
      */
     public static KubernetesLab start(Path directory) {
         Path home = directory.toAbsolutePath().normalize();

@@ -42,14 +42,14 @@ public final class LabKubernetesClient {
     LabKubernetesClient(URI server, Path certificate, String token) {
         this.server = server;
         this.certificate = certificate;
-        // An empty configuration keeps the user's own kubeconfig and proxy out of the lab.
+        // Start from an empty configuration, so that the client ignores the user's own kubeconfig and proxy settings.
         Config config = new ConfigBuilder(Config.empty())
                 .withMasterUrl(server.toString())
                 .withCaCertFile(certificate.toString())
                 .withOauthToken(token)
                 .withConnectionTimeout(CONNECTION_TIMEOUT_MILLIS)
                 .withRequestTimeout(REQUEST_TIMEOUT_MILLIS)
-                // The callers poll, so they retry by themselves.
+                // Disable the client's retries, because the callers poll and so repeat failed requests themselves.
                 .withRequestRetryBackoffLimit(0)
                 // With HTTP/2 the server closes the connection of an unknown user before the response is read.
                 .withHttp2Disable(true)

@@ -83,7 +83,7 @@ public final class LabKubernetesCluster {
         newProcess.awaitReady("The API server " + context(), START_TIMEOUT, api::isReady);
     }
 
-    /** Kills the server, as a machine failure would. Its objects remain in etcd. */
+    /** Kills the Kubernetes API server, as a machine failure would. Its objects remain in etcd. */
     public synchronized void stop() {
         if (process != null) {
             process.close();
@@ -105,7 +105,7 @@ public final class LabKubernetesCluster {
     }
 
     private void awaitCompleteCertificate() {
-        // The certificate file exists shortly before it is completely written.
+        // The certificate file appears before it is completely written, so wait for its last line.
         if (!LabWaits.waitUntil(
                 START_TIMEOUT, () -> LabFiles.read(certificate()).orElse("").endsWith("-----\n"))) {
             throw new LabException(certificate() + " is not a complete certificate");

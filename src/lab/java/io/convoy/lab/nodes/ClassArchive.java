@@ -90,7 +90,10 @@ final class ClassArchive {
         directory.delete();
     }
 
-    /** Describes a single-node cluster, or returns empty if this kind of server does not benefit from an archive. */
+    /**
+     * Describes the single-node cluster that is run to create the class data sharing archive. Returns empty if this
+     * kind of server does not benefit from an archive.
+     */
     private Optional<NodeDescription> describeStandaloneNode(ServerSoftware software) {
         String address = LoopbackAddresses.findFreeAddress(kind.ports());
         return kind.standaloneSettings(address)
@@ -107,7 +110,7 @@ final class ClassArchive {
 
     /**
      * Starts a throwaway node, waits until it is ready and stops it gracefully, because the JVM writes the archive at
-     * exit. The argument {@code 1} is the number of the launch attempt.
+     * exit. The {@code 1} passed to {@code process.start} marks the first launch attempt.
      */
     private void runNodeOnce(
             ServerSoftware software, NodeDescription node, LabNodeDirectory directory, Path temporaryArchive) {

@@ -220,8 +220,8 @@ public record KafkaLayout(
     private void addQuorumSettings(Map<String, String> nodeSettings) {
         nodeSettings.putIfAbsent(KafkaNodeSettings.CLUSTER_ID, DeterministicKafkaIds.derivedFrom(cluster.value()));
         nodeSettings.putIfAbsent(KafkaNodeSettings.ROLES, KafkaNodeSettings.BOTH_ROLES);
-        // List this layout's own controllers as well as those of the quorum that it joins. A node that restarts after
-        // that quorum's original controllers are deleted can reach only this layout's.
+        // List the controllers among these nodes, as well as those of the quorum that the nodes join. A node could
+        // otherwise reach no controller if it restarts after the quorum's original controllers were deleted.
         nodeSettings.putIfAbsent(
                 KafkaNodeSettings.BOOTSTRAP_CONTROLLERS,
                 Stream.concat(controllers.stream(), isBrokerOnly() ? Stream.empty() : controllerEndpoints().stream())

@@ -40,9 +40,9 @@ final class ServerProcess {
     private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(2);
     private static final long POLL_INTERVAL_MILLIS = 20;
 
-    // The shell script that publishes its pid in the file $1 and then becomes the server. $0 is a string that
-    // identifies this launch. A launch is cancelled by creating its pid file first: ln is atomic and never replaces a
-    // file, so the script then exits.
+    // The shell script that writes its pid to the file $1 and then replaces itself with the server. $0 is a string that
+    // identifies this launch. To cancel a launch, create the pid file before the script does. The script's {@code ln}
+    // is atomic and never replaces a file, so it then fails and the script exits.
     private static final String WRITE_PID_THEN_EXEC =
             "echo $$ > \"$1.$$\" && ln \"$1.$$\" \"$1\" && rm \"$1.$$\" || exit 75; shift; exec \"$@\"";
 

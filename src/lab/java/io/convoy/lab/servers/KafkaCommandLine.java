@@ -18,8 +18,8 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
     private static final int HEAP_MEBIBYTES = 224;
 
     /**
-     * Writes the node's configuration and JVM argument file, and returns its command. The class path is too long for a
-     * command line.
+     * Writes the node's configuration and JVM argument file, and returns its command. The argument file is needed
+     * because the class path is too long for a command line.
      */
     ServerCommand prepare(List<String> archiveOptions) {
         Map<String, String> files = LabKafkaConfig.brokerFiles(node, directory);

@@ -17,8 +17,9 @@ public record KafkaNodeSettings(Map<String, String> values) {
     public static final String CLUSTER_ID = "cluster.id";
 
     /**
-     * The key of the controllers that form a new quorum, in the form {@code id@address:port:directoryId,…}. Without it,
-     * a controller remains an observer until it is added as a voter.
+     * The setting that lists the controllers that form a new quorum. Its value has the form {@code
+     * id@address:port:directoryId,…}. A controller without this setting remains an observer until it is added as a
+     * voter.
      */
     public static final String INITIAL_CONTROLLERS = "initial.controllers";
 
@@ -69,7 +70,7 @@ public record KafkaNodeSettings(Map<String, String> values) {
         return values.getOrDefault(ROLES, "broker").contains(role);
     }
 
-    /** Returns the port of the node's first listener, which shows whether the node is up. */
+    /** Returns the port of the node's first listener. Connecting to it shows whether the node is up. */
     int port() {
         String firstListener = values.getOrDefault(LISTENERS, ":" + values.get("port"))
                 .split(",", -1)[0]

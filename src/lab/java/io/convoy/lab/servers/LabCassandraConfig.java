@@ -38,8 +38,8 @@ final class LabCassandraConfig {
     private LabCassandraConfig() {}
 
     /**
-     * Returns the content of each configuration file by file name. The data directories derive from {@code
-     * cassandra.storagedir}.
+     * Returns the content of each configuration file by file name. Cassandra derives the data directories from the
+     * system property {@code cassandra.storagedir}.
      */
     static Map<String, String> renderFiles(NodeDescription node) {
         Map<String, String> settings = new TreeMap<>(LAB_DEFAULTS);

@@ -27,8 +27,8 @@ public final class LabCassandraProbe implements ServerProbe {
 
     private static final int JMX_TIMEOUT_SECONDS = 4;
     /**
-     * The operation modes of a node that is starting. They include draining, because a node drains before it exits if
-     * its start fails, for example when no seed responds.
+     * The operation modes that a node may report during startup. They include the draining modes, because a node whose
+     * start fails drains before it exits, for example when no seed responds.
      */
     private static final Set<String> STARTUP_MODES = Set.of("STARTING", "JOINING", "DRAINING", "DRAINED");
 

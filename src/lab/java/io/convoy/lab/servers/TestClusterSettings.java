@@ -11,13 +11,13 @@ import java.util.TreeMap;
 public final class TestClusterSettings {
 
     private static final Map<String, String> SETTINGS = Map.ofEntries(
-            // Cassandra has no default for these.
+            // Cassandra has no default for the next four settings.
             Map.entry("partitioner", "org.apache.cassandra.dht.Murmur3Partitioner"),
             Map.entry("endpoint_snitch", "GossipingPropertyFileSnitch"),
             Map.entry("commitlog_sync", "periodic"),
             Map.entry("commitlog_sync_period", "10000ms"),
-            // Tokens are random, because nodes that start together and allocate from an empty ring would choose the
-            // same ones.
+            // The nodes choose random tokens. With the token allocation algorithm, nodes that start together on an
+            // empty ring would all choose the same ones.
             Map.entry("num_tokens", "4"),
             Map.entry("auto_bootstrap", "false"),
             Map.entry("authenticator", "PasswordAuthenticator"),

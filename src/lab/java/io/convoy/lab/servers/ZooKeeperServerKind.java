@@ -87,8 +87,8 @@ public record ZooKeeperServerKind() implements ServerKind {
     }
 
     /**
-     * Describes the first server that does not serve clients yet, or returns empty if all do. That suffices to show
-     * membership, because a ZooKeeper server serves clients only while it leads or follows a leader.
+     * Describes the first server that does not serve clients yet, or returns empty if all do. A server that serves
+     * clients has joined the ensemble, because it does so only while it leads or follows a leader.
      */
     @Override
     public Optional<String> findMembershipProblem(List<NodeDescription> nodes) {

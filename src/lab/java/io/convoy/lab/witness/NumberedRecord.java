@@ -10,7 +10,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
  */
 public record NumberedRecord(int partition, int number) {
 
-    /** Filler text that follows the number in a record's value. Its leading space ends the number. */
+    /** Filler text that follows the number in a record's value. Its leading space separates it from the number. */
     private static final String PADDING = " was here".repeat(8);
 
     /** Returns the next record in round-robin order, given how many have been sent to all partitions together. */

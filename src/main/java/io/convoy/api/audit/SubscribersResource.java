@@ -45,8 +45,8 @@ class SubscribersResource {
      * A request to send events to a subscriber again.
      *
      * @param receiver the subscriber, as shown in the list of subscribers
-     * @param after the sequence number after which all audit entries are sent again; absent to send only the backlog,
-     *     immediately
+     * @param after the events of all audit entries after this sequence number are sent again; if it is absent, only the
+     *     undelivered events are sent, immediately
      */
     public record Redelivery(
             @Nullable String receiver, @Nullable Long after) {}

@@ -131,8 +131,9 @@ public class Authentication {
     }
 
     /**
-     * Returns whether a request that has passed only {@link RequestGate} certainly has the permission for every
-     * cluster. Returns false if the decision needs the database, or if the request would be rejected.
+     * Returns whether the request is known, without a database lookup, to have the permission for every cluster. The
+     * request need only have passed {@link RequestGate}, the filter that rejects malformed requests. Returns false if
+     * the decision needs the database, or if the request would be rejected.
      */
     public boolean isAllowedWithoutLookup(HttpServerRequest request, Permission permission) {
         String actor = request.getHeader(ACTOR_HEADER);

@@ -78,8 +78,9 @@ class Authorization {
     }
 
     /**
-     * Looks up the database-issued token that the authentication filter left unresolved, and authenticates the caller
-     * as its holder. Returns false only if there is such a token and it has no holder.
+     * Looks up the request's token in the database if the authentication filter left it unresolved, and authenticates
+     * the caller as the token's holder. Returns false if that token is unknown, and true if it is known or there was
+     * nothing to look up.
      */
     private boolean resolvePendingToken() {
         Optional<TokenText> pendingToken = caller.pendingToken();

@@ -21,8 +21,9 @@ public record Preconditions(
     }
 
     /**
-     * Returns the version that the caller expects to replace: 0 if it expects none, or -1 if {@code If-Match} does not
-     * match. Returns empty if the caller sent no precondition and none is required.
+     * Returns the version that the caller expects to replace. The result is 0 if the caller expects that nothing is
+     * stored yet ({@code If-None-Match: *}), and -1 if {@code If-Match} does not match the stored version. It is empty
+     * if the caller sent no precondition and none is required.
      *
      * @param currentVersion the stored version, or 0 if there is none
      */

@@ -95,8 +95,10 @@ class RequestGate {
 
     /**
      * Lets only one request with a large body proceed at a time, because processing one may take two fifths of the
-     * server's memory. Concurrent large requests get 503. The lowest bit of the timestamp is set so that it is never 0,
-     * which means that no body is being read.
+     * server's memory. Concurrent large requests get 503.
+     *
+     * <p>A stored start time of 0 means that no large body is being read. The lowest bit of a real start time is
+     * therefore set, so that it cannot be 0.
      */
     private void admitLargeBody(RoutingContext context) {
         long now = System.nanoTime() | 1;

@@ -17,8 +17,8 @@ public @interface RequiresPermission {
     Permission value();
 
     /**
-     * Whether the permission for any part of the fleet is enough. Set it only if the response is filtered to what the
-     * caller may see.
+     * Whether it is enough for the caller to have the permission for some part of the fleet. Set it only if the
+     * response is filtered to what the caller may see.
      */
     boolean anywhere() default false;
 }

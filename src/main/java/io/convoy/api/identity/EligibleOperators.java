@@ -31,8 +31,8 @@ record EligibleOperators(List<TokenHolder> holders, FleetLocation clusterScopes,
     }
 
     /**
-     * Checks the steps of the plan that wait for an operator's answer. Returns an error message for the first one that
-     * no holder of an API token is allowed to answer, or empty if there is no such step.
+     * Checks that each step that waits for an operator's answer can be answered by some holder of an API token. Returns
+     * an error message for the first step that fails this check, or empty if all pass.
      */
     Optional<String> findMissingGateOperator(ChangePlan plan, Actor approver) {
         return plan.steps().stream()

@@ -8,6 +8,9 @@ import java.util.Set;
 @ConfigMapping(prefix = "convoy.four-eyes")
 interface FourEyesConfig {
 
-    /** The environments in which the rule applies, for example {@code production}. By default it applies in none. */
+    /**
+     * The environments in which decisions require two people, for example {@code production}. By default there are
+     * none.
+     */
     Optional<Set<String>> environments();
 }

@@ -37,8 +37,9 @@ class TokenHolderCoverageCheck implements OperatorCoverageCheck {
     }
 
     /**
-     * Returns a message that names the next decision that no token holder may make: the approval of the latest plan or,
-     * once a plan is approved, the answer to one of its manual steps (gates).
+     * Returns a message if the cluster's next decision cannot be made because no token holder is allowed to make it.
+     * Before a plan is approved, that decision is the approval of the latest plan. Afterwards it is the answer to any
+     * of the plan's manual steps (gates).
      */
     private Optional<String> findMissingTokenHolder(ClusterName cluster) {
         EligibleOperators operators = new EligibleOperators(

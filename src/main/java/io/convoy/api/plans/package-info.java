@@ -1,4 +1,4 @@
-/** The REST resources for plans, approvals and review comments. The container discovers them. */
+/** The REST resources for plans, approvals and review comments. Quarkus discovers them automatically. */
 @NullMarked
 package io.convoy.api.plans;
 

@@ -17,9 +17,9 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Skips the migration of one cluster so that its wave continues without it, or starts the migration of a skipped or
- * rolled-back cluster again. A wave is a group of clusters whose migrations are started together. Both operations first
- * call {@code inventory.get}, only to reject an unknown cluster.
+ * Skips the migration of one cluster so that its wave continues without it, or retries the migration of a skipped or
+ * rolled-back cluster. A wave is a group of clusters whose migrations are started together. Both operations reject a
+ * cluster that is not in the inventory.
  */
 @Path("/api/v1/clusters/{name}")
 @Blocking

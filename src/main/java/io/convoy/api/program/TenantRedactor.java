@@ -126,10 +126,11 @@ final class TenantRedactor {
     }
 
     /**
-     * Returns the explanation of why a cluster is waiting, with its reason hidden if that may mention other clusters.
+     * Returns the explanation of why a cluster is waiting, with its reason hidden if that kind of reason may mention
+     * other clusters.
      *
-     * @param reasonRedactor redacts the reason stored with the cluster's run, which may still quote a pause of several
-     *     clusters that has since been lifted
+     * @param reasonRedactor redacts a reason that is not hidden; the text stored with the cluster's run may still quote
+     *     an earlier pause that covered other clusters too
      */
     static Explanation redactExplanation(Explanation explanation, UnaryOperator<String> reasonRedactor) {
         boolean isClusterLocal = explanation

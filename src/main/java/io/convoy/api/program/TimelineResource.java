@@ -48,7 +48,8 @@ class TimelineResource {
 
     static Instant parseInstant(String name, String text) {
         try {
-            // Only four-digit years are accepted. Other years start with a sign and are too far away for any calendar.
+            // Only four-digit years are accepted. In ISO 8601 any other year starts with a sign, and it is too distant
+            // to be shown in a calendar.
             return Instant.parse(text.matches("\\d.*") ? text : "");
         } catch (DateTimeParseException e) {
             throw Refusal.invalidAt("", name + " is a time such as 2026-12-18T00:00:00Z");

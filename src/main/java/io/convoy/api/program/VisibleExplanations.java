@@ -25,8 +25,8 @@ public class VisibleExplanations {
     }
 
     /**
-     * Returns the explanation, redacted unless the caller may see the whole fleet. The inventory lookup only rejects an
-     * unknown cluster.
+     * Explains why the cluster is or is not migrating. The explanation is redacted unless the caller may see the whole
+     * fleet. The inventory lookup serves only to reject an unknown cluster.
      */
     public Explanation explainCluster(ClusterName name) {
         inventory.get(name);

@@ -35,8 +35,8 @@ class WindowAndHoldsResource {
     }
 
     /**
-     * Returns the cluster's {@code Standing}: the state of its maintenance window and the holds that apply to it. The
-     * inventory lookup only rejects an unknown cluster.
+     * Returns the state of the cluster's maintenance window and the holds (pauses of migrations) that apply to it. The
+     * cluster is looked up in the inventory only to reject an unknown name.
      */
     @GET
     @RequiresPermission(Permission.FLEET_READ)

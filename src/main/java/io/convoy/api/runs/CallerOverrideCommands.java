@@ -55,7 +55,8 @@ public class CallerOverrideCommands {
     /**
      * Excludes clients, consumer groups or tables from the run's checks.
      *
-     * @param names the names under which a step reports them as obstacles (objections), such as {@code group:reports}
+     * @param names their names as they appear in the blocked step's objections (its reasons not to continue), such as
+     *     {@code group:reports}
      */
     public void waiveObjections(RunId run, @Nullable List<String> names, @Nullable String reason) {
         Set<String> validNames = checkNames(names, "/names");

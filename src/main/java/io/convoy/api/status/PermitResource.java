@@ -138,8 +138,8 @@ class PermitResource {
         UUID permitId = parsePermitId(id);
         requireManageablePermit(cluster.name(), permitId);
         SchemaPermits.validateTimeToLive(requestOrEmpty.timeToLive());
-        // Only an open permit is refused because schema changes are not allowed now. For an unknown or expired one,
-        // renew() reports the more specific error.
+        // Check that schema changes are allowed only if the permit is still open. For an unknown or expired permit,
+        // renew() reports a more specific error.
         if (permits.listOpen(cluster.name()).stream()
                 .anyMatch(openPermit -> openPermit.id().equals(permitId))) {
             requireSchemaChangesAllowed(cluster);

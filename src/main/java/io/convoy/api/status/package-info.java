@@ -1,4 +1,6 @@
-/** The REST resources for node status, schema permits and schema freezes. The container discovers them. */
+/**
+ * The REST resources for node status, schema permits and schema freezes. Quarkus discovers them by their annotations.
+ */
 @NullMarked
 package io.convoy.api.status;
 

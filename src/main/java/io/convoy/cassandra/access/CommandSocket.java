@@ -85,7 +85,7 @@ final class CommandSocket extends Socket {
 
     @Override
     public void setTcpNoDelay(boolean on) {
-        // A pipe has no TCP options.
+        // This socket is backed by the pipes of a child process, which have no TCP options.
     }
 
     @Override

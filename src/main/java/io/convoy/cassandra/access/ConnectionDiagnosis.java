@@ -140,8 +140,9 @@ public final class ConnectionDiagnosis {
     }
 
     /**
-     * Returns the diagnosis that matches the exception, starting with its innermost cause. Returns empty if the
-     * external tunnel command, such as {@code ssh}, has failed with its own error message.
+     * Returns the first diagnosis that matches the exception or one of its causes, trying the innermost cause first.
+     * Returns empty if none matches, or if the external tunnel command, such as {@code ssh}, has failed with its own
+     * error message.
      */
     static Optional<ConnectionDiagnosis> findByCause(Throwable failure) {
         List<Throwable> causes = new ArrayList<>();
@@ -158,8 +159,8 @@ public final class ConnectionDiagnosis {
     }
 
     /**
-     * Returns what failed and how to fix it. Drivers often report only a closed connection, in which case the port is
-     * probed again layer by layer, without logging in.
+     * Returns why a connection failed and how to fix it. Drivers often report only that the connection was closed. If
+     * the exception is inconclusive, this method connects again and checks the encryption, without logging in.
      */
     public static Optional<String> explainFailure(Throwable failure, NodeSockets sockets) {
         return findByCause(failure)

@@ -31,7 +31,8 @@ final class TlsCheck {
             // With TLS 1.3, a node reports a rejected client certificate only after the handshake.
             int unused = socket.getInputStream().read();
         } catch (SocketTimeoutException e) {
-            // The node is waiting for a request, so it has accepted the connection.
+            // The read timed out because the node is waiting for a request. This shows that it has accepted the
+            // connection.
         }
     }
 

@@ -63,8 +63,9 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
         ClientActivityLog previousLog = tracker.findOrCreateLog().clearAlertIfWaived(datacenter, context);
         ClientActivity activity = previousLog.computeActivity(sample, ownReads, context);
         Set<String> senders = activity.isQuiet() ? Set.of() : listSenders(previousLog, sample, activity, context);
-        // A new client's first requests look like its login, so they have no known sender and raise an alert for the
-        // operator. Once a sender is identified, the alert is dropped and the client is reported by name.
+        // A new client's first requests cannot be told from those of its login. They are therefore attributed to no
+        // client, which raises an alert for the operator. Once the client is identified, the alert is dropped and the
+        // client is reported by name.
         ClientActivityLog log = senders.isEmpty()
                 ? previousLog.addSample(sample, activity, activity.hasUnknownSender())
                 : previousLog.withoutAlert().addSample(sample, activity, false);
@@ -106,8 +107,9 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
     }
 
     /**
-     * Waits for {@code reconnectWait} if the new nodes have only just begun to accept logins and clients elsewhere have
-     * drivers that may use all datacenters. Returns empty if no wait is needed.
+     * Gives drivers up to {@code reconnectWait} to connect to new nodes that have only just begun to accept logins. The
+     * wait is needed only if a client of another datacenter has a driver that may use all datacenters. Returns the
+     * waiting outcome, or empty if no wait is needed.
      */
     private Optional<Outcome> awaitDrivers(CheckEmptyDatacenter step, ClientActivityLog log, StepContext context) {
         Duration elapsed = Duration.between(log.begun(), context.now());

@@ -37,16 +37,16 @@ record ClientActivity(
     static final ClientActivity NONE = new ClientActivity(Map.of(), Set.of(), false, Set.of(), Set.of());
 
     /**
-     * The number of table requests that are discounted for each protocol message of a client that the operator has
-     * excluded from the check. It exceeds one, because a message can be a batch over several tables and a node's
-     * counters are not read atomically.
+     * The number of requests that are subtracted from the table counters for each protocol message of a client that the
+     * operator has excluded from the check. It exceeds one, because a message can be a batch over several tables and a
+     * node's counters are not read atomically.
      */
     private static final int REQUESTS_PER_MESSAGE = 2;
 
     /**
-     * The number of protocol messages, beyond logins and heartbeats, up to which a client still counts as idle. An idle
-     * driver rereads the topology and the schema after a change. Without this tolerance it would be taken for the
-     * sender of the reads that Convoy itself makes to verify data.
+     * The number of protocol messages, beyond logins and heartbeats, up to which a client still counts as idle. Even an
+     * idle driver rereads the topology and the schema after a change. Without this tolerance that driver would count as
+     * active, and the reads that Convoy itself makes to verify data would be attributed to it.
      */
     private static final int METADATA_MESSAGES = 50;
 
@@ -57,8 +57,9 @@ record ClientActivity(
     enum OwnReads {
         NONE,
         /**
-         * Convoy may have read rows to compare two datacenters. It does so by scanning a table and then rereading
-         * single rows, so reads of a scanned table count as client requests only if a client is busy on that node.
+         * The request counters may include reads that Convoy made to compare two datacenters. A comparison scans a
+         * table and then rereads single rows. Reads of a scanned table therefore count as client requests only if a
+         * client is active on that node.
          */
         POSSIBLE
     }
@@ -143,11 +144,11 @@ record ClientActivity(
         }
 
         /**
-         * Returns the node's new requests by table. Conditional writes may appear in no table's counter, so they are
-         * reported under their possible keyspaces if nothing else was counted.
+         * Returns the node's new requests by table. Conditional writes may be missing from all per-table counters. If
+         * no other request was counted, they are therefore reported in one entry that names {@code preparedKeyspaces}.
          *
          * @param tablesWithOwnReads the tables whose reads may be Convoy's own and are left out
-         * @param preparedKeyspaces the keyspaces that had Paxos prepares in the interval
+         * @param preparedKeyspaces the keyspaces that had Paxos prepares between the two samples
          */
         Map<String, Long> countRequests(Set<String> tablesWithOwnReads, Set<String> preparedKeyspaces) {
             Map<String, Long> requests = computeIncrease(NodeSample::reads);

@@ -42,9 +42,9 @@ record ClientActivityLog(
         Set<String> gaps) {
 
     /**
-     * The time without reads of a table after which Convoy's own comparison of that table between datacenters counts as
-     * finished, so that later reads are attributed to clients. A running comparison is never idle that long, because it
-     * rereads rows that seem to differ at every poll.
+     * The time without reads of a table after which Convoy's comparison of that table between datacenters counts as
+     * finished. Later reads of the table are attributed to clients. A running comparison is never idle that long,
+     * because at every poll it rereads the rows that seem to differ.
      */
     private static final Duration COMPARISON_IDLE_TIMEOUT = Duration.ofMinutes(2);
 

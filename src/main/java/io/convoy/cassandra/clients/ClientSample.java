@@ -44,8 +44,8 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
     }
 
     /**
-     * Returns the nodes that could not be read although gossip does not report them as down, so they may be serving
-     * clients. The map goes from address to the reason for the failure.
+     * Returns the nodes that could not be read but may still be serving clients, because gossip does not report them as
+     * down. Each node's address is mapped to the reason why the read failed.
      */
     Map<String, String> unreadLiveNodes() {
         Map<String, String> reasonsByNode = new TreeMap<>(unread);

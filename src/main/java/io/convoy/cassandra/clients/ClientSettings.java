@@ -9,7 +9,8 @@ import java.time.Duration;
 interface ClientSettings {
 
     /**
-     * The maximum time that a driver takes to retry a node that refused its login. The default of gocql is 60 seconds.
+     * How long Convoy waits for drivers to reconnect to a node that had refused their login. It must cover the drivers'
+     * retry interval, which is 60 seconds by default in gocql.
      */
     @WithDefault("70s")
     Duration reconnectWait();

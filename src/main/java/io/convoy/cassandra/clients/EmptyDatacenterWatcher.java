@@ -105,8 +105,8 @@ final class EmptyDatacenterWatcher implements RunWatcher {
     }
 
     /**
-     * Returns whether the first comparison of the datacenter's rows with the old datacenter is the current step or a
-     * later one.
+     * Returns whether the run has yet to complete the first comparison of the datacenter's rows with those of the old
+     * datacenter.
      */
     private static boolean isVerificationAhead(Position position, String datacenter) {
         return listFirstVerifications(position, position.step())

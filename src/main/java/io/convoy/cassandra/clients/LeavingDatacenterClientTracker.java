@@ -37,9 +37,9 @@ final class LeavingDatacenterClientTracker {
      * Returns an objection (a reason why the step cannot proceed) for each application that is still connected to the
      * datacenter.
      *
-     * @param allowsIdlePools whether to ignore a client that sends only heartbeats, is also connected to another
-     *     datacenter, and has a driver that keeps pools to all nodes. Any other idle client may be a forgotten job
-     *     between two executions.
+     * @param allowsIdlePools whether to ignore idle connections that a driver keeps open to all nodes of the cluster.
+     *     They are ignored only if the client sends nothing but heartbeats and is also connected to another datacenter.
+     *     Any other idle client may be a forgotten job between two executions.
      */
     List<StepObjection> listConnectedClientObjections(
             ClientSample sample, ClientActivity activity, boolean allowsIdlePools) {

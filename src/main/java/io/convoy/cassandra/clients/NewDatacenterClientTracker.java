@@ -73,7 +73,7 @@ final class NewDatacenterClientTracker {
 
     /**
      * Returns whether the run is rolling back before the new datacenter's data was verified. Returns false for a run
-     * started by an earlier Convoy release, which did not record this.
+     * started by an earlier Convoy release, which did not record the verification.
      */
     boolean isRolledBackUnverified() {
         return context.direction() == RunState.Direction.BACK && findLog().isPresent() && !isVerified();

@@ -33,14 +33,14 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
     private final ClientSampler sampler;
 
     /**
-     * The state that the wait for a datacenter without clients keeps between polls.
+     * The state that the step keeps between polls while it waits for the datacenter to be without clients.
      *
-     * @param taken when the current period without client activity began
-     * @param requests unused; earlier Convoy releases stored their counters here, and a step begun by one of them
-     *     starts its wait again
+     * @param taken when the current quiet period, one without client activity, began
+     * @param requests unused; earlier Convoy releases stored their counters here, and a step that such a release began
+     *     restarts its wait
      * @param log the clients and request counters that the samples have shown so far
-     * @param hasUnknownSender whether the last requests before this period could not be attributed to a connected
-     *     client
+     * @param hasUnknownSender whether the last requests before the quiet period came from a client that could not be
+     *     identified
      */
     record Memory(
             Instant taken,

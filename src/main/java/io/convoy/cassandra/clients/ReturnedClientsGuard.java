@@ -76,8 +76,9 @@ final class ReturnedClientsGuard implements DeletionGuard {
     private Optional<Outcome> checkDatacenter(String datacenter, Duration quietPeriod, StepContext context) {
         LeavingDatacenterClientTracker tracker = new LeavingDatacenterClientTracker(sampler, datacenter, context);
         Optional<ClientActivityLog> storedLog = tracker.findLog();
-        // A rollback may remove a new datacenter whose data was never verified. No client was directed there, and one
-        // that uses it anyway misses rows until the replicas are removed, so this check must not delay the removal.
+        // Skip the client check if a rollback is removing a new datacenter whose data was never verified. No client was
+        // directed there. A client that uses it anyway may read incomplete data until its replicas are removed, so the
+        // removal must not be delayed.
         if (storedLog.isEmpty() && new NewDatacenterClientTracker(datacenter, context).isRolledBackUnverified()) {
             return Optional.empty();
         }
@@ -107,9 +108,9 @@ final class ReturnedClientsGuard implements DeletionGuard {
     }
 
     /**
-     * The time until which the guard waits to see that no client uses the datacenter. The guard waits itself if the
-     * {@code ProveNoClients} step stored no result, because an operator overrode it or an earlier Convoy release
-     * executed it.
+     * The end of the period during which this guard itself checks that no client uses the datacenter. Normally the
+     * {@code ProveNoClients} step has checked that. The step leaves no stored result, however, if an operator overrode
+     * it or an earlier Convoy release executed it.
      */
     record LateProof(Instant end) {
 

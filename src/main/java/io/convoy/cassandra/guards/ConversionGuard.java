@@ -46,9 +46,11 @@ final class ConversionGuard implements DeletionGuard {
     }
 
     /**
-     * Returns the repair step that directly follows this replication change, if the change precedes the joining of the
-     * new datacenter. The repair identifies a risky change: plans of every Convoy release contain it exactly if the
-     * change moves replicas to other nodes.
+     * Returns the repair step that directly follows this replication change. The result is empty during a rollback and
+     * once a new datacenter has joined.
+     *
+     * <p>The repair step marks the change as risky: in the plans of every Convoy release, it is present if and only if
+     * the change moves replicas to other nodes.
      */
     private static Optional<RepairKeyspace> findRepairAfter(Step step, Position position) {
         if (!(step instanceof SetReplication change)
@@ -91,8 +93,8 @@ final class ConversionGuard implements DeletionGuard {
             if (!(outcome instanceof Outcome.Done)) {
                 return Optional.of(outcome);
             }
-            // The next poll checks that no hint was lost during the repair. If the nodes store no hints, that check can
-            // never pass, so the finished repair is accepted.
+            // If the nodes store hints, poll once more to check that no hint was lost during the repair. If they store
+            // none, that check can never pass, so the finished repair is accepted without it.
             if (currentSnapshot.keepsHints()) {
                 return Optional.of(Outcome.waiting(
                         "Keyspace " + repair.keyspace() + " was repaired; the marks are read again", Duration.ZERO));

@@ -55,9 +55,9 @@ final class DatacenterUseGuard implements DeletionGuard {
     }
 
     /**
-     * Returns the datacenters whose nodes the step removes or, for the point of no return, that later steps will
-     * remove. {@code DeleteCluster} deletes the new K8ssandraCluster; {@code RetireCluster} and {@code ClearCluster}
-     * delete the old one.
+     * Returns the datacenters whose nodes the step removes. For the step that marks the point of no return, it returns
+     * the datacenters that later steps will remove. {@code DeleteCluster} deletes the new K8ssandraCluster; {@code
+     * RetireCluster} and {@code ClearCluster} delete the old one.
      */
     private static List<String> listLeavingDatacenters(Step step, ChangePlan plan) {
         if (step instanceof DecommissionNode decommission) {
@@ -67,7 +67,8 @@ final class DatacenterUseGuard implements DeletionGuard {
             return List.of(leave.datacenter());
         }
         if (step instanceof RetireNodes retire) {
-            // Kafka plans also retire nodes, but have no new Cassandra datacenter.
+            // Kafka plans also contain RetireNodes steps. They are recognised by their lack of a new Cassandra
+            // datacenter, and ignored.
             return PlanQueries.listNewDatacenters(plan).isEmpty() ? List.of() : List.of(retire.datacenter());
         }
         if (step instanceof DeleteCluster) {
@@ -131,8 +132,8 @@ final class DatacenterUseGuard implements DeletionGuard {
     }
 
     /**
-     * Returns whether a remaining step removes the keyspace from the datacenter, and every datacenter with nodes
-     * already has the replication factor that this step sets.
+     * Returns whether a remaining step removes the keyspace's replicas from the datacenter without adding replicas
+     * elsewhere. Datacenters that have no nodes are ignored.
      */
     private static boolean isMovedLater(
             String keyspace, String datacenter, GuardClusterAccess.ReplicaLayout layout, Position position) {

@@ -53,7 +53,7 @@ interface GuardClusterAccess {
     HintLossSnapshot readHintLossSnapshot(Cluster cluster, List<String> addresses, Instant now);
 
     /**
-     * Returns whether a replica can miss a write to the keyspace without a {@link HintLossSnapshot} showing a lost
+     * Returns whether a replica can miss a write to the keyspace even though a {@link HintLossSnapshot} shows no lost
      * hint. This is the case for counters, materialized views and tables whose hints expire quickly.
      */
     boolean canMissWritesUndetected(Cluster cluster, String keyspace);

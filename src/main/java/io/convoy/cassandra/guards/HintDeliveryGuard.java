@@ -22,10 +22,11 @@ import java.util.stream.Collectors;
 
 /**
  * Blocks the removal of a datacenter's replicas while its nodes hold hints for another datacenter. Each pending hint is
- * a write that the remaining datacenter does not have yet. {@link ReplicaComparisonGuard} alone is not enough, because
- * it trusts an earlier comparison of the datacenters' rows as long as no hint was lost, and a pending hint is not lost.
+ * a write that the remaining datacenter does not have yet.
  *
- * <p>Guards run in the alphabetical order of their class names, so hints are delivered before that guard compares rows.
+ * <p>{@link ReplicaComparisonGuard} alone could miss such a write. It trusts an earlier comparison of the datacenters'
+ * rows unless a hint has been lost since, and a pending hint does not count as lost. Guards run in the alphabetical
+ * order of their class names, so this guard waits for the hints before that one compares rows.
  */
 @Singleton
 final class HintDeliveryGuard implements DeletionGuard {
@@ -70,9 +71,9 @@ final class HintDeliveryGuard implements DeletionGuard {
     }
 
     /**
-     * Returns a waiting outcome while a live node holds hints for a live node in another datacenter, or has written a
-     * hint too recently for it to be listed as pending. Otherwise it records the counts in the run's report and returns
-     * empty.
+     * Makes the step wait while a live node of the datacenter holds hints for a live node in another datacenter. It
+     * also waits shortly after a node has written a hint, because Cassandra lists a hint as pending only after a delay.
+     * Otherwise it records the hint counts in the run's report and returns empty.
      */
     private Optional<Outcome> checkDatacenter(
             String datacenter, Ring ring, List<String> downAddresses, StepContext context) {

@@ -13,8 +13,8 @@ import java.util.List;
 final class ProofLog {
 
     /**
-     * A caveat for the run's evidence report: the kinds of write loss that Convoy cannot detect. The text uses "marks"
-     * for snapshots of the nodes' start times and lost-hint counters.
+     * A caveat for the run's evidence report: the kinds of write loss that Convoy cannot detect. A "mark" in this text
+     * is a snapshot of the nodes' start times and lost-hint counters.
      */
     static final String HINT_ASSUMPTION =
             "The marks do not show hinted handoff or replication that was switched off and on again between two marks, or files that were lost on a running node. Hints that were truncated or whose delivery is paused may go unnoticed.";

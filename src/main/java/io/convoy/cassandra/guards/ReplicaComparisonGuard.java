@@ -146,7 +146,8 @@ final class ReplicaComparisonGuard implements DeletionGuard {
 
     /**
      * Returns whether the datacenter being removed has more undelivered hints now than when the datacenters' rows were
-     * last compared. Returns false while a node is down, because the hints for that node raise the count too.
+     * last compared. Returns false while a node is down, because hints that are merely waiting for that node also count
+     * as undelivered.
      */
     private static boolean hasMissingHints(
             ReplicaRemoval removal, HintLossSnapshot baseline, HintLossSnapshot currentSnapshot, List<Peer> downNodes) {

@@ -90,9 +90,9 @@ record ReplicaRemoval(
     }
 
     /**
-     * Lists the step's replica removals that have not happened yet and that require a check that the remaining
-     * datacenter has all data. A rollback needs no check to remove a new datacenter whose data was never verified: it
-     * differs from the old one anyway, and no client was directed there.
+     * Lists the replica removals that the step has yet to make and that first need a check that the remaining
+     * datacenter has all data. A rollback removes a new datacenter without that check if its data was never verified.
+     * Such a datacenter differs from the old one anyway, and no client was directed to it.
      */
     static List<ReplicaRemoval> listPending(
             Step step, Position position, StepContext context, GuardClusterAccess clusterAccess) {
@@ -116,8 +116,8 @@ record ReplicaRemoval(
     }
 
     /**
-     * Returns whether the run has passed every initial comparison of the new datacenter, so that clients may have been
-     * directed there.
+     * Returns whether clients may have been directed to the new datacenter. This is the case once the run has passed
+     * all steps that compare that datacenter's data with the old one for the first time.
      *
      * @param furthestStep the index of the last step that the run has started
      */
@@ -129,7 +129,7 @@ record ReplicaRemoval(
 
     /**
      * Joins the distinct keyspace or datacenter names of the removals with {@code +}. The result becomes part of the
-     * name by which an operator accepts a possible data loss.
+     * name of a possible data loss, which an operator must give to accept that loss.
      */
     static String joinNames(List<ReplicaRemoval> removals, Function<ReplicaRemoval, String> property) {
         return removals.stream().map(property).distinct().sorted().collect(Collectors.joining("+"));

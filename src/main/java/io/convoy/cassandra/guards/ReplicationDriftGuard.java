@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Prevents a step from overwriting a change to a keyspace's replication that was made outside the run. The step would
- * remove replicas that the plan does not know, without checking that other nodes have their data. The guard also
- * refuses a change to or from SimpleStrategy while new nodes are in the ring.
+ * Prevents a step from overwriting a change to a keyspace's replication that was made outside the run. If that change
+ * added replicas, the step would remove them without checking that other nodes have their data. The guard also refuses
+ * a change to or from SimpleStrategy while new nodes are in the ring.
  */
 @Singleton
 final class ReplicationDriftGuard implements DeletionGuard {
@@ -63,9 +63,13 @@ final class ReplicationDriftGuard implements DeletionGuard {
     }
 
     /**
-     * Returns whether the step must not overwrite the current replication. That is so if the strategy would change
-     * while new nodes are in the ring, or if the replication differs from the one recorded at planning time (the plan's
-     * facts) and has more replicas in a datacenter than any step gives it.
+     * Returns whether the step must not overwrite the keyspace's current replication.
+     *
+     * <ul>
+     * <li>If the step would change the replication strategy, the result is whether new nodes are in the ring.
+     * <li>Otherwise the result is true if the replication has changed since planning and now has more replicas in a
+     * datacenter than any step of the plan sets there.
+     * </ul>
      */
     private static boolean isUnplannedReplication(
             SetReplication change,

@@ -15,13 +15,16 @@ import java.util.UUID;
 @IdClass(LeaseRow.Key.class)
 class LeaseRow {
 
-    /** The primary key, which identifies one setting of one node or tool of a cluster. */
+    /**
+     * The primary key, which identifies one setting in a cluster. The setting belongs to a node or to a tool such as
+     * Reaper.
+     */
     record Key(String cluster, String place, String setting) implements Serializable {}
 
     @Id
     String cluster;
 
-    /** The address of the node, or the name of the tool (such as Reaper), that has the setting. */
+    /** Where the setting was changed: the address of a node, or the name of a tool such as Reaper. */
     @Id
     String place;
 

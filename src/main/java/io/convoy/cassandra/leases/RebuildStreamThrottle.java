@@ -88,8 +88,8 @@ public class RebuildStreamThrottle extends LeaseRestorer {
     }
 
     /**
-     * Sets one node's stream limits to the target, after recording their original values as leases. Returns the number
-     * of limits that were changed.
+     * Sets one node's stream limits according to {@code rateTarget}, and returns how many were changed. Their original
+     * values are first recorded as leases, so that they can be restored.
      */
     private int applyNodeLimits(
             ClusterConnections clusterConnections,

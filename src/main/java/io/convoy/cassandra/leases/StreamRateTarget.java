@@ -23,8 +23,9 @@ record StreamRateTarget(Optional<Long> plannedMebibytes, double share) {
     private static final double DEFAULT_MEBIBYTES = 24;
 
     /**
-     * Derives the rate from the plan's limit and from the adaptive concurrency limit, which falls while client latency
-     * is high. A concurrency of at least 4 allows the full rate, at least 2 half of it, and less a quarter.
+     * Derives the streaming rate from the plan's limit and from the adaptive concurrency limit, which falls while
+     * client latency is high. A concurrency of 4 or more allows the full rate, 2 or 3 allows half of it, and less than
+     * 2 allows a quarter.
      */
     static StreamRateTarget of(Optional<Long> bytesPerSecond, AdaptiveConcurrencyLimit concurrencyLimit) {
         double share = concurrencyLimit.concurrency() >= FULL_RATE_CONCURRENCY

@@ -33,7 +33,7 @@ public final class ClusterConnections implements AutoCloseable {
     private final Map<String, JmxNode> jmxNodes = new ConcurrentHashMap<>();
 
     /**
-     * Creates the holder without opening any connection.
+     * Creates an instance without opening any connection yet.
      *
      * @param platformEndpoints supplies the nodes that the cluster's platform, such as Kubernetes, lists; used only if
      *     no other node responds

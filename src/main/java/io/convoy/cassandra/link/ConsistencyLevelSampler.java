@@ -37,7 +37,8 @@ final class ConsistencyLevelSampler {
 
     /**
      * Returns whether the last two samples both contain every node, so that request rates can be computed for all of
-     * them. A node may be missing because it has just joined or has no counters before its first request.
+     * them. A sample may lack a node that has just joined, or that has no counters yet because it has served no
+     * request.
      */
     private boolean isComparable(Collection<String> nodes) {
         Sample older = previousSample;

@@ -79,8 +79,8 @@ public final class CqlNode {
             return session.execute(statement.setTimeout(timeout).setIdempotent(false))
                     .all();
         } catch (NoNodeAvailableException e) {
-            // The node is down or was restarted. The session is closed so that the next call opens a new one, which
-            // sees at once whether the node is back. The broken one would wait for its reconnection delay.
+            // The node is down or was restarted. Close the session, because it would reconnect only after its
+            // reconnection delay. The next call opens a new session, which sees at once whether the node is back.
             close();
             throw new UnreachableException("CQL of " + endpoint + " lost its connection", e);
         } catch (AllNodesFailedException e) {

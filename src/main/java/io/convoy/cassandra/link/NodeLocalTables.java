@@ -36,8 +36,8 @@ public final class NodeLocalTables {
     }
 
     /**
-     * Returns the node's running streams and those that finished in the last days. Cassandra versions before 4.1 do not
-     * report streams.
+     * Returns the node's running streams and those that finished in the last few days. Cassandra versions before 4.1 do
+     * not report streams.
      */
     public List<StreamPlan> readStreams() {
         return node.queryRows("SELECT * FROM system_views.streaming").stream()

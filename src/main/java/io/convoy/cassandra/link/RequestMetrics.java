@@ -34,8 +34,9 @@ public final class RequestMetrics {
     private RequestMetrics() {}
 
     /**
-     * Reads the request counts by consistency level and by keyspace. The counters cannot be read atomically, so the
-     * counts by keyspace and the logins are read both before and after the counts by level.
+     * Reads the request counts by consistency level and by keyspace. The counters cannot be read atomically. The counts
+     * by keyspace and the number of logins are therefore read twice, before and after the counts by level, to bracket
+     * their values at that moment.
      */
     static RequestCounts readCounts(JmxNode jmx, NodeLocalTables views) {
         Map<String, Long> countsBeforeLevels = countByKeyspace(views);
@@ -108,7 +109,8 @@ public final class RequestMetrics {
         RequestCounts.AuthReadSettings defaults = RequestCounts.AuthReadSettings.DEFAULT;
         Map<String, Optional<String>> settings = views.readSettings();
         Function<String, Optional<String>> setting = name -> settings.getOrDefault(name, Optional.empty());
-        // A cache with active updates keeps reading a role whose last connection has closed.
+        // With active cache updates, the node keeps rereading a role even after its last connection has closed. The
+        // default role "cassandra" must then be assumed to be in use.
         boolean hasActiveCacheUpdates = Stream.of("roles_cache_active_update", "credentials_cache_active_update")
                 .anyMatch(name -> setting.apply(name).equals(Optional.of("true")));
         return new RequestCounts.AuthReadSettings(

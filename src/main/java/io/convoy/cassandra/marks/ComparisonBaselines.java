@@ -6,8 +6,8 @@ import java.util.Set;
 
 /**
  * Stores a baseline for each successful comparison of a keyspace's rows between two datacenters. The baseline is the
- * {@link HintLossSnapshot} (node start times and hint counters) from when the comparison began. A later snapshot shows
- * against it whether a write may have been lost since.
+ * {@link HintLossSnapshot} (node start times and hint counters) from when the comparison began. Comparing a later
+ * snapshot with the baseline shows whether a write may have been lost in between.
  */
 public interface ComparisonBaselines {
 

@@ -19,7 +19,8 @@ import javax.management.ObjectName;
 public record HintCounters(Map<String, Long> written, Instant since) {
 
     /**
-     * The time after which a written hint is certainly listed as pending. Cassandra flushes hints within ten seconds.
+     * The time after which a hint that a node has written is certain to appear in its list of pending hints. Cassandra
+     * flushes hints within ten seconds.
      */
     public static final Duration LISTING_DELAY = Duration.ofSeconds(15);
 
@@ -35,9 +36,9 @@ public record HintCounters(Map<String, Long> written, Instant since) {
     }
 
     /**
-     * Records the nodes' current counts of written hints, and returns them with the time since which they have been
-     * unchanged. The result is stored with the run, so that a later step that also needs stable counts does not have to
-     * wait again.
+     * Records how many hints each node has written, and returns these counts with the time since which they have not
+     * changed. The result is stored with the run, so a later step that also waits for unchanged counts can include the
+     * time that has already passed.
      */
     public static HintCounters trackCounters(StepContext context, String datacenter, Map<String, Long> written) {
         String key = "hint-counters/" + datacenter;
@@ -50,8 +51,8 @@ public record HintCounters(Map<String, Long> written, Instant since) {
     }
 
     /**
-     * Returns whether every hint that the nodes have written has had time to be flushed, so that it appears in {@code
-     * system_views.pending_hints} unless it was delivered.
+     * Returns whether the nodes have had time to flush all hints that they have written. Only then does {@code
+     * system_views.pending_hints} list every undelivered hint.
      */
     public boolean areAllListed(Instant now) {
         return written.values().stream().allMatch(count -> count == 0) || !now.isBefore(since.plus(LISTING_DELAY));

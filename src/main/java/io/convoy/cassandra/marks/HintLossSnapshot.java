@@ -96,9 +96,11 @@ public record HintLossSnapshot(
     }
 
     /**
-     * Returns a copy whose counts of undelivered hints do not exceed those of the earlier snapshot. It serves as the
-     * new baseline after a partial row comparison based on that snapshot. Such a comparison skips the writes of hints
-     * that have gone undelivered since, so they must still show as an increase later.
+     * Returns a copy whose counts of undelivered hints are capped at those of the earlier snapshot.
+     *
+     * <p>The copy becomes the new baseline after a partial row comparison that was based on {@code earlier}. That
+     * comparison skips writes whose hints are newer than {@code earlier} and still undelivered. The cap makes those
+     * hints still show as an increase over the new baseline.
      */
     public HintLossSnapshot withUndeliveredCappedAt(HintLossSnapshot earlier) {
         Map<String, Long> lowest = new HashMap<>(undelivered.orElse(Map.of()));
@@ -107,9 +109,11 @@ public record HintLossSnapshot(
     }
 
     /**
-     * Returns a copy without the given nodes, which are down and whose loss an operator has accepted. The counts of
-     * lost hints and of writes are sums over all nodes, and the unknown share of the removed nodes could mask later
-     * increases on the remaining ones. If this snapshot included the nodes, these sums are therefore reset to zero.
+     * Returns a copy without the given nodes, which are down and whose loss an operator has accepted.
+     *
+     * <p>If this snapshot included any of them, its counts of lost hints and of writes are reset to zero. These counts
+     * are sums over all nodes, so the removed nodes' share is unknown. Leaving that share in could hide later increases
+     * on the remaining nodes.
      */
     public HintLossSnapshot withoutNodes(Collection<String> hostIds, Collection<String> addresses) {
         Map<String, Long> remainingStartTimes = new HashMap<>(startTimes);

@@ -87,7 +87,9 @@ public record NodeHintCounts(
                 HintCounters.readTotalHints(node) - countDelivered(node));
     }
 
-    /** Returns false if the node has a setting with which it drops hints without counting them. */
+    /**
+     * Returns whether the node counts every hint that it drops. Some settings make it drop hints without counting them.
+     */
     static boolean countsEveryLostHint(Map<String, Optional<String>> settings) {
         return Stream.of(
                         "hinted_handoff_disabled_datacenters",

@@ -27,8 +27,8 @@ public record AdaptiveConcurrencyLimit(int concurrency, boolean isLatencyHigh) {
     private static final int MIN_REQUESTS = 10;
 
     /**
-     * Returns how many of {@code taskCount} tasks may run concurrently. This is the limit or, if that is more, the
-     * fraction {@code concurrency / MAX_CONCURRENCY} of the tasks, rounded up. It never exceeds {@code taskCount}.
+     * Returns how many of {@code taskCount} tasks may run concurrently. This is the larger of {@code concurrency} and
+     * {@code taskCount * concurrency / MAX_CONCURRENCY} rounded up, but never more than {@code taskCount}.
      */
     public int scaleTo(int taskCount) {
         return Math.max(

@@ -73,8 +73,8 @@ public record ClientConsistencyUsage(
     }
 
     /**
-     * Returns whether an application has used this level since a node started, for example a job that is not running
-     * now.
+     * Returns whether an application has used this consistency level on any node since that node started. This also
+     * detects jobs that are not running now.
      */
     public boolean wasUsed(CrossDatacenterLevel level) {
         long toolTransactions = maxToolTransactions(level, totalCounts);
@@ -83,11 +83,12 @@ public record ClientConsistencyUsage(
     }
 
     /**
-     * Returns an upper bound for the lightweight transactions of operational tools such as Reaper, to be subtracted
-     * from the requests at SERIAL. Coordinators do not count transactions by keyspace, so the bound uses the Paxos
-     * prepares in the tools' keyspaces: at least one replica counts a prepare for each transaction. If only tools and
-     * system keyspaces have prepares, the result is {@code Long.MAX_VALUE}, so that no request counts as an
-     * application's.
+     * Returns an upper bound for the number of lightweight transactions that tools such as Reaper made. The caller
+     * subtracts it from the requests at SERIAL to get those of applications.
+     *
+     * <p>Coordinators do not count transactions by keyspace, but at least one replica counts a Paxos prepare for each.
+     * The bound is therefore the number of prepares in the tools' keyspaces. If all prepares are in tool or system
+     * keyspaces, the result is {@code Long.MAX_VALUE}, so that no request counts as an application's.
      */
     private long maxToolTransactions(CrossDatacenterLevel level, Map<String, RequestCounts> countsByNode) {
         if (level != CrossDatacenterLevel.SERIAL) {
@@ -102,7 +103,10 @@ public record ClientConsistencyUsage(
                 .sum();
     }
 
-    /** Returns the sorted application keyspaces that have had a lightweight transaction since a node started. */
+    /**
+     * Returns, sorted, the application keyspaces in which any node has counted a lightweight transaction since it
+     * started.
+     */
     public List<String> transactionKeyspaces() {
         Map<String, Long> prepares = sumPrepares(totalCounts);
         if (prepares.isEmpty() && totalCounts.values().stream().anyMatch(counts -> counts.countTransactions() > 0)) {

@@ -12,8 +12,8 @@ public final class ClientName {
     private ClientName() {}
 
     /**
-     * Returns the client's name. The application is empty if the driver sends none, in which case the driver's name is
-     * used.
+     * Returns the client's name as {@code ROLE/APPLICATION}. If the driver reports no application name, the driver's
+     * name takes its place.
      */
     public static String of(String role, String driver, String application) {
         return sanitizeNamePart(role) + "/"

@@ -30,14 +30,18 @@ public record Keyspace(String name, Replication replication, List<Table> tables)
     }
 
     /**
-     * Returns whether hints may fail to cover a missed write. Materialized views have a separate write path, and a hint
-     * expires after its table's gc_grace_seconds.
+     * Returns whether hints may be insufficient to replay a write that a replica of this keyspace missed. That is so if
+     * it has materialized views, which have a separate write path, or a table whose {@code gc_grace_seconds} lets hints
+     * expire within a day.
      */
     public boolean mayLoseHints() {
         return !viewNames().isEmpty() || hasShortLivedHints();
     }
 
-    /** Returns whether a table's gc_grace_seconds lets its hints expire within a day. */
+    /**
+     * Returns whether any table has a {@code gc_grace_seconds} of less than a day, so that its hints expire within that
+     * time.
+     */
     public boolean hasShortLivedHints() {
         return tables.stream()
                 .anyMatch(table -> table.gcGraceSeconds() < Duration.ofDays(1).toSeconds());

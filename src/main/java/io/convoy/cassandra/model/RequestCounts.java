@@ -24,14 +24,14 @@ public record RequestCounts(
     public static final String PREPARE_PREFIX = "Prepare/";
 
     /**
-     * The maximum number of role reads that one login explains. A login reads the password hash and the role, and a
-     * short session reads the role again when its cache entry expires.
+     * The maximum number of reads of {@code system_auth.roles} that are attributed to one login. A login reads the
+     * password hash and the role, and a short session reads the role again when its cache entry expires.
      */
     private static final int ROLE_READS_PER_LOGIN = 5;
 
     /**
-     * The system keyspaces that are used at ONE. Drivers read the first two, and repairs and view builds write the
-     * third.
+     * The system keyspaces that are accessed at consistency level ONE. Drivers read {@code system} and {@code
+     * system_schema}. Repairs and view builds write {@code system_distributed}.
      */
     private static final List<String> SYSTEM_KEYSPACES_AT_ONE =
             List.of("system", "system_schema", "system_distributed");
@@ -59,9 +59,9 @@ public record RequestCounts(
     }
 
     /**
-     * Returns a lower bound for the applications' requests at this consistency level: all requests at the level, minus
-     * those that may come from Cassandra itself or from tools such as Reaper. The tools' lightweight transactions at
-     * SERIAL are left for the caller to subtract.
+     * Returns a lower bound for the applications' requests at this consistency level. It is the total at that level,
+     * minus the requests that may come from Cassandra itself or from tools such as Reaper. For SERIAL, the caller must
+     * still subtract the tools' lightweight transactions.
      */
     long countAtLevel(CrossDatacenterLevel level, KnownTools tools) {
         long reads = counterValue("Read-" + level)
@@ -75,8 +75,8 @@ public record RequestCounts(
 
     /**
      * Returns a lower bound, like {@link #countAtLevel}, for the applications' requests at this consistency level since
-     * the node started. The default role {@code cassandra}, which is read at QUORUM, may have been in use at any time,
-     * so all role reads are subtracted from the QUORUM count.
+     * the node started. Cassandra reads the default role {@code cassandra} at QUORUM, and that role may have logged in
+     * at any time since the start. All reads of roles are therefore subtracted from the QUORUM count.
      */
     long countAtLevelSinceStart(CrossDatacenterLevel level, KnownTools tools) {
         AuthReadSettings withDefaultRole =
@@ -118,7 +118,10 @@ public record RequestCounts(
         return counterValue("CASRead") + counterValue("CASWrite");
     }
 
-    /** Returns the Paxos rounds in which this node was a replica, by keyspace. Keyspaces without any are left out. */
+    /**
+     * Returns the number of Paxos rounds in which this node was a replica, by keyspace. Keyspaces without any are left
+     * out.
+     */
     Map<String, Long> preparesByKeyspace() {
         Map<String, Long> prepares = new TreeMap<>();
         counters.forEach((name, count) -> {
@@ -140,8 +143,9 @@ public record RequestCounts(
         }
         Map<String, Long> increases = new TreeMap<>();
         // Application requests are later estimated as the counts by consistency level minus the counts of system and
-        // tool keyspaces. The latter must span the wider interval, or an internal request that arrives between the two
-        // readings would be attributed to an application.
+        // tool keyspaces. The counters cannot be read atomically, so each keyspace's increase is measured from the
+        // reading taken before the earlier counts by level. Otherwise an internal request that arrived between these
+        // two readings would be attributed to an application.
         counters.forEach((name, count) -> increases.put(
                 name,
                 Math.max(0, count - earlier.countersBeforeLevels.getOrDefault(name, earlier.counterValue(name)))));

@@ -52,8 +52,8 @@ final class CheckOwnershipHandler implements StatelessHandler<CheckOwnership> {
     }
 
     /**
-     * Compares the fullest node's share of the data with its share under balanced tokens, and blocks the step if it
-     * exceeds the tolerance.
+     * Compares the fullest node's share of the data with the largest share that balanced tokens would give a node.
+     * Blocks the step if the ratio exceeds {@code TokenLayout.TOLERANCE}.
      *
      * @param acceptance the operator's decision, if any, to continue despite an imbalance
      */

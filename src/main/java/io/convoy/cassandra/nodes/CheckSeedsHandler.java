@@ -78,7 +78,8 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                 .reloadSeeds()
                 .orElseThrow(() -> new UnreachableException(
                         node + " cannot read the seeds from its cassandra.yaml; see its log")));
-        // The reloaded list omits the node itself, so only the list from its startup shows whether it is a seed.
+        // The list that reloadSeeds returns omits the node itself. Only the seed list from the node's startup shows
+        // whether it is a seed.
         String configuredSeeds = settings.find("seed_provider.parameters.seeds").orElse("");
         if (Arrays.stream(configuredSeeds.split(",", -1))
                 .map(String::strip)

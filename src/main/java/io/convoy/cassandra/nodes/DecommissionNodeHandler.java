@@ -70,9 +70,11 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
 
     /**
      * Returns the address of the node to remove next: a down node of the datacenter if there is one, and otherwise the
-     * node that the step names. A decommissioning node streams its part of system_auth to its peers, which fails while
-     * one of them is down. The method is called only if no other keyspace needs the datacenter, so the down node is due
-     * to be removed anyway.
+     * node that the step names.
+     *
+     * <p>Down nodes go first because a decommissioning node streams its part of {@code system_auth} to its peers, which
+     * fails while one of them is down. Removing the down node early is safe: this method is called only when no other
+     * keyspace needs the datacenter, so that node would be removed anyway.
      */
     private static String selectNextToLeave(DecommissionNode step, ClusterConnections clusterConnections, Ring ring) {
         GossipView gossip = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections);
@@ -86,8 +88,9 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
 
     /**
      * Returns whether Cassandra would refuse a decommission without {@code --force}, because a keyspace would be left
-     * with more replicas than nodes in the datacenter. This affects the last node to leave, which may differ from the
-     * plan because dead nodes are removed first. All keyspaces count, even those whose loss an operator has accepted.
+     * with more replicas than nodes in the datacenter. This affects the last node to leave. That may not be the plan's
+     * last node, because dead nodes are removed first. All keyspaces count, even those whose loss an operator has
+     * accepted.
      */
     private static boolean wouldBeRefused(String datacenter, Ring ring, CqlNode node) {
         return SchemaReader.readReplications(node).values().stream()

@@ -46,7 +46,7 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
     private static final Duration MAX_POLL_GAP = Duration.ofMinutes(1);
 
     /**
-     * The period in which no hint has been seen.
+     * A period in which no poll has found a pending hint.
      *
      * @param since the start of the period
      * @param seen the time of the last poll

@@ -58,8 +58,9 @@ final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, Ensur
             clusterConnections.resetSessions();
             return Outcome.done("The role " + step.role() + " is a superuser and has logged in to " + node.endpoint());
         }
-        // The password was just set but the login fails. ALTER ROLE is not repeated at once, because a role may not
-        // change its own SUPERUSER flag and Cassandra 5.0 allows only one password change every five seconds.
+        // The previous poll set the password, but the login fails. Retry the step later instead of repeating ALTER ROLE
+        // at once: a role may not change its own SUPERUSER flag, and Cassandra 5.0 allows only one password change
+        // every five seconds.
         if (isSuperuserWithLogin && memory.get().isPresent()) {
             memory.clear();
             return Outcome.retry("The role " + step.role() + " is there, but " + node.endpoint()

@@ -123,8 +123,8 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
     }
 
     /**
-     * Returns NORMAL if the node is in that mode and sees all others up, and otherwise a phrase that describes the
-     * problem.
+     * Returns {@code NORMAL} if the node's operation mode is {@code NORMAL} and it sees all other nodes as up.
+     * Otherwise returns a phrase that describes the problem.
      */
     private static String describeNodeState(ClusterConnections clusterConnections, String address, Ring ring) {
         StorageService storageService = clusterConnections.storageService(address);

@@ -212,8 +212,8 @@ final class NodeDeparture {
 
     private DepartureState trackOperation(String address, Future<Optional<String>> call, String description) {
         callsByAddress.put(address, call);
-        // Cassandra usually rejects a decommission or removenode call at once, so the call is given only 500 ms to
-        // report an error.
+        // If Cassandra rejects a decommission or removenode call, it usually does so at once. Waiting 500 ms for an
+        // error is therefore enough.
         return findCallError(address, 500)
                 .filter(error -> !isTransient(error))
                 .map(error -> DepartureState.failure(address + ": " + description + " and refused: " + error))

@@ -92,8 +92,8 @@ final class RingMembership implements NodeMembershipCheck {
                             + ". Run 'nodetool decommission' on it. Convoy deletes it after it has left",
                     BLOCKED_POLL_INTERVAL);
         }
-        // pollDeparture() restarts a failed decommission unless the previous attempt is recorded as not failed. Passing
-        // such a record makes it report the failure instead of retrying forever.
+        // pollDeparture() normally restarts a failed decommission. If its memory holds an attempt that has not failed,
+        // it reports the failure instead. Pass such an attempt, so that the decommission is not retried forever.
         StepMemory<DepartureAttempt> memory =
                 new StepMemory<>(Optional.of(new DepartureAttempt(member.address(), false)));
         NodeDeparture.DepartureState state =

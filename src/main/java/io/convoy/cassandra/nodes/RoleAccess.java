@@ -26,8 +26,8 @@ final class RoleAccess {
     private RoleAccess() {}
 
     /**
-     * Grants or revokes access to {@code datacenter} for every restricted role that may use {@code source}. The outcome
-     * is done only when a poll finds nothing left to change.
+     * Grants or revokes access to {@code datacenter} for every role whose {@code ACCESS TO DATACENTERS} list includes
+     * {@code source}. Returns {@code Done} only when a poll finds nothing left to change.
      */
     static Outcome updateAccess(
             ClusterConnections clusterConnections, String source, String datacenter, boolean shouldGrant) {
@@ -63,8 +63,8 @@ final class RoleAccess {
     }
 
     /**
-     * Returns the new datacenter set of each role that needs a change. Datacenters that have left the ring are dropped,
-     * because Cassandra rejects their names.
+     * Returns the new {@code ACCESS TO DATACENTERS} set of each role that must gain or lose access to {@code
+     * datacenter}. Datacenters that have left the ring are dropped from the set, because Cassandra rejects their names.
      */
     static Map<String, Set<String>> computeChanges(
             Map<String, Set<String>> datacentersByRole,

@@ -24,9 +24,10 @@ import java.util.Optional;
  * Compares the effective Cassandra settings of new nodes with the current settings of the old (source) datacenter and
  * with the plan.
  *
- * <p>A step marked {@code beforeRoles} runs before system_auth is replicated to the new nodes. Convoy cannot log in to
- * them yet, so for a node that requires a login it only records that fact. In messages, a node's "order" is the
- * specification from which the node was created.
+ * <p>A step marked {@code beforeRoles} runs before system_auth is replicated to the new nodes, so Convoy cannot log in
+ * to them yet. For a node that requires a login, such a step records that requirement instead of comparing settings.
+ *
+ * <p>In messages, a node's "order" is the specification from which the node was created.
  */
 @Singleton
 final class VerifySettingsHandler implements StatelessHandler<VerifySettings> {

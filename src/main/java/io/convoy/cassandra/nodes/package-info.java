@@ -1,6 +1,6 @@
 /**
  * The step handlers that add and remove Cassandra nodes, change replication, and manage roles, including Convoy's own
- * superuser. The container discovers them.
+ * superuser. CDI discovers the handlers.
  */
 @NullMarked
 package io.convoy.cassandra.nodes;

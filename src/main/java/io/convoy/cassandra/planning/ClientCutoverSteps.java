@@ -43,8 +43,9 @@ final class ClientCutoverSteps {
         if (!migration.hasTransactions()) {
             return List.of(draftClientMove(), proof);
         }
-        // Each step's undo is the counterpart of the step at the opposite end of the list. A rollback therefore runs
-        // the same stop, compare and start sequence, from the new datacenter back to the old one.
+        // Each step's undo is the counterpart of its mirror image in the list: the first step pairs with the last, and
+        // so on. A rollback runs the undos in reverse order, so it too stops the clients, compares the data and starts
+        // the clients, this time moving them back to the old datacenter.
         return List.of(
                 draftComparisonBeforeStop(),
                 draftClientStop(),

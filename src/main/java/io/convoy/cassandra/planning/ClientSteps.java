@@ -12,8 +12,8 @@ import java.util.Optional;
 
 /**
  * Creates the steps that check to which datacenter clients send their requests. A "proof" is a {@code ProveNoClients}
- * step, which waits until a datacenter has had no clients for the duration {@code apart}. A {@code StepDraft} is a plan
- * step that has no number yet.
+ * step, which waits until a datacenter has had no clients for a given duration. A {@code StepDraft} is a plan step that
+ * has no number yet.
  */
 final class ClientSteps {
 
@@ -22,9 +22,9 @@ final class ClientSteps {
     private ClientSteps() {}
 
     /**
-     * Returns the step that checks that no client uses the new datacenter yet. Keyspaces can be migrated in batches;
-     * the step runs before the first user keyspace of a batch is replicated there, once the new nodes accept logins.
-     * Returns empty if the batch has no user keyspace left to replicate.
+     * Returns the step that checks that no client uses the new datacenter yet, or empty if no user keyspace is left to
+     * replicate in this batch of keyspaces. The step runs after the new nodes accept logins and before the batch's
+     * first user keyspace is replicated to them.
      */
     static Optional<StepDraft> draftEmptyDatacenterCheck(
             DatacenterMigration migration, boolean isFirstBatch, String phase) {
@@ -56,7 +56,8 @@ final class ClientSteps {
 
     /**
      * Returns the step that checks that all clients of the old datacenter have stopped. The applications are down
-     * meanwhile, so it watches only briefly instead of for the period without requests that the inventory specifies.
+     * during this step. It therefore watches for only one sample interval, rather than for the quiet period that the
+     * inventory specifies.
      */
     static StepDraft draftClientsStoppedProof(String source, String rationale) {
         return draftProof("prove-standstill-", new ProveNoClients(source, CutoverPhase.SAMPLE_INTERVAL), rationale);
@@ -72,8 +73,8 @@ final class ClientSteps {
     }
 
     /**
-     * Returns the step that checks that a datacenter receives no client requests for a period. The period from the
-     * inventory applies only if the migration replaces a datacenter. Otherwise no client was moved, and a short period
+     * Returns the step that checks that a datacenter receives no client requests for a period. If the migration
+     * replaces a datacenter, the inventory can set that period. Any other migration moves no clients, so a short period
      * suffices. A driver that connects to all nodes may stay connected as long as it sends no request.
      */
     static ProveNoClients createNoClientsProof(String datacenter, DatacenterMigration migration) {
@@ -85,8 +86,8 @@ final class ClientSteps {
     }
 
     /**
-     * Extends the time limit of a step whose undo waits for a period without client requests. A step and its undo share
-     * one limit, so four times the inventory's period is added.
+     * Extends a step's time limit by four times the inventory's quiet period, the required time without client
+     * requests. This is for a step whose undo waits for that period, because a step and its undo share one limit.
      */
     static Duration limitWithQuietTime(Duration limit, DatacenterMigration migration) {
         return limit.plus(migration

@@ -6,7 +6,7 @@ import io.convoy.cassandra.preflight.WorkRates;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.WithDefault;
 
-/** The settings of the superuser that Convoy uses in all plans for Cassandra clusters. */
+/** The name and password reference of the superuser role that Convoy creates for itself on each Cassandra cluster. */
 @ConfigMapping(prefix = "convoy.cassandra.superuser")
 interface PlanningSettings {
 
@@ -15,8 +15,8 @@ interface PlanningSettings {
     String role();
 
     /**
-     * The secret reference to the role's password: {@code env:NAME}, {@code file:/path} or {@code
-     * kubernetes:namespace/name}.
+     * A secret reference to the password of the superuser role that Convoy creates for itself: {@code env:NAME}, {@code
+     * file:/path} or {@code kubernetes:namespace/name}.
      */
     @WithDefault("env:CONVOY_CASSANDRA_PASSWORD")
     String password();

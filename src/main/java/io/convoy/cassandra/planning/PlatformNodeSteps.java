@@ -41,8 +41,8 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     }
 
     /**
-     * Returns the results of the platform's planning checks, plus a blocking one for each datacenter that is in the
-     * ring but that the K8ssandraCluster does not list.
+     * Returns the results of the platform's planning checks. It adds a blocker for each datacenter of the ring that the
+     * K8ssandraCluster does not list.
      */
     List<Finding> collectFindings() {
         List<Finding> findings = new ArrayList<>(platform.findings());
@@ -66,8 +66,8 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     }
 
     /**
-     * Returns the steps that start the nodes of all new datacenters. They start together, so the steps are returned for
-     * the first new datacenter only and the list is empty for any other.
+     * Returns the steps that start the nodes of all new datacenters. All datacenters start together, so only the
+     * migration of the first new datacenter gets these steps. For any other, the list is empty.
      */
     @Override
     public List<StepDraft> startSteps(DatacenterMigration migration) {
@@ -130,9 +130,9 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     }
 
     /**
-     * Returns the plan's first new datacenter if a further new datacenter can be rebuilt from it. The first one must
-     * then have every keyspace of the old datacenter, because a plain {@code nodetool rebuild} streams all keyspaces
-     * from one datacenter, including those that were migrated in an earlier batch.
+     * Returns the plan's first new datacenter if it can serve as the rebuild source for this later one. It can if it
+     * has every keyspace of the old datacenter, including those that were migrated in an earlier batch. All are needed,
+     * because a plain {@code nodetool rebuild} streams every keyspace from one datacenter.
      */
     private Optional<String> findFilledSibling(DatacenterMigration migration) {
         String firstTarget = firstMigration.targetName();
@@ -159,7 +159,8 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     }
 
     /**
-     * Returns a step that clears the new nodes' record of streamed ranges, so that the real rebuild does not skip them.
+     * Returns a step that clears the new nodes' record of streamed ranges. k8ssandra-operator has already rebuilt these
+     * nodes from an empty datacenter, and Convoy's own rebuild would skip the ranges recorded then.
      */
     private StepDraft draftForgetRebuild(String target) {
         return StepDraft.of(
@@ -176,7 +177,7 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
 
     /**
      * Returns a step that removes any nodes that an earlier attempt left in the ring under the new datacenter's name.
-     * Its undo does the same for the nodes that this run has started and the platform has stopped.
+     * Its undo removes this run's new nodes from the ring, because Kubernetes stops them without making them leave it.
      */
     private static StepDraft draftNoNodesCheck(String target) {
         return StepDraft.of(
@@ -193,8 +194,9 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     }
 
     /**
-     * Returns a step that sets a keyspace's replication to the old datacenters only. It exists for its undo, which
-     * removes the new datacenter that k8ssandra-operator adds to the keyspace by itself.
+     * Returns a step that sets a keyspace's replication to the old datacenters only. The step matters only in a
+     * rollback: k8ssandra-operator adds the new datacenter to the keyspace by itself, and the step's undo removes it
+     * again.
      */
     private StepDraft draftReplicationHold(KeyspaceMigration keyspace) {
         SetReplication replicationStep = new SetReplication(keyspace.name(), keyspace.preparedReplication());

@@ -16,9 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Supplies the steps that start and delete nodes through the provisioner, which is the operator or tool that creates
- * and deletes machines on Convoy's request. It supplies only the steps that start the new nodes and delete (retire) the
- * old ones; the other hooks are for platforms such as Kubernetes and return nothing here.
+ * Supplies the steps that start the new nodes and delete (retire) the old ones through the provisioner. The provisioner
+ * is the operator or tool that creates and deletes machines on Convoy's request. The other methods of {@code
+ * NodeLifecycleSteps} are for platforms such as Kubernetes and return nothing here.
  */
 final class ProvisionerNodeSteps implements NodeLifecycleSteps {
 

@@ -18,9 +18,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Creates the steps that copy the existing data to the new datacenter while DROP and TRUNCATE are blocked, and then
- * compare its rows with those of the old datacenter. This block is called the schema freeze. It first waits for open
- * permits, which are client jobs' time-limited rights to change the schema.
+ * Creates the steps that copy the existing data to the new datacenter and then compare its rows with those of the old
+ * datacenter. A schema freeze blocks DROP and TRUNCATE during the copy. The freeze first waits for open permits, which
+ * are client jobs' time-limited rights to change the schema.
  */
 final class RebuildPhase {
 

@@ -52,8 +52,8 @@ final class ClientDriverChecks {
     }
 
     /**
-     * Returns the finding for one client's connections. If they use several drivers, the family that {@code
-     * ClientDriver} declares first determines the advice.
+     * Returns the finding for one client's connections. If they use several drivers, the advice is for the one that
+     * comes first in the declaration order of {@code ClientDriver}.
      */
     private static Finding describeClient(
             DatacenterMigration migration, List<ClientConnection> connections, KnownTools tools) {

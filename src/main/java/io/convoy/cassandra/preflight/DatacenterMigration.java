@@ -115,9 +115,9 @@ public record DatacenterMigration(
     }
 
     /**
-     * Returns whether clients use lightweight transactions in a keyspace that the inventory does not exempt from this
-     * check. At LOCAL_SERIAL each datacenter runs Paxos on its own, so all clients must then switch to the new
-     * datacenter at once.
+     * Returns whether clients use lightweight transactions in any keyspace, ignoring keyspaces that the inventory
+     * exempts from this check. If they do, all clients must switch to the new datacenter at once, because at
+     * LOCAL_SERIAL each datacenter runs Paxos on its own.
      */
     public boolean hasTransactions() {
         return observedTopology.stream()

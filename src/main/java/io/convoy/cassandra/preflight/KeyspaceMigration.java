@@ -153,9 +153,14 @@ public record KeyspaceMigration(
     /**
      * Returns whether switching from SimpleStrategy to NetworkTopologyStrategy keeps every row on the same nodes.
      *
-     * <p>SimpleStrategy picks the next nodes on the ring, whereas NetworkTopologyStrategy picks the next racks. Both
-     * pick the same nodes if there is only one datacenter and either the factor is one, every node is a replica, or the
-     * racks make no difference.
+     * <p>SimpleStrategy picks the next nodes on the ring, whereas NetworkTopologyStrategy picks the next racks. In a
+     * cluster with one datacenter, both pick the same nodes in each of these cases:
+     *
+     * <ul>
+     * <li>The replication factor is one.
+     * <li>Every node is a replica.
+     * <li>All nodes are in one rack, or each is in its own.
+     * </ul>
      */
     private static boolean keepsPlacement(Keyspace keyspace, DatacenterMigration migration) {
         int factor = keyspace.replication().factors().getOrDefault(REPLICATION_FACTOR_KEY, 1);

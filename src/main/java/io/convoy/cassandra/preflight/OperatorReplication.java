@@ -9,9 +9,10 @@ import java.util.TreeMap;
 /**
  * Models how k8ssandra-operator replicates the system keyspaces and the keyspaces of its tools.
  *
- * <p>The operator sets three replicas in each datacenter outside its K8ssandraCluster, regardless of the node count,
- * and at most three in its own. It removes every datacenter that it is not configured with and reverts changes made by
- * others. The plan therefore applies this replication in advance and repairs the keyspaces.
+ * <p>The operator sets at most three replicas in each datacenter of its K8ssandraCluster, and exactly three in each
+ * external datacenter, regardless of the node count. It drops from the replication every datacenter that it is not
+ * configured with, and reverts changes made by others. The plan therefore applies this replication in advance and
+ * repairs the keyspaces.
  */
 public final class OperatorReplication {
 
@@ -26,8 +27,8 @@ public final class OperatorReplication {
 
     /**
      * Returns the replication that k8ssandra-operator will enforce for this keyspace in the existing datacenters: three
-     * replicas in each. The new datacenter that the operator runs is not included. The result is empty if the operator
-     * does not manage the keyspace.
+     * replicas in each. It omits the new datacenter, which the operator runs. The result is empty if the operator does
+     * not manage the keyspace.
      */
     static Optional<Replication> findInitialReplication(String keyspace, DatacenterMigration migration) {
         if (!isManagedByOperator(keyspace, migration)) {

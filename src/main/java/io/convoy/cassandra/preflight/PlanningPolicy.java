@@ -35,8 +35,8 @@ public record PlanningPolicy(
     }
 
     /**
-     * Returns, for each keyspace that is verified against the old datacenter only by sample, the percentage of its data
-     * to compare. The result is empty if all keyspaces are compared in full.
+     * Returns, by keyspace, the percentage of data to compare between the old and the new datacenter. Keyspaces that
+     * are compared in full are left out, and the result is empty if all of them are.
      */
     public Optional<Map<String, Integer>> findSamplePercentages(DatacenterMigration migration) {
         Map<String, Integer> percentByKeyspace = new TreeMap<>();

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Checks that all nodes of the ring are up, in mode NORMAL, idle and in schema agreement, and that the ring matches the
- * inventory. They run while a plan is created that replaces a source datacenter with a new one. A blocker prevents the
- * plan's approval; a warning does not.
+ * inventory. These checks run when Convoy plans the replacement of a source datacenter with a new one. They report
+ * blockers, which prevent the plan's approval, and warnings, which do not.
  */
 public final class RingChecks {
 
@@ -33,8 +33,8 @@ public final class RingChecks {
             RingChecks::checkInventoryMatchesRing);
 
     /**
-     * The mode that Convoy records for a node whose JMX does not answer, and the key under which such nodes are listed
-     * in place of a schema version.
+     * The operation mode that Convoy records for a node whose JMX does not answer. Where nodes are grouped by schema
+     * version, this is also the key for such nodes.
      */
     private static final String UNREACHABLE = "UNREACHABLE";
     private static final Set<String> STABLE_MODES = Set.of("NORMAL");
@@ -79,8 +79,8 @@ public final class RingChecks {
     }
 
     /**
-     * Returns whether JMX failed on every node. Only JMX reports which nodes the failure detector considers up, so
-     * without it no node may be reported as down.
+     * Returns whether JMX failed on every node. Only JMX shows which nodes the failure detector considers up, so
+     * without JMX the checks must not report any node as down.
      */
     private static boolean isJmxUnreachableOnAllNodes(DatacenterMigration migration, Topology topology) {
         return migration

@@ -17,7 +17,7 @@ final class SnitchChecks {
 
     static final PreflightCheck SOURCE_SNITCH_CHECK = SnitchChecks::checkSourceSnitch;
 
-    /** The label that says what a finding is about. */
+    /** The subject under which this class's findings are listed in a plan. */
     private static final String SUBJECT = "snitch";
 
     /** The snitches that would place the new nodes in the wrong datacenter, each with the reason. */

@@ -55,7 +55,7 @@ final class SoftwareChecks {
 
     /**
      * Blocks the plan if the nodes run different Cassandra versions, and warns if their common version is not the
-     * inventory's. New nodes that run the version that the inventory requests for them are left out.
+     * inventory's. A new node is ignored if it runs the inventory's target version.
      */
     private static Stream<Finding> checkVersionsMatch(DatacenterMigration migration, Topology topology) {
         Optional<String> targetVersion = Provisioning.of(migration.cluster()).version();

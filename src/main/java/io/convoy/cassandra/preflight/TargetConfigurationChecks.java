@@ -91,8 +91,8 @@ final class TargetConfigurationChecks {
     }
 
     /**
-     * Warns of new nodes that do not run the Cassandra version that the inventory requests for them. A version that is
-     * neither the requested one nor that of the old nodes blocks the plan, which {@link SoftwareChecks} reports.
+     * Warns of new nodes that do not run the Cassandra version that the inventory requests for them. If their version
+     * also differs from that of the old nodes, {@link SoftwareChecks} blocks the plan.
      */
     private static Stream<Finding> checkRunningVersions(DatacenterMigration migration) {
         return Provisioning.of(migration.cluster()).version().stream()

@@ -54,8 +54,8 @@ public final class TargetSettings {
     }
 
     /**
-     * Returns the {@code cassandra.yaml} settings that all new nodes share, for the request (the order) that provisions
-     * them. The key {@code seeds} represents the seed provider's parameter.
+     * Returns the {@code cassandra.yaml} settings that all new nodes share, for their provisioning requests. The key
+     * {@code seeds} stands for the seed provider's parameter of that name.
      */
     public Map<String, String> settingsToOrder() {
         Map<String, String> settings = new TreeMap<>();
@@ -108,8 +108,8 @@ public final class TargetSettings {
     }
 
     /**
-     * Returns the snitch for the new nodes. A cloud snitch is replaced, because it works only in its own cloud and
-     * ignores the inventory's names even there.
+     * Returns the snitch for the new nodes. A cloud snitch is replaced with {@code GossipingPropertyFileSnitch},
+     * because it works only in its own cloud and ignores the datacenter and rack names in the inventory.
      */
     private String chooseSnitch(Topology topology) {
         return CLOUD_SNITCHES.containsKey(topology.snitch())
@@ -202,16 +202,16 @@ public final class TargetSettings {
     }
 
     /**
-     * Returns the reason why new nodes cannot be seeds from their first start, phrased as the beginning of a sentence.
-     * The result is empty if they can.
+     * Returns the reason why the new nodes cannot be seeds when they first start, or empty if they can. The text is
+     * worded as the beginning of a sentence.
      */
     Optional<String> findReasonAgainstNewSeeds() {
         if (chooseSeedsAmong(migration.targetNodes()).isEmpty()) {
             return Optional.of("The inventory names no address in " + migration.targetName());
         }
-        // A new seed that cannot reach the old nodes starts alone and recreates the role "cassandra" with the default
-        // password, at timestamp 0. That write loses against an existing role, but revives one that was dropped long
-        // ago.
+        // A new seed that cannot reach the old nodes starts alone and creates the role "cassandra" with the default
+        // password, at timestamp 0. If the cluster still has that role, the existing one wins. If the role was dropped
+        // long ago, this write brings it back.
         return migration
                 .observedTopology()
                 .filter(topology -> sourceSettings.requiresLogin()

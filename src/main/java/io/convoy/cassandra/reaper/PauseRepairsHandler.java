@@ -16,10 +16,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Pauses Reaper's schedules and repair runs, then waits for the segments that are already being repaired, because those
- * cannot be stopped. Reaper is Cassandra's repair scheduler. Each job is recorded (as a <em>lease</em>) before it is
- * paused, so that Convoy can resume it even after a crash. {@code advance} is polled until it reports that the step is
- * done.
+ * Pauses the schedules and repair runs of Reaper, Cassandra's repair scheduler. It then waits for the segments that are
+ * already being repaired, because those cannot be stopped.
+ *
+ * <p>Each schedule or repair run is recorded in a stored <em>lease</em> before it is paused, so that Convoy can resume
+ * it even after a crash. {@code advance} is polled until it reports that the step is done.
  */
 @Singleton
 public final class PauseRepairsHandler implements StatelessHandler<PauseRepairs> {

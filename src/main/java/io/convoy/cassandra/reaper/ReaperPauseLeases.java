@@ -22,7 +22,10 @@ import java.util.Optional;
 @Singleton
 class ReaperPauseLeases extends LeaseRestorer {
 
-    /** Marks the leases of this class. Other leases have a node's address or another tool's name as their location. */
+    /**
+     * The {@code location} of the leases that record paused Reaper jobs. A lease is the record of a temporary change;
+     * other leases have a node's address or another tool's name as their location.
+     */
     private static final String LEASE_LOCATION = "reaper";
 
     private final CassandraConnections connections;
@@ -65,8 +68,9 @@ class ReaperPauseLeases extends LeaseRestorer {
     }
 
     /**
-     * Pauses all active schedules and running repairs of the cluster, and returns their number. Each lease stores the
-     * job as its setting. Its original value, "at work", is only a description and is not needed to resume the job.
+     * Pauses all active Reaper schedules and running repairs of the cluster, and returns their number. Each job is
+     * first recorded as a {@code Lease}, the record of a temporary change, so that it can be resumed. The lease's
+     * {@code setting} identifies the job; its {@code originalValue}, "at work", is only a description.
      */
     int pauseActiveJobs(Cluster cluster, RunId run, ReaperClient reaper, String reaperClusterName) {
         List<ReaperClient.ReaperJob> activeJobs = reaper.listActiveJobs(reaperClusterName);

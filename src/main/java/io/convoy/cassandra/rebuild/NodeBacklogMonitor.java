@@ -88,8 +88,8 @@ final class NodeBacklogMonitor {
     }
 
     /**
-     * Returns those of the given nodes whose next rebuild call is being delayed, because they drop writes or have too
-     * many pending compactions.
+     * Returns those of the given nodes whose next rebuild call is being delayed because the node drops writes or has
+     * too many pending compactions.
      */
     Set<String> findBackloggedNodes(Set<String> nodes) {
         Set<String> backloggedNodes = new TreeSet<>(nodes);

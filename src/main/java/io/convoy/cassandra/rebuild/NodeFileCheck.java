@@ -103,7 +103,8 @@ final class NodeFileCheck {
         if (cause instanceof MBeanException || cause instanceof RuntimeMBeanException) {
             return new CheckFailure(keyspace + ": " + message, true);
         }
-        // Convoy does not deserialise Cassandra's exception classes, so it recognises this one by name.
+        // Convoy does not deserialise Cassandra's exception classes, so it recognises the exception for a corrupt file
+        // by its name.
         return String.valueOf(cause).contains(CORRUPTION_EXCEPTION)
                 ? new CheckFailure(
                         keyspace + ": a file is damaged; the node's log names it (" + CORRUPTION_EXCEPTION + ")", true)

@@ -87,8 +87,8 @@ final class NodeRebuildRunner {
     private NodeRebuildReport runCalls(Supplier<Optional<RebuildCall>> nextCall, Instant now, long deadline) {
         boolean failureRechecked = false;
         while (true) {
-            // Whether the JMX rebuild call has returned is checked before the node's streams are read. If it has, the
-            // streams read next must already include its result.
+            // Check whether the JMX rebuild call has returned before reading the node's streams. This order guarantees
+            // that, if the call has returned, the streams already reflect its result.
             boolean unanswered = currentCall.map(callTracker::isUnanswered).orElse(false);
             List<StreamPlan> rebuildStreams =
                     views.readStreams().stream().filter(StreamPlan::isRebuild).toList();
@@ -115,8 +115,8 @@ final class NodeRebuildRunner {
                     failureRechecked = false;
                     currentCall = Optional.empty();
                     if (Duration.between(activeCall.historyClearedAt(), now).compareTo(LONG_CALL_THRESHOLD) > 0) {
-                        // Return now, so that the completion of this long rebuild call is persisted. Starting the next
-                        // call would delete the node's own record of the streamed ranges.
+                        // Return before starting the next rebuild call, so that the completion of this long one is
+                        // persisted first. Starting a call deletes the node's own record of the streamed ranges.
                         return new NodeRebuildReport(currentCall, completedCalls, runningStreams, Optional.empty());
                     }
                 }
@@ -146,8 +146,9 @@ final class NodeRebuildRunner {
     }
 
     /**
-     * Determines the call's status from the node's system tables. A call of which they have no record is {@code LOST}
-     * and will be repeated, unless its JMX response has arrived, in which case it has failed.
+     * Determines the status of a JMX {@code rebuild} call from the node's system tables. If the tables have no record
+     * of the call, it is {@code LOST} and will be repeated. If its JMX response has already arrived, such a call counts
+     * as failed instead.
      *
      * @param unanswered whether the JMX call has not returned yet
      */

@@ -18,10 +18,10 @@ final class RebuildCallTracker {
     private final Map<String, TrackedCall> latestCallByNode = new ConcurrentHashMap<>();
 
     /**
-     * A started call and its pending JMX response.
+     * A started rebuild call and its pending JMX response.
      *
-     * @param answer completes when the call returns, with the node's error message or empty if it succeeded or its
-     *     result is unknown
+     * @param answer completes when the call returns; holds the node's error message, or is empty if the call succeeded
+     *     or its result is unknown
      */
     private record TrackedCall(OpenRebuildCall call, Future<Optional<String>> answer) {
 
@@ -51,7 +51,7 @@ final class RebuildCallTracker {
 
     /**
      * Returns the failure message for a rebuild call that has returned without streaming all its ranges. The result is
-     * empty if this process has received no response to the call.
+     * empty if this Convoy instance has received no response to the call.
      */
     Optional<String> findFailureReason(OpenRebuildCall openCall) {
         return findTrackedCall(openCall)
@@ -60,8 +60,8 @@ final class RebuildCallTracker {
     }
 
     /**
-     * Waits until the deadline for the JMX rebuild call to return, and returns true if it does. Returns false at once
-     * if the call had already returned or was not started by this process.
+     * Waits until the JMX rebuild call returns or the deadline passes, and returns true if the call returned. Returns
+     * false at once if the call had already returned or was not started by this process.
      */
     boolean awaitAnswer(OpenRebuildCall openCall, long deadlineNanos) {
         Optional<TrackedCall> tracked = findTrackedCall(openCall);

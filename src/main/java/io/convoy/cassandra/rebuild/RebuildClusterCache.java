@@ -108,8 +108,8 @@ final class RebuildClusterCache {
 
     /**
      * Throws if a range lists a replica that is not in the ring. This can happen because nodes learn of a ring change
-     * at different times and ranges are cached for a minute. A node that is listed under an outdated address would
-     * appear to own no ranges and thus to be fully rebuilt.
+     * at different times, and ranges are cached for a minute. Without the check, a node that the ranges list under an
+     * outdated address would appear to own no ranges, and would count as fully rebuilt.
      */
     private static void requireKnownReplicas(List<OwnedRange> ranges, RebuildNodes nodes) {
         Set<String> unknownReplicas = ranges.stream()

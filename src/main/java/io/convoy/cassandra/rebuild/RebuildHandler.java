@@ -84,7 +84,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             if (!isFinal(outcome)) {
                 return outcome;
             }
-            // A final outcome must not rest on a cached ring, so poll once more with a fresh one.
+            // The cached ring may be outdated. Before ending the step, confirm the outcome with a freshly read ring.
             cache.invalidateRing();
             Outcome confirmedOutcome = pollRebuild(step, clusterConnections, cache, context, memory);
             if (isFinal(confirmedOutcome)) {

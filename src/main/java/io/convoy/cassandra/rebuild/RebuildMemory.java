@@ -45,8 +45,8 @@ record RebuildMemory(
      * The stored form of an {@link OpenRebuildCall}, a JMX {@code rebuild} call that has not ended.
      *
      * @param target the address of the new node
-     * @param reads the token ranges that the call streams, encoded as numbers that are resolved through the enclosing
-     *     record's {@code ranges}
+     * @param reads the token ranges that the call streams, encoded as numbers; decoding them needs the {@code ranges}
+     *     of the enclosing {@code RebuildMemory}
      * @param historyClearedAt the time, by the node's clock, at which the keyspace's entry in {@code
      *     system.available_ranges_v2} was confirmed empty
      * @param received the bytes received as of the last poll

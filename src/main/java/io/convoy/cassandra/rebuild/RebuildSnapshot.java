@@ -57,8 +57,8 @@ record RebuildSnapshot(
         List<KeyspaceToRebuild> keyspacesToRebuild = new ArrayList<>();
         for (String name : keyspaceNames) {
             Replication replication = replicationOf(name, replications);
-            // Listing the ranges of a large ring is expensive for a node, and keyspaces with the same replication have
-            // the same ranges.
+            // Read the ranges once for all keyspaces with the same replication, which have the same ranges. Listing the
+            // ranges of a large ring is expensive for a node.
             List<OwnedRange> ownedRanges =
                     rangesByReplication.computeIfAbsent(replication, ignored -> clusterConnections
                             .rangeCache()

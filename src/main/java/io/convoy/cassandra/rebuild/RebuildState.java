@@ -76,8 +76,8 @@ final class RebuildState {
     }
 
     /**
-     * Selects the new nodes to work on in this poll. These are all nodes with a running rebuild call, plus further
-     * nodes that still lack ranges until {@code maxActiveNodes} live nodes are selected.
+     * Selects the new nodes to work on in this poll. Every node with a running rebuild call is selected. Live nodes
+     * that still lack token ranges are then added until the selection has {@code maxActiveNodes} live nodes.
      */
     Set<String> selectActiveNodes(RebuildPlan plan, Set<String> liveNodes, int maxActiveNodes, Instant now) {
         Set<String> activeNodes = new TreeSet<>(openCallsByNode.keySet());

@@ -37,8 +37,9 @@ public final class DatacenterDependencies {
     }
 
     /**
-     * Lists the keyspaces that have replicas in the datacenter. It leaves out those from which the datacenter can be
-     * removed only after its nodes have left: system_auth and, with k8ssandra-operator, the keyspaces that it manages.
+     * Lists the keyspaces that have replicas in the datacenter, except those that must keep them until the datacenter's
+     * nodes have left. The exceptions are system_auth and, if k8ssandra-operator runs the cluster, the keyspaces that
+     * the operator manages.
      */
     public static List<String> listDependentKeyspaces(
             Map<String, Replication> keyspaces, String datacenter, boolean isOperatorManaged) {
@@ -51,8 +52,8 @@ public final class DatacenterDependencies {
     }
 
     /**
-     * Returns the objection with which a step reports a possible data loss that an operator must accept: the rows of
-     * one keyspace that only this datacenter holds.
+     * Creates the objection that the rows of a keyspace which only this datacenter holds would be lost. An objection
+     * stops a step, in this case until an operator accepts the loss.
      */
     public static StepObjection keyspaceLoss(String keyspace, String datacenter, String detail) {
         return StepObjection.loss("keyspace", keyspace + "@" + datacenter, detail);

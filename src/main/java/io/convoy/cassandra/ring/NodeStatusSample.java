@@ -49,11 +49,12 @@ public record NodeStatusSample(
             streams = new NodeLocalTables(clusterConnections.cqlNode(address))
                     .readStreams().stream().filter(StreamPlan::isRunning).toList();
         } catch (UnreachableException e) {
-            // The node's streams cannot be read over CQL. This also happens on a new node, which refuses logins until
-            // its datacenter has a replica of system_auth.
+            // The node is unreachable over CQL, so its streams cannot be read. This is expected for a new node, which
+            // refuses logins until its datacenter has a replica of system_auth.
             failure = Optional.of(String.valueOf(e.getMessage()));
         } catch (NodeRefusedException e) {
-            // Cassandra versions before 4.1 do not have the streaming view.
+            // Cassandra before 4.1 refuses the query, because it has no system_views.streaming. That is not a failure
+            // if JMX shows that the node has no streams.
             failure = isIdleByJmx(address, clusterConnections) ? Optional.empty() : Optional.of(e.nodeMessage());
         }
         return new NodeStatusSample(mode, jmx.schemaVersion(), streams, failure, jmx.listNodesInTransition(), "");

@@ -53,7 +53,8 @@ public record Peer(
         return address.getHostAddress();
     }
 
-    // A joining node is listed before all of its columns are filled.
+    // Returns a column's text, or {@code unknown} if it is null. Cassandra lists a joining node before all of its
+    // columns are filled.
     private static String readTextOrUnknown(Row row, String column) {
         return Objects.requireNonNullElse(row.getString(column), "unknown");
     }

@@ -46,7 +46,8 @@ public record Roles(Map<String, Role> byName) {
         for (Row row : node.queryRows("SELECT role, dcs FROM system_auth.network_permissions")) {
             Set<String> datacenters = row.getSet("dcs", String.class);
             if (datacenters != null && !datacenters.isEmpty()) {
-                // This table, unlike system_auth.roles, stores the resource name "roles/NAME".
+                // Unlike system_auth.roles, network_permissions stores a role as "roles/NAME", so the prefix is
+                // removed.
                 limits.put(
                         Objects.requireNonNull(row.getString("role")).replaceFirst("^roles/", ""),
                         new TreeSet<>(datacenters));

@@ -107,7 +107,7 @@ public final class SchemaReader {
     }
 
     private static Keyspace.Table parseTable(Row row) {
-        // The column exists only if change data capture is enabled on some node.
+        // The cdc column exists only if change data capture is enabled on some node.
         boolean cdcEnabled = row.getColumnDefinitions().contains("cdc") && row.getBoolean("cdc");
         boolean isView = row.getColumnDefinitions().contains("view_name");
         return new Keyspace.Table(

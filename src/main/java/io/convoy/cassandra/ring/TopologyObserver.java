@@ -191,7 +191,8 @@ public final class TopologyObserver implements TopologySource {
         try {
             return Roles.read(node);
         } catch (NodeRefusedException e) {
-            // The login is not a superuser, or no replica of system_auth is up.
+            // The node refuses the read if the login is not a superuser or no replica of system_auth is up. No roles
+            // are reported then.
             return new Roles(Map.of());
         }
     }

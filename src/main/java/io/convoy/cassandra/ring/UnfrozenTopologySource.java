@@ -24,7 +24,7 @@ import java.util.Map;
 final class UnfrozenTopologySource implements TopologySource {
 
     private final TopologyObserver observer;
-    /** Stores the value that each node's guardrails had before Convoy changed them. */
+    /** Provides the values that each node's guardrails had before Convoy changed them to freeze the schema. */
     private final SchemaFreezes freezes;
 
     UnfrozenTopologySource(TopologyObserver observer, SchemaFreezes freezes) {

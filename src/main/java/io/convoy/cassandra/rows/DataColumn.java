@@ -53,8 +53,9 @@ record DataColumn(String name, int position, String writeTimeFunction, boolean l
     }
 
     /**
-     * Compares two serialised TTLs, each either a number of seconds or a list of such numbers with length prefixes.
-     * Every 32-bit word may differ by the tolerance.
+     * Returns whether two serialised TTLs are nearly equal. Each is a number of seconds, or a list of such numbers with
+     * length prefixes. They are compared as 32-bit integers, each of which may differ by up to {@code
+     * TTL_TOLERANCE_SECONDS}.
      */
     private static boolean hasSimilarTtl(@Nullable ByteBuffer left, @Nullable ByteBuffer right) {
         if (left == null || right == null || left.remaining() != right.remaining()) {

@@ -36,9 +36,9 @@ public final class RowComparison {
     }
 
     /**
-     * Reads again the rows that differed earlier, because the difference may have been a write in flight. Then
-     * continues the comparison until the end of the token subrange or the deadline. A failed read loses at most one
-     * page of progress.
+     * Continues the comparison until the end of the token subrange or the deadline. It first rereads the rows that
+     * differed earlier, because a write in flight may have caused the difference. A failed read loses at most one page
+     * of progress.
      */
     public SubrangeProgress advance(
             SubrangeProgress previous,
@@ -174,8 +174,8 @@ public final class RowComparison {
         }
 
         /**
-         * Returns whether the scan has passed at least one row after which the next poll can resume. The poll's
-         * deadline applies only from then on, so every poll makes progress even if a page is slow.
+         * Returns whether the scan has reached a row from which the next poll can resume. The poll's deadline applies
+         * only from then on, so every poll makes progress even if fetching a page is slow.
          */
         boolean hasAdvanced() {
             return resumePoint != null;

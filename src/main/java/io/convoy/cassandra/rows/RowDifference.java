@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 record RowDifference(List<ColumnMismatch> mismatches) {
 
     /**
-     * A column, or the existence of the row itself, in which the two datacenters differ.
+     * A difference between the two datacenters in one column of a row, or in whether the row exists.
      *
      * @param signature the column name, a colon, and a text that stays the same for as long as the mismatch does
      * @param newerWriteTime the write time of the newer version
-     * @param olderWriteTime the write time of the older version; {@link DataColumn#NEVER_WRITTEN} if write times cannot
-     *     show that the lagging datacenter has caught up, so that only equal values resolve the mismatch
+     * @param olderWriteTime the write time of the older version. It is {@link DataColumn#NEVER_WRITTEN} if write times
+     *     cannot show that the lagging datacenter has caught up. Only equal values then resolve the mismatch.
      */
     record ColumnMismatch(String signature, long newerWriteTime, long olderWriteTime) {}
 
@@ -59,9 +59,9 @@ record RowDifference(List<ColumnMismatch> mismatches) {
                     column.name() + ":" + Digest.of(versions).brief(), newerWriteTime, DataColumn.NEVER_WRITTEN);
         }
         String side = leftWriteTime < rightWriteTime ? "left" : "right";
-        // The signature lets a later read recognise the same mismatch, and normally contains the older write time. A
-        // datacenter without a value has no write time, and may have received a deletion, so the other datacenter's
-        // write time is used.
+        // The first argument is the signature by which a later read recognises the same mismatch. It normally contains
+        // the older write time. If one datacenter has no value, for example after a deletion, it has no write time
+        // either, so the signature contains the other datacenter's.
         return new ColumnMismatch(
                 column.name() + ":" + side
                         + (olderWriteTime == DataColumn.NEVER_WRITTEN

@@ -12,16 +12,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Merges the rows of two datacenters into pairs with the same key.
  *
- * <p>The order of partitions can be computed here, but the order of rows within a partition depends on the column types
- * and is known only to Cassandra. Both sides use the same order, however. Once a row matches, any earlier unmatched row
- * on one side must be missing on the other.
+ * <p>This class can compute the order of partitions. It cannot compute the order of rows within a partition, which
+ * depends on the column types and is known only to Cassandra. Both datacenters return the rows in the same order,
+ * however. So once a row is found in both, any earlier unmatched row of one datacenter must be missing in the other.
  */
 final class RowMergeIterator implements Iterator<RowPair> {
 
     /**
-     * The maximum number of one datacenter's rows that are buffered until a row with the same key arrives from the
-     * other. Beyond that, the oldest is reported as missing there. A false report is harmless, because every differing
-     * row is read again.
+     * The maximum number of one datacenter's rows that are buffered while they wait for the row with the same key from
+     * the other datacenter. Beyond this limit, the oldest buffered row is reported as missing from the other
+     * datacenter. A false report is harmless, because every differing row is read again.
      */
     private static final int MAX_UNMATCHED_ROWS = 200;
 
@@ -36,8 +36,8 @@ final class RowMergeIterator implements Iterator<RowPair> {
     private @Nullable RowValues currentPartition;
 
     /**
-     * The unread rows of one datacenter, and the rows already read for which the other datacenter has not yet returned
-     * a row with the same key.
+     * A cursor over one datacenter's rows. It also holds the rows that it has read but that the other datacenter has
+     * not yet matched with a row of the same key.
      */
     private final class RowCursor {
 
@@ -76,8 +76,8 @@ final class RowMergeIterator implements Iterator<RowPair> {
     /**
      * Creates an iterator over the rows of two datacenters.
      *
-     * @param resumedPartition the partition in whose middle an earlier scan stopped and these rows start; its static
-     *     columns have already been compared
+     * @param resumedPartition the partition that an earlier scan left unfinished and that these rows continue; its
+     *     static columns have already been compared
      */
     RowMergeIterator(
             TableRowLayout layout,
@@ -198,7 +198,7 @@ final class RowMergeIterator implements Iterator<RowPair> {
     }
 
     /**
-     * Queues a pair for a row that only one side has.
+     * Queues a row that only one of the two datacenters has, as a pair whose other half is null.
      *
      * @param resumable whether all earlier rows have been queued too, so that a later scan can resume after this one
      */

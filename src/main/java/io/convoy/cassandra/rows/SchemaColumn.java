@@ -24,8 +24,9 @@ record SchemaColumn(String name, String kind, String type, boolean descending) {
     }
 
     /**
-     * Describes how this column is read when rows are compared: with which CQL function its write time is selected
-     * (none for a multi-cell column before Cassandra 5.0), and whether the later write wins.
+     * Describes how this column is read when rows are compared. The result names the CQL function that selects its
+     * write time, and says whether the later write wins. Before Cassandra 5.0 there is no such function for a
+     * multi-cell column.
      *
      * @param position the index of the column's value in the SELECT statement
      */

@@ -35,8 +35,9 @@ public record SubrangeProgress(
     static final int MAX_SUSPECTS = 50;
 
     /**
-     * The limit on all rows that are tracked because they differed when last read. It exceeds {@link #MAX_SUSPECTS},
-     * which does not count rows that change constantly. Those need a limit too, because every poll reads them again.
+     * The number of differing rows at which the scan pauses, including the rows that change constantly. The lower limit
+     * {@link #MAX_SUSPECTS} does not count constantly changing rows, but they need a limit too, because every poll
+     * reads them again.
      */
     static final int MAX_CHANGING_ROWS = 500;
 
@@ -85,9 +86,9 @@ public record SubrangeProgress(
     }
 
     /**
-     * Returns whether the comparison of this subrange has come to a stop: the subrange is unreadable, or the scan
-     * cannot continue and every mismatching row is either confirmed as different or changes constantly. Further polls
-     * learn nothing new unless an operator repairs the rows or the clients stop writing to them.
+     * Returns whether further polls would learn nothing new about this subrange, unless an operator repairs its rows or
+     * the clients stop writing to them. This is the case if the subrange is unreadable. It is also the case if the scan
+     * can go no further and each mismatching row has been classified as different or as constantly changing.
      */
     public boolean isAtRest() {
         boolean allSuspectsClassified =

@@ -49,8 +49,9 @@ record SuspectRow(
     }
 
     /**
-     * Returns this row's state after it has been read again in both datacenters. The result is empty if the row is now
-     * equal, or the lagging datacenter has caught up with the writes that it lacked at first.
+     * Returns this row's state after it has been read again in both datacenters. The result is empty if the row is no
+     * longer suspect: either it is now equal in both, or the lagging datacenter has received the writes that it lacked
+     * at first.
      */
     Optional<SuspectRow> afterRecheck(Optional<RowDifference> currentDifference, Instant now) {
         return currentDifference
@@ -78,9 +79,9 @@ record SuspectRow(
     }
 
     /**
-     * Returns whether the row has shown ever new mismatches for at least a minute, so that a real difference cannot be
-     * told from writes in flight. The result is false while the same mismatch has been seen twice, because a third read
-     * may confirm it as real.
+     * Returns whether the row's mismatch has kept changing for at least a minute, so that a real difference cannot be
+     * distinguished from writes in flight. The result is false if the current mismatch has been seen twice, because a
+     * third read may confirm it as real.
      */
     boolean isConstantlyChanging() {
         return confirmations == 1 && Duration.between(since, lastConfirmedAt).compareTo(CONSTANT_CHANGE_THRESHOLD) >= 0;

@@ -28,7 +28,10 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
     private static final String REDACTED = "<REDACTED>";
     private static final String CLIENT_TLS = "client_encryption_options.";
     private static final String SERVER_TLS = "server_encryption_options.";
-    /** Matches the switches of the encryption options, which are kept even if the feature is off. */
+    /**
+     * Matches the flags among the encryption options, such as {@code enabled}. When a kind of encryption is off, its
+     * flags are kept and its other options are dropped.
+     */
     private static final Pattern TLS_FLAG_KEY =
             Pattern.compile(".*\\.(enabled|internode_encryption|optional|require_.*)");
     private static final Pattern KEYSTORE_KEY = Pattern.compile(".*\\.(keystore|truststore|outbound_keystore)");

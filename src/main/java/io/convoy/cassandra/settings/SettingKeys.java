@@ -48,8 +48,8 @@ public final class SettingKeys {
             "prepared_statements_cache_size_mb");
 
     /**
-     * Matches the settings that depend on the host. {@code system_views.settings} shows the values that the node
-     * computed at startup, so a default cannot be distinguished from an explicit value.
+     * Matches the settings that depend on the host. For these, {@code system_views.settings} shows the value that the
+     * node computed at startup, and does not tell whether it is a default or was set explicitly.
      */
     private static final Pattern HOST_SPECIFIC = anyOf(
             // These settings hold the node's identity and network addresses.
@@ -76,7 +76,8 @@ public final class SettingKeys {
             "(transparent_data_encryption|audit_logging)_options\\.enabled",
             "traverse_auth_from_root|dynamic_data_masking_enabled|partition_denylist_enabled",
             "allow_(extra_)?insecure_udfs",
-            // If new nodes differ from the old ones in these settings, requests that succeed today may fail.
+            // If new nodes differ from the old ones in the following settings, requests that succeed on the old nodes
+            // may fail on the new ones.
             "(scripted_)?user_defined_functions(_threads)?_enabled",
             "(materialized_views|sasi_indexes|transient_replication)_enabled",
             "max_(mutation|value)_size|batch_size_fail_threshold|tombstone_failure_threshold",

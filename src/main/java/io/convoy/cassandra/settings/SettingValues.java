@@ -127,8 +127,8 @@ public final class SettingValues {
         if (key.equals("cluster_name") || key.contains(".parameters.") || SettingKeys.isSecret(key)) {
             settings.put(key, printed);
         } else if (isEnclosed(printed, '{', '}')) {
-            // Plug-in parameters are plain strings, so brackets in them are not parsed as nesting. Otherwise a stray
-            // bracket would make the next parameter, perhaps a password, part of the value.
+            // The values under a ".parameters" key are plain strings, so brackets in them are not parsed as nesting. If
+            // they were, an unmatched bracket would make the next parameter, perhaps a password, part of the value.
             parseMap(printed, !key.endsWith(".parameters"))
                     .forEach((name, value) -> addFlattened(key + "." + name, value, settings));
         } else if (key.matches("memtable\\.configurations\\.[^.]+")) {

@@ -43,8 +43,8 @@ public final class CallSchedule {
     private static final double ROUNDING_MARGIN = 1.000001;
 
     /**
-     * The number of source nodes that one rebuild call streams from, if that many are available, even if the call then
-     * exceeds its byte limit. With one source per call, some sources would be idle.
+     * The minimum number of source nodes that one rebuild call streams from, provided that enough are available. This
+     * minimum takes precedence over the call's byte limit. With one source per call, some sources would be idle.
      */
     private static final int MIN_SOURCES_PER_CALL = 4;
 

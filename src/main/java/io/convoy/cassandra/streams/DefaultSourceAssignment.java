@@ -38,7 +38,8 @@ public final class DefaultSourceAssignment {
     /**
      * Creates the assignment with an existing cache.
      *
-     * @param selectionCache a cache that was used only for rings with the same replication factors
+     * @param selectionCache a cache that must only have been used for rings with the same replication factors as {@code
+     *     ring}
      */
     DefaultSourceAssignment(ReplicaRing ring, RebuildNodes rebuildNodes, SourceSelectionCache selectionCache) {
         this.selectionCache = selectionCache;
@@ -54,9 +55,12 @@ public final class DefaultSourceAssignment {
     }
 
     /**
-     * Chooses the sources of one range and records them as default reads. The {@code QuorumCover} holds the range's old
-     * and new replicas and decides which choices keep every quorum write. A chosen pair is the bit {@code target *
-     * sourceCount + source}, by the replicas' positions in the cover.
+     * Chooses the source replicas from which the new replicas stream one range while all sources are up, and records
+     * these pairs as the default reads.
+     *
+     * <p>The {@code QuorumCover} holds the range's old and new replicas, and decides which choices preserve every write
+     * made at quorum. A pair is encoded as the bit {@code target * sourceCount + source}, where {@code target} and
+     * {@code source} are indexes into the cover's replica lists.
      */
     private void assignRange(int range, StringBuilder fingerprintInput) {
         OwnedRange ownedRange = ring.ranges().get(range);
@@ -132,8 +136,9 @@ public final class DefaultSourceAssignment {
     }
 
     /**
-     * Chooses the (new replica, source replica) pairs of one range again, from the sources that are up and including
-     * the pairs already streamed. The result is empty if too many sources are down.
+     * Chooses again which source replicas each new replica streams one range from, using the sources that are up. The
+     * result has one bit for each (new replica, source replica) pair, and includes the pairs already streamed. It is
+     * empty if too many sources are down.
      */
     Optional<BitSet> selectReads(QuorumCover cover, Set<String> liveSources, BitSet completedReads) {
         return selectionCache.selectReads(cover, rebuildNodes.racks(), liveSources, completedReads);

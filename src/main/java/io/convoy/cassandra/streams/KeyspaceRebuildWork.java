@@ -14,12 +14,13 @@ import java.util.Set;
  * Computes what each new node still has to stream of one keyspace. The unit is a read: one token range streamed from
  * one source node.
  *
- * <p>The remaining work is normally the default reads (those planned for the case that all sources are up) minus the
- * completed ones. A range's sources are chosen again only if one of its default sources is down, or if it was earlier
- * streamed from another source instead.
+ * <p>The default reads are those planned for the case that all sources are up. The remaining work is normally the
+ * default reads minus the completed ones. A range's sources are chosen again only if one of its default sources is
+ * down, or if it was earlier streamed from a non-default source.
  *
  * <p>A <em>target</em> is the address of a new node, and the <em>ledger</em> records the completed reads. A range is
- * <em>uncovered</em> if its live sources might lack a write that reached a quorum, so that it cannot be streamed now.
+ * <em>uncovered</em> if its live sources might lack a write that reached a quorum. An uncovered range cannot be
+ * streamed now.
  */
 final class KeyspaceRebuildWork {
 
@@ -59,9 +60,11 @@ final class KeyspaceRebuildWork {
     }
 
     /**
-     * Chooses the remaining reads of one range again from the sources that are up, or records the range as uncovered.
-     * The {@code QuorumCover} holds the range's old and new replicas, and a read is the bit {@code target * sourceCount
-     * + source}, by the replicas' positions in it.
+     * Chooses again which live source nodes stream one range to the new nodes. If too few sources are up, the range is
+     * recorded as uncovered.
+     *
+     * <p>A read is a pair of a new replica (target) and an old replica (source). In the bit sets, its index is {@code
+     * target * sourceCount + source}, where both numbers are positions in the {@code QuorumCover}'s lists of replicas.
      *
      * @param range the index of the range in the ring
      */

@@ -11,13 +11,15 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Decides whether the replicas of one token range in the new datacenter (targets) stream from enough replicas in the
- * old one (sources) to keep every write that reached a quorum.
+ * Decides whether streaming one token range to a new datacenter preserves every write that reached a quorum. The
+ * <em>sources</em> are the range's replicas in the old datacenter, and the <em>targets</em> are those in the new one.
  *
- * <p>Such a write may be on only a quorum of the sources. It is safe if so many targets stream from those sources that
- * every quorum of targets includes one that has the write. The cover is <em>satisfied</em> if this holds for every
- * possible quorum of sources. With equal replication factors, it suffices that each target streams from a different
- * source. With fewer targets than sources, some targets must stream the range from several sources.
+ * <p>A write may exist on just one quorum of the sources. It is preserved if enough targets stream from these sources
+ * that every quorum of targets includes one with the write. The cover, that is, the choice of sources for each target,
+ * is <em>satisfied</em> if this holds for every possible quorum of sources.
+ *
+ * <p>With equal replication factors, it suffices that each target streams from a different source. With fewer targets
+ * than sources, some targets must stream the range from several sources.
  */
 final class QuorumCover {
 
@@ -82,9 +84,9 @@ final class QuorumCover {
     }
 
     /**
-     * Returns how far the planned streams are from preserving every quorum write; 0 means that they preserve all. For
-     * each quorum of source replicas, it counts how many more new replicas would have to stream from that quorum, and
-     * it adds up the counts.
+     * Returns how many streams are missing to preserve every write that reached a quorum; 0 if none is. For each
+     * possible quorum of source replicas, it counts the additional new replicas that would have to stream from that
+     * quorum. The result is the sum of these counts.
      *
      * @param reads the source replicas from which each new replica streams
      */
@@ -131,10 +133,10 @@ final class QuorumCover {
      * Returns an upper bound on how many more new replicas (targets) must receive a quorum write so that every quorum
      * of targets sees it.
      *
-     * <p>A quorum write can miss only a minority of the source replicas, so a target that streams from more sources
-     * than that has the write. Every other target spreads a weight of 1 evenly over its sources. In the worst case the
-     * write missed the minority with the highest total weight, and that weight bounds the number of these targets that
-     * lack the write.
+     * <p>A quorum write can miss only a minority of the source replicas. A target that streams from more sources than
+     * such a minority therefore has the write. Every other target spreads a weight of 1 evenly over its sources. It
+     * lacks the write only if all its sources do, in which case its whole weight lies on sources that missed the write.
+     * The highest total weight of any minority of sources therefore bounds the number of targets that lack the write.
      */
     int estimateMaxDeficit(Map<String, ? extends Collection<String>> reads) {
         int maxSourcesWithoutWrite = Math.max(0, sources.size() - quorumSize(sourceFactor));
@@ -173,7 +175,10 @@ final class QuorumCover {
         return sources == null ? List.of() : sources;
     }
 
-    /** Returns a mutable map with an empty set of sources for each target. */
+    /**
+     * Returns a mutable map from each new replica (target) to an empty set, which is to hold the old replicas that it
+     * streams from.
+     */
     Map<String, Set<String>> emptyReads() {
         Map<String, Set<String>> reads = new LinkedHashMap<>();
         targets.forEach(target -> reads.put(target, new LinkedHashSet<>()));

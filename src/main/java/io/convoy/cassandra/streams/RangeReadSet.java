@@ -75,8 +75,8 @@ final class RangeReadSet {
     }
 
     /**
-     * Returns the indexes of the token ranges in this set that are streamed from any of these nodes as originally
-     * planned. Ranges for which a node only substitutes for another source are not included.
+     * Returns the indexes of the token ranges in this set that are streamed from one of these nodes as the originally
+     * planned source. A range is left out if the node only stands in for another source.
      */
     BitSet defaultRangesFrom(Set<String> sources) {
         BitSet ranges = new BitSet();
@@ -122,9 +122,9 @@ final class RangeReadSet {
     }
 
     /**
-     * Encodes the set for storage. The empty key holds the indexes of the originally planned (range, source) pairs.
-     * Every other key is the address of a node that substitutes for a planned source, and holds the ranges streamed
-     * from it.
+     * Encodes the set as a map for storage. The entry whose key is the empty string holds the indexes of the originally
+     * planned (range, source) pairs. Each other entry maps the address of a node that substitutes for a planned source
+     * to the ranges streamed from that node.
      */
     Map<String, String> encode() {
         Map<String, String> encoded = new TreeMap<>();

@@ -20,7 +20,8 @@ final class RangeSetCodec {
 
     static String encode(BitSet ranges) {
         String bitmap = HexFormat.of().formatHex(ranges.toByteArray());
-        // The delta encoding needs at least two characters for each range.
+        // Listing the differences between indexes takes at least two characters for each range, so it cannot be shorter
+        // than the bitmap here.
         if (2 * ranges.cardinality() >= bitmap.length()) {
             return bitmap;
         }

@@ -80,7 +80,10 @@ public final class RebuildPlan {
         return sumVolume(target, false);
     }
 
-    /** Returns the number of keyspaces of which a new node has streamed, or still has to stream, at least one range. */
+    /**
+     * Returns the number of keyspaces in which the new node has at least one range to stream, counting ranges that it
+     * has already streamed.
+     */
     public long countKeyspaces(String target) {
         return keyspaces.stream()
                 .filter(keyspace -> keyspace.remainingReads(target).count() + keyspace.countCompletedReads(target) > 0)

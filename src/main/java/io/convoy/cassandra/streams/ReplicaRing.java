@@ -21,8 +21,8 @@ public record ReplicaRing(int sourceFactor, int targetFactor, List<OwnedRange> r
     }
 
     /**
-     * Creates the check of whether one range's new replicas stream from enough old replicas to keep every write that
-     * reached a quorum.
+     * Creates the {@code QuorumCover} of one token range. It checks whether the range's new replicas stream from enough
+     * old replicas to keep every write that reached a quorum.
      */
     QuorumCover createQuorumCover(OwnedRange ownedRange, RebuildNodes nodes) {
         return new QuorumCover(

@@ -24,8 +24,9 @@ final class SourceSelectionCache {
             int sourceCount, int targetCount, BitSet sameRackPairs, BitSet liveSources, BitSet completedReads) {}
 
     /**
-     * Returns the (new replica, source replica) pairs that stream a token range, as bits, including the already
-     * streamed {@code completedReads}. The result is empty if too many sources are down.
+     * Chooses the source replicas from which each new replica streams one token range. The result has one bit for each
+     * (new replica, source replica) pair, and includes the pairs already streamed ({@code completedReads}). It is empty
+     * if too many sources are down.
      */
     Optional<BitSet> selectReads(
             QuorumCover cover, Map<String, String> racks, Set<String> liveSources, BitSet completedReads) {

@@ -73,7 +73,7 @@ final class SourceSelector {
         return Optional.of(reads);
     }
 
-    /** Returns the source from which each target reads when all sources are up. */
+    /** Maps each new replica (target) to the old replica (source) from which it streams when all sources are up. */
     private Map<String, String> assignDefaultSources() {
         Map<String, String> sourceByTarget = new LinkedHashMap<>();
         Map<String, Integer> useCountBySource = new HashMap<>();
@@ -114,9 +114,11 @@ final class SourceSelector {
     }
 
     /**
-     * Picks one more live source replica for the new replica that streams from the fewest. This is used when there are
-     * so many sources that the risk of losing a quorum write is only estimated: one more stream may leave the estimate
-     * unchanged, so it cannot rank the candidates.
+     * Picks one more live source replica for the new replica that has the fewest sources so far.
+     *
+     * <p>This is the fallback for ranges with very many source replicas. For those, the risk of losing a quorum write
+     * is only estimated. One more source may leave the estimate unchanged, so the estimate cannot be used to rank the
+     * candidates.
      */
     private Optional<RangeRead> findAdditionalRead(Map<String, Set<String>> reads) {
         return cover.targets().stream()

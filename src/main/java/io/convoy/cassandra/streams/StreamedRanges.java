@@ -152,12 +152,14 @@ public final class StreamedRanges {
         });
     }
 
-    /** Encodes a call as text that {@link #decodeCall} can read for as long as the ring is unchanged. */
+    /**
+     * Encodes a rebuild call for storage. {@link #decodeCall} can read the result for as long as the ring is unchanged.
+     */
     public Map<String, String> encodeCall(RebuildCall call) {
         return readsOfCall(call).encode();
     }
 
-    /** Decodes a stored call, or returns empty if the ring has changed since it was stored. */
+    /** Decodes a stored JMX {@code rebuild} call, or returns empty if the ring has changed since it was stored. */
     public Optional<RebuildCall> decodeCall(
             String target, String keyspace, Map<String, String> reads, StoredStreamedRanges stored) {
         return findMatchingAssignment(keyspace, stored).map(assignment -> {

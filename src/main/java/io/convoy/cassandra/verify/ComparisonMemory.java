@@ -72,8 +72,8 @@ record ComparisonMemory(
     }
 
     /**
-     * Returns the nodes whose outage has exceeded the hint window since the last poll. They have missed writes for
-     * which no hints are kept.
+     * Returns the down nodes whose outage reached the length of the hint window between the last poll and now. They
+     * have missed writes for which no hints are kept.
      */
     Set<String> findNodesPastHintWindow(Instant now) {
         return downSince.entrySet().stream()

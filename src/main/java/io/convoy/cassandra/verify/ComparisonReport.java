@@ -82,8 +82,8 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
 
     /**
      * Lists the tables that cannot be read or whose rows change too often to be compared, so that an operator can
-     * choose to skip them. The list is empty while rows are known to differ or a Merkle tree comparison has failed,
-     * because skipping tables would not let the step pass.
+     * choose to skip them. The list is empty if rows are known to differ or a Merkle tree comparison has failed,
+     * because the step would then fail even with these tables skipped.
      */
     List<StepObjection> listUncomparableTables() {
         if (!failures.isEmpty()
@@ -146,7 +146,10 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                 + part.table();
     }
 
-    /** Returns one description for each table that has any of the selected rows. */
+    /**
+     * Describes the rows that {@code rowSelector} picks from each subrange's progress, with one description per table.
+     * Tables without such rows are left out.
+     */
     private List<String> describeRowsByTable(Function<SubrangeProgress, List<String>> rowSelector) {
         Map<String, List<String>> byTable = memory.openParts().entrySet().stream()
                 .collect(Collectors.groupingBy(

@@ -28,10 +28,13 @@ record ComparisonScope(
     }
 
     /**
-     * Derives the scope from the nodes' hint counters now and at the start of the earlier comparison. All data is
-     * compared if there was no earlier one, or if any node may have missed a write. Otherwise the stored counts of
-     * undelivered hints are capped at the earlier ones, so that hints that went undelivered in between still show as an
-     * increase later.
+     * Determines which data to compare, from the nodes' hint counters now and at the start of the earlier comparison.
+     * All data is compared if there was no earlier comparison. The same holds if a node has restarted or does not store
+     * hints, because missed writes then cannot be traced to particular nodes.
+     *
+     * <p>Otherwise the comparison is partial, and skips the writes whose hints have gone undelivered since the earlier
+     * one. The stored counts of undelivered hints are therefore capped at their earlier values, so that a later
+     * comparison still sees the increase.
      */
     static ComparisonScope of(
             HintLossSnapshot currentSnapshot,
@@ -49,8 +52,8 @@ record ComparisonScope(
     }
 
     /**
-     * Returns the nodes that may have missed a write since the earlier comparison; only their ranges of the keyspace
-     * are compared again. An empty {@code Optional} means that the whole keyspace must be compared.
+     * Returns the nodes that may have missed a write since the earlier comparison. Only the ranges that these nodes
+     * hold are compared again. An empty {@code Optional} means that the whole keyspace must be compared.
      */
     Optional<Set<String>> findNodesToCompare(String keyspace) {
         return previousStartedAt

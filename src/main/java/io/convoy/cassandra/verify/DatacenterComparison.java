@@ -43,14 +43,14 @@ final class DatacenterComparison {
     private static final int MAX_CONCURRENT_KEYSPACES = 4;
 
     /**
-     * The number of cluster nodes per concurrent preview repair, so that larger clusters run more previews at once. One
-     * preview makes about six nodes read their data.
+     * The number of cluster nodes for each preview repair that may run at the same time. Larger clusters thus run more
+     * previews at once. One preview makes about six nodes read their data.
      */
     private static final int NODES_PER_COMMAND = 16;
 
     /**
-     * The backlog of token subranges awaiting their row-by-row comparison at which no further Merkle tree comparisons
-     * are started.
+     * The limit on the number of token subranges that await their row-by-row comparison. Once it is reached, no further
+     * Merkle tree comparisons are started.
      */
     private static final int MAX_UNFINISHED_PARTS = 200;
 
@@ -111,8 +111,8 @@ final class DatacenterComparison {
     }
 
     /**
-     * Returns whether the Merkle trees of every keyspace have been compared. A keyspace that no longer exists counts as
-     * dropped, and is skipped, only if the nodes agree on the schema.
+     * Returns whether the Merkle trees of every keyspace have been compared. A keyspace that is missing from the schema
+     * is skipped as dropped, but only if all nodes agree on the schema.
      */
     boolean isComplete() {
         List<Keyspace> existing = existingKeyspaces();
@@ -168,9 +168,10 @@ final class DatacenterComparison {
     }
 
     /**
-     * Schedules counter tables for a full row-by-row comparison in each keyspace that is compared only where hints were
-     * lost since an earlier comparison. That shortcut is unsafe for counter tables, because Cassandra neither stores a
-     * hint for a missed counter update nor reports it as lost.
+     * Schedules counter tables for a full row-by-row comparison where a keyspace would be compared only in part. A
+     * repeated comparison normally covers only the ranges of nodes that may have lost a hint since the earlier one.
+     * That shortcut is unsafe for counter tables: Cassandra stores no hint for a missed counter update, and reports no
+     * loss.
      */
     void openCounterTableParts() {
         List<TokenSubrange> wholeRing = TokenSubrange.of(
@@ -249,8 +250,8 @@ final class DatacenterComparison {
      */
     void compareRows(AdaptiveConcurrencyLimit concurrencyLimit, long deadlineNanos) {
         differenceLimitReached = toMemory().hasReachedDifferenceLimit();
-        // Token subranges whose reads failed before come last, because their timeouts could use up the poll before
-        // healthy subranges are read.
+        // Token subranges with earlier failed reads come last. Their timeouts could otherwise use up the time until the
+        // deadline before any healthy subrange is read.
         Queue<TablePart> parts = openParts.entrySet().stream()
                 .sorted(Comparator.comparingInt(part -> part.getValue().failures()))
                 .map(Map.Entry::getKey)

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The stored progress of one keyspace's repair commands, which are identified by their index in the order of {@link
- * RepairCommandPlanner}.
+ * The stored progress of one keyspace's repair commands. A command is identified by its index in the list that {@link
+ * RepairCommandPlanner} creates.
  *
  * @param placementFingerprint identifies the ring for which the commands were created; another ring needs other
  *     commands

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Selects the parts of a keyspace that are compared, where a part is the ranges of one repair command.
+ * Selects the parts of a keyspace that are compared. A part is the set of token ranges that one repair command covers.
  *
- * @param percent the size of a random sample; empty to compare all parts
+ * @param percent the percentage of the parts to sample at random; empty to compare all parts
  * @param nodes restricts the comparison to parts with a replica on one of these nodes; empty for no restriction
  */
 record PartSelection(Optional<Integer> percent, Optional<Set<String>> nodes) {
@@ -32,8 +32,9 @@ record PartSelection(Optional<Integer> percent, Optional<Set<String>> nodes) {
     }
 
     /**
-     * Combines the digest of a keyspace's replica placement with this selection's sample size and nodes. Progress is
-     * stored with the result, so it is discarded when either the ring or the selection changes.
+     * Combines the digest of a keyspace's replica placement with this selection's sample size and nodes. The
+     * comparison's progress is stored together with the combined digest, so that the progress is discarded when the
+     * ring or the selection changes.
      */
     String qualifyFingerprint(String fingerprint) {
         return equals(ALL)

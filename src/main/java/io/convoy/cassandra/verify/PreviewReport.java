@@ -18,7 +18,8 @@ import java.util.regex.Pattern;
 record PreviewReport(boolean inSync, Map<String, List<TokenRange>> differingRangesByTable) {
 
     /**
-     * The status text for a preview that never completed because the keyspace's tables kept being created and dropped.
+     * The status text for a preview repair that never completed because tables in the keyspace kept being created and
+     * dropped.
      */
     static final String TABLES_CHANGED = "tables changed during the comparison";
 
@@ -48,11 +49,11 @@ record PreviewReport(boolean inSync, Map<String, List<TokenRange>> differingRang
     }
 
     /**
-     * Returns the tables whose rows must be compared, each with its ranges. An empty list means all ranges of the
-     * preview.
+     * Returns the tables whose rows must be compared, each with the token ranges to read. An empty list stands for all
+     * ranges that the preview repair covered.
      *
      * @param tables all tables of the keyspace
-     * @param counterTables the counter tables, which a preview always skips
+     * @param counterTables the counter tables, which must always be read because a preview repair skips them
      */
     Map<String, List<TokenRange>> selectRangesToRead(List<String> tables, List<String> counterTables) {
         Map<String, List<TokenRange>> rangesByTable = new TreeMap<>(inSync ? Map.of() : differingRangesByTable);

@@ -46,8 +46,8 @@ final class ReadCoordinatorSelector {
     }
 
     /**
-     * Returns a live replica. Each failure selects the next one, and after all replicas have failed, the other live
-     * nodes follow.
+     * Returns the address of the node that is to coordinate a read. The candidates are the live replicas, followed by
+     * the other live nodes. Each failed read selects the next candidate.
      */
     static String chooseAddress(List<String> replicas, Set<String> liveNodes, int failures) {
         List<String> candidates = Stream.concat(replicas.stream().filter(liveNodes::contains), liveNodes.stream())

@@ -9,8 +9,8 @@ import java.util.TreeSet;
  * The failed attempts of one repair command, and which tables its keyspace had during them. Creating or dropping a
  * table can make a repair fail.
  *
- * <p>The sets of tables are collected over all attempts, because a single attempt can miss the change: a table that is
- * created and dropped between two polls is never seen.
+ * <p>The sets of tables are collected over all attempts, because a single attempt can miss a change to the tables: a
+ * table that is created and dropped between two polls is never seen.
  *
  * @param failures the number of failed attempts
  * @param tableFingerprints the distinct digests of the tables' names and ids; more than one means that the tables

@@ -59,8 +59,8 @@ final class RepairCommandPlanner {
     }
 
     /**
-     * Adds {@code delta} to the count of each coordinator that is a replica of this range. The counts say how many of
-     * the ranges that have no repair command yet each node could coordinate.
+     * Adds {@code delta} to the count of each coordinator that is a replica of this range. A node's count is the number
+     * of ranges that it could coordinate and that have no repair command yet.
      */
     private static void adjustRangeCounts(
             OwnedRange range, Set<String> coordinators, Map<String, Integer> rangeCounts, int delta) {

@@ -215,8 +215,9 @@ final class RepairCommandRunner {
     }
 
     /**
-     * Counts a failed attempt. A preview repair that has used up its attempts while the keyspace's tables changed is
-     * completed without a result, so that its ranges are compared row by row instead.
+     * Counts a failed attempt of a repair command. A preview repair can keep failing because tables are being created
+     * or dropped. If that has used up its attempts, it is completed without a result, so that its ranges are compared
+     * row by row instead.
      */
     private void recordFailure(LedgerCommand entry, String reason, List<CompletedCommand> completed) {
         RepairAttempts attempts = entry.ledger()
@@ -231,9 +232,11 @@ final class RepairCommandRunner {
     }
 
     /**
-     * Returns a digest of the keyspace's current tables, which shows whether a table was created or dropped while a
-     * repair failed. The digest is cached, so each poll reads it at most twice: when checking running repairs and when
-     * starting new ones.
+     * Returns a digest of the keyspace's current tables. If it changes between the start of a repair and its failure, a
+     * table was created or dropped meanwhile.
+     *
+     * <p>The digest is cached, so each poll reads it at most twice: when checking running repairs and when starting new
+     * ones.
      */
     private String readTablesFingerprint(LedgerCommand entry) {
         return tablesFingerprints.computeIfAbsent(

@@ -71,7 +71,7 @@ final class RepairLedger {
         return Map.copyOf(running);
     }
 
-    /** Returns the indexes of the first commands that could start now. */
+    /** Returns the indexes of the repair commands that could start now, up to {@code MAX_STARTABLE_LISTED} of them. */
     List<Integer> listStartableCommands(Set<String> liveNodes) {
         return IntStream.range(0, commands.size())
                 .filter(index -> !completed.get(index) && !running.containsKey(index))
@@ -134,7 +134,10 @@ final class RepairLedger {
         return completed.cardinality() == commands.size();
     }
 
-    /** Returns the reason why a command failed too often, but only once no other command can make progress. */
+    /**
+     * Returns the last error of a repair command that has used up its attempts. The result is empty as long as any
+     * command is running or can still be tried.
+     */
     Optional<String> findFinalFailure() {
         boolean canProgress = !running.isEmpty()
                 || IntStream.range(0, commands.size())

@@ -13,8 +13,8 @@ import java.util.List;
 record RepairSize(long bytes, int tables) {
 
     /**
-     * The maximum amount of data in one repair command, about what a node reads in two minutes. A command that must be
-     * repeated costs no more than that, and its Merkle trees fit into any coordinator's memory.
+     * The maximum amount of data in one repair command, about what a node reads in two minutes. Repeating a failed
+     * command thus takes little time, and a command's Merkle trees fit into any coordinator's memory.
      */
     static final long MAX_BYTES_PER_COMMAND = 4L << 30;
 
@@ -22,8 +22,9 @@ record RepairSize(long bytes, int tables) {
     static final int MAX_TREES_PER_COMMAND = 256;
 
     /**
-     * The size below which a keyspace counts as a single table towards the limit on Merkle trees per repair command.
-     * Its trees need little memory, because a tree has no more leaves than there are partitions.
+     * The size below which a keyspace is treated as having a single table when the Merkle trees of a repair command are
+     * counted against their limit. The trees of so small a keyspace need little memory, because a tree has no more
+     * leaves than there are partitions.
      */
     private static final long SMALL_KEYSPACE_BYTES = 64L << 20;
 

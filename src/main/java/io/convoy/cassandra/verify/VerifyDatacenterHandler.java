@@ -27,14 +27,14 @@ import java.util.stream.Stream;
  * <ol>
  * <li>Cassandra's preview repair compares the Merkle trees of all replicas, one part of the ring at a time. Parts with
  * equal trees need no further check.
- * <li>Trees can differ because writes were in flight or single replicas were stale before the migration. They cannot be
- * compared at all if applications keep creating and dropping tables. Only in these parts, the rows that a quorum of
- * each datacenter returns are compared one by one.
+ * <li>In every other part, the rows that a quorum of each datacenter returns are compared one by one. Trees can differ
+ * merely because writes were in flight or single replicas were stale before the migration. Trees cannot be compared at
+ * all if applications keep creating and dropping tables.
  * </ol>
  *
- * <p>A part is <em>open</em> until its rows prove equal. A step with {@code again} repeats an earlier comparison, whose
- * <em>baseline</em> is the nodes' counters of lost hints at its start. A table is <em>waived</em> if an operator has
- * agreed to leave it out.
+ * <p>A part is <em>open</em> until its rows prove equal. A step with {@code again} set repeats an earlier comparison.
+ * The <em>baseline</em> holds the nodes' counters of lost hints at the start of that earlier comparison. A table is
+ * <em>waived</em> if an operator has agreed to leave it out.
  */
 @Singleton
 public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacenter, ComparisonMemory> {
@@ -108,8 +108,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
     }
 
     /**
-     * Returns an outcome that offers the operator to leave out the tables that cannot be compared, or empty if there
-     * are none.
+     * Returns an outcome that lets the operator exclude the tables that cannot be compared, or empty if there are no
+     * such tables.
      */
     private static Optional<Outcome> offerWaivers(StepContext context, Outcome outcome, ComparisonReport report) {
         String summary = outcome instanceof Outcome.Blocked blocked
@@ -134,8 +134,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
      * Saves each node's counters of lost hints as they were when this successful comparison started. A later comparison
      * then checks only the ranges of nodes that may have missed a write since.
      *
-     * <p>A first comparison saves nothing if it left constantly changing rows undecided, so that the second covers all
-     * data again. A repeated comparison always saves.
+     * <p>A first comparison saves nothing if some rows changed too often to be compared, so the next comparison covers
+     * all data again. A step that repeats an earlier comparison always saves the counters.
      */
     private void saveBaseline(
             VerifyDatacenter step,
@@ -159,8 +159,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
     }
 
     /**
-     * Returns whether the clients are stopped during this comparison. Counter tables and materialized views, which
-     * lightweight transactions never read, are then left to a later comparison.
+     * Returns whether the clients are stopped during this comparison, which then serves to check lightweight
+     * transactions. Those never read counter tables or materialized views, so both are left to a later comparison.
      */
     private static boolean isStandstill(VerifyDatacenter step) {
         return step.standstill().orElse(false);

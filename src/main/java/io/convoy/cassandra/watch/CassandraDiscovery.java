@@ -49,8 +49,8 @@ final class CassandraDiscovery implements ClusterDiscovery {
             Ring ring = Ring.of(clusterConnections, node);
             return RingToInventoryMapper.toCluster(ring, readDataSize(clusterConnections, ring), access);
         } catch (CredentialResolver.UnreadableSecretException e) {
-            // An API client could use error messages to find out which secrets the server has, so this one reveals
-            // neither the secret's name nor its content.
+            // The message reveals neither the secret's name nor its content. An API client could otherwise use it to
+            // find out which secrets the server has.
             throw Refusal.invalidAt(
                     "/credentials",
                     "The server finds no usable user:password there: check convoy.secrets in its configuration");

@@ -54,8 +54,9 @@ final class ExpectedKeyspaces {
     }
 
     /**
-     * Allows the changes that k8ssandra-operator makes. It sets the same replication as the plan on some keyspaces, but
-     * earlier and one datacenter at a time.
+     * Marks the replication changes that k8ssandra-operator makes as expected. On the keyspaces that it manages, the
+     * operator sets the same replication as the plan. It does so before the plan's step runs, and one datacenter at a
+     * time.
      */
     private void allowOperatorChanges(ChangePlan plan) {
         List<String> newDatacenters = plan.steps().stream()

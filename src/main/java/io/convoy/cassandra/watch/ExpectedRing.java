@@ -38,7 +38,7 @@ final class ExpectedRing {
 
     private static final String GONE = "gone from the ring";
 
-    /** The datacenter and rack of each node at planning time, separated by a space, by address. */
+    /** Maps each node's address to its datacenter and rack at planning time. The two names are separated by a space. */
     private final Map<String, String> originalLocations;
     private final Set<String> leavingDatacenters;
     private final Set<String> decommissionedNodes;
@@ -63,9 +63,9 @@ final class ExpectedRing {
         changingDatacenters = Stream.of(
                         position.startedSteps(ProvisionNodes.class).map(ProvisionNodes::datacenter),
                         position.startedSteps(JoinDatacenter.class).map(JoinDatacenter::datacenter),
-                        // If a Kubernetes operator starts the new nodes, the plan first runs a LeaveDatacenter step,
-                        // which going forward only checks that the new datacenter is empty. The nodes may appear at any
-                        // time after that step.
+                        // If a Kubernetes operator starts the new nodes, the plan first runs a LeaveDatacenter step.
+                        // Outside a rollback, that step only checks that the new datacenter is empty. The nodes may
+                        // appear at any time after it.
                         position.startedSteps(LeaveDatacenter.class).map(LeaveDatacenter::datacenter),
                         // When a rollback stops new nodes that had not fully joined, the ring may still list them for a
                         // while.
@@ -131,7 +131,7 @@ final class ExpectedRing {
         return leavingDatacenters.contains(location.split(" ", 2)[0]);
     }
 
-    // Returns false for a joining node that the ring already lists although its datacenter and rack are not known yet.
+    // Returns whether the node's datacenter and rack are known. The ring can list a joining node before they are.
     private static boolean hasKnownLocation(Peer peer) {
         return !peer.datacenter().equals("unknown") && !peer.rack().equals("unknown");
     }

@@ -74,7 +74,7 @@ record InventoryNodeIndex(Map<String, InventoryNode> byAddress) {
                 .collect(Collectors.toMap(InventoryNode::address, node -> node, (first, second) -> first)));
     }
 
-    /** Returns a copy that also has placeholder nodes for those addresses that the inventory lacks. */
+    /** Returns a copy with a placeholder node for each given address that the inventory lacks. */
     InventoryNodeIndex withAddresses(Set<String> addresses) {
         Map<String, InventoryNode> nodes = new HashMap<>(byAddress);
         addresses.forEach(address ->

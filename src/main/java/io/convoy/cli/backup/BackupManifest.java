@@ -45,9 +45,9 @@ record BackupManifest(
     }
 
     /**
-     * Finds an applied Flyway migration that this release lacks, which shows that a newer release wrote the backup. A
-     * missing Java migration may only have been renamed, so it is ignored if this release has a later migration from
-     * the list.
+     * Finds a Flyway migration of the backup that this release lacks, which shows that a newer release wrote the
+     * backup. A missing Java migration is ignored if this release knows a later migration of the backup, because it may
+     * only have been renamed.
      */
     Optional<Migration> findUnknownMigration() {
         for (int index = 0; index < migrations.size(); index++) {

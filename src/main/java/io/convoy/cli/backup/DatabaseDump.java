@@ -62,9 +62,9 @@ final class DatabaseDump {
     }
 
     /**
-     * Loads a backup into an empty database, with the schema that it was taken with; the next server start applies any
-     * newer migrations. It also marks the database as restored, so that the server does not continue outdated runs
-     * unchecked.
+     * Loads a backup into an empty database, with the schema that it was taken with. The next server start applies any
+     * newer Flyway migrations. The database is also marked as restored, because the state of its runs may be outdated
+     * and the server must not continue them unchecked.
      */
     static void load(BackupArchive backup, Connection connection) throws IOException, SQLException {
         BackupManifest manifest = backup.manifest();

@@ -138,9 +138,14 @@ public final class ServerContexts {
     }
 
     /**
-     * Returns the name of the context (a named server) to use. A requested name takes precedence. Otherwise the result
-     * is empty if {@code CONVOY_URL} or {@code CONVOY_PORT} is set, and else {@code CONVOY_CONTEXT} or the default from
-     * the contexts file.
+     * Returns the name of the context (a named server) to use. The first rule that applies decides:
+     *
+     * <ol>
+     * <li>A requested name is used.
+     * <li>If {@code CONVOY_URL} or {@code CONVOY_PORT} is set, the result is empty.
+     * <li>{@code CONVOY_CONTEXT} is used, if it is set.
+     * <li>The default from the contexts file is used, if there is one.
+     * </ol>
      */
     public Optional<String> resolveContextName(Optional<String> requestedName, Map<String, String> environment) {
         if (requestedName.isPresent()

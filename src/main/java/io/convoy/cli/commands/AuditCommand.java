@@ -121,7 +121,7 @@ final class AuditCommand {
         }
     }
 
-    /** Prints the whole audit record exactly as it is stored. */
+    /** Prints all entries of the audit log exactly as they are stored. */
     @Command(
             name = "export",
             description = {

@@ -78,8 +78,8 @@ final class PlanCommand implements Callable<Integer> {
         List<String> blockers = plan.describeBlockers();
         session.printMessages(blockers);
         session.printList(revision.at("/plan/steps"), STEP_COLUMNS);
-        // The problems that block the plan are printed both before and after the table of steps, which is longer than a
-        // screen: scripts read the first line, and users see the last ones.
+        // Print the plan's blockers again after the table of steps, which is longer than a screen. Scripts read the
+        // first line of the output, but users see only the last lines.
         session.printMessages(plan.describeWarnings());
         session.printMessages(blockers);
         return blockers.isEmpty() ? 0 : EXIT_BLOCKED;

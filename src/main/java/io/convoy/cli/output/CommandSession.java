@@ -99,7 +99,8 @@ public final class CommandSession {
     }
 
     /**
-     * Prints a single result: the messages in a human-readable format, otherwise the whole JSON or the given columns.
+     * Prints a single result. A human-readable output format prints the messages; the other formats print the whole
+     * JSON or the given columns.
      */
     public void printResult(JsonNode result, List<Column> columns, List<String> messages) {
         if (isHumanReadable()) {

@@ -33,8 +33,8 @@ public final class Narrator implements AutoCloseable {
     }
 
     /**
-     * Returns the writer for callers that print directly. Output through it also postpones the status line that is
-     * printed after a few seconds without output.
+     * Returns the writer for callers that print directly. The narrator prints a status line after a few seconds of
+     * silence, and output through this writer also restarts that timer.
      */
     public PrintWriter out() {
         return out;
@@ -47,7 +47,10 @@ public final class Narrator implements AutoCloseable {
         }
     }
 
-    /** Announces an activity and repeats it, with the elapsed time, for as long as it lasts. */
+    /**
+     * Prints the start of an activity. While there is no other output, the activity is printed again periodically with
+     * its elapsed time.
+     */
     public void beginActivity(String activity) {
         printLine(activity + " …");
         long startNanos = System.nanoTime();

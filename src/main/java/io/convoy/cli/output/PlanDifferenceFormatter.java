@@ -18,7 +18,7 @@ public final class PlanDifferenceFormatter {
 
     private PlanDifferenceFormatter() {}
 
-    /** Returns the lines, or an empty list if nothing differs. */
+    /** Formats the differences between two plans as lines of text. The list is empty if nothing differs. */
     public static List<String> formatLines(PlanDifferenceBody difference) {
         List<String> lines = new ArrayList<>();
         addFields(lines, "~ ", difference.fields());

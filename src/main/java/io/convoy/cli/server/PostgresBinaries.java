@@ -27,8 +27,9 @@ final class PostgresBinaries implements PgBinaryResolver {
     }
 
     /**
-     * Prepares the directory for the PostgreSQL binaries. If other users can write to it, as earlier Convoy versions
-     * allowed, the binaries may have been tampered with, so it is deleted and they are unpacked again.
+     * Prepares the directory for the PostgreSQL binaries. Earlier Convoy versions allowed other users to write to it. A
+     * directory that others can write to may hold tampered binaries, so it is deleted and the binaries are unpacked
+     * again.
      */
     static PostgresBinaries prepareDirectory(Path directory) throws IOException {
         if (Files.isDirectory(directory) && PrivateDirectory.isWritableByOthers(directory)) {

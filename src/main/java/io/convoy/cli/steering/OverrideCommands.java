@@ -97,7 +97,10 @@ final class OverrideCommands {
         return client.post("/runs/" + selection.findRun(client).summary().id() + "/" + action, body);
     }
 
-    /** Returns the final state for which {@code --wait} exits with 0. */
+    /**
+     * Returns the final run state for which {@code --wait} exits with 0: {@code ROLLED_BACK} if the run has begun a
+     * rollback, and {@code SUCCEEDED} otherwise.
+     */
     private static String expectedFinalState(JsonNode response) {
         RunDetail run = ApiResponses.read(response, RunDetail.class);
         boolean isRollingBack = run.summary().state().equals("ROLLING_BACK")

@@ -139,8 +139,8 @@ final class WaveCommand implements Callable<Integer> {
     }
 
     /**
-     * Describes the wave's state and, if there is any, the action that is {@code missing} before all its clusters can
-     * start.
+     * Describes the wave's state. A second line says what operators must still do before all its clusters can start, if
+     * anything.
      */
     private static Stream<String> describeWave(WaveSummary wave) {
         WaveCounts counts = wave.counts();

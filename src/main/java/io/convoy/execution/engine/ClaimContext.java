@@ -10,10 +10,10 @@ import java.util.Optional;
 
 /**
  * The inputs for deciding whether a run's current step may proceed. A run executes one cluster's migration plan in
- * short polls, and a worker makes this decision when it <em>claims</em> the run at the start of a poll.
+ * short polls. A worker makes this decision when it takes over (claims) the run at the start of a poll.
  *
- * @param upcomingStep the step to start or continue; it is {@code begun} if an attempt is in progress, and on the
- *     <em>way back</em> during a rollback
+ * @param upcomingStep the step to start or continue; its {@code begun} flag says whether an attempt is in progress, and
+ *     its direction whether the step is executed or undone
  * @param previousAttempts the attempts at the step in the current direction (forward or rollback), oldest first
  * @param attemptedForward whether the step was started going forwards, so that there may be something to undo
  * @param unreportedDrift external changes to the cluster that the operator has not been notified of
@@ -33,8 +33,8 @@ record ClaimContext(
     }
 
     /**
-     * Returns the step's unfinished attempt, or starts a new attempt if there is none. Continuing is safe, because a
-     * handler reads from the cluster what it had already started.
+     * Returns the step's unfinished attempt, or starts a new attempt if there is none. Continuing an attempt is safe,
+     * because the step's handler reads the cluster to find out which work it has already started.
      *
      * @param epoch the run's current version number, which is recorded in the attempt
      */

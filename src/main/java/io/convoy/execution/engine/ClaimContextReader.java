@@ -32,8 +32,8 @@ final class ClaimContextReader {
     }
 
     /**
-     * Reads the run's current step and whatever may block it, or returns empty if the stored plan cannot be parsed. A
-     * plan that does not exist causes an exception, unless {@code hasRequest} is true.
+     * Reads the run's current step and whatever may block it, or returns empty if the stored plan cannot be parsed. If
+     * the plan does not exist, it throws, or returns empty if {@code hasRequest} is true.
      *
      * @param hasRequest whether an operator has requested a pause or rollback, which must be answered even without a
      *     plan

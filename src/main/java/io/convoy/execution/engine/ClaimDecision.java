@@ -40,7 +40,7 @@ sealed interface ClaimDecision {
     /** Calls the step's handler. */
     record CallHandler(ClaimContext context) implements ClaimDecision {}
 
-    /** Changes the run's state without calling a handler. */
+    /** Changes the run's state without calling the current step's handler. */
     record ChangeState(RunState nextState, Actor actor) implements ClaimDecision {}
 
     /** Stops the run so that an operator can review changes to the cluster that the plan does not explain. */

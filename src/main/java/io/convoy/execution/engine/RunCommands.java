@@ -92,8 +92,8 @@ public class RunCommands {
     }
 
     /**
-     * Records an operator's decision about the current step, and continues the run if it is stopped. A run is stopped
-     * if it is not "driven", that is, if Convoy no longer polls it automatically.
+     * Records an operator's decision about the current step. If the run is unfinished but Convoy has stopped polling it
+     * ({@code isDriven()} is false), this also resumes the run.
      */
     Run recordDecision(Run run, String action, Map<String, ?> details, Actor actor) {
         policies.recordAudit(actor, action, run, details);

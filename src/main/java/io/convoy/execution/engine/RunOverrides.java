@@ -76,9 +76,9 @@ public class RunOverrides {
     public record OverrideRequirement(List<StepObjection> losses, boolean liftsGuard) {}
 
     /**
-     * Marks the current step, or its undo step, as done by hand. If a check against data loss (a guard) blocks the
-     * step, this only accepts the named losses, and Convoy then executes the step. The override takes effect in the
-     * next poll, which checks holds and guards again first.
+     * Marks the current step, or its undo step, as done by hand. The exception is a step that is blocked by a guard (a
+     * check against data loss): the call then only accepts the named losses, and Convoy executes the step itself. The
+     * override takes effect in the next poll, which first checks the guards and the holds (pauses of migrations) again.
      */
     @Transactional
     public Run overrideStep(RunId id, StepId step, Set<String> acceptedLosses, String reason, Actor actor) {
@@ -149,8 +149,9 @@ public class RunOverrides {
     }
 
     /**
-     * Returns the losses for which a check against data loss blocks the step. If there are none, returns the loss, if
-     * any, that skipping the step would risk because no later check repeats its verification.
+     * Returns the possible data losses that an operator must accept to override the current step. If a deletion guard
+     * blocks the step, these are the losses that the guard reports. Otherwise it is the loss, if any, that skipping the
+     * step risks because no later check repeats its verification.
      */
     private OverrideRequirement findRequirement(Position position, RunNotes notes) {
         Step step = position.findCurrentStep().orElseThrow();
@@ -161,7 +162,10 @@ public class RunOverrides {
                 : new OverrideRequirement(guardedLosses, true);
     }
 
-    /** Lists the objections of the current step's latest attempt, except for data losses, which cannot be waived. */
+    /**
+     * Lists the objections (reasons not to continue) of the current step's latest attempt that an operator may waive.
+     * Data losses are omitted, because they cannot be waived.
+     */
     private List<StepObjection> listWaivable(RunId id, Position position) {
         return store.listAttempts(id, currentStepId(position), position.direction()).stream()
                 .reduce((earlier, later) -> later)

@@ -257,8 +257,8 @@ public class RunService {
         Direction direction = run.state().currentDirection();
         Optional<Step> answerableStep =
                 direction.selectStep(requireStep(run, step)).filter(Step::acceptsConfirmation);
-        // Steps that normally need no answer, such as a deletion, can be confirmed only while they ask for it, not in
-        // advance.
+        // A step that normally needs no confirmation, such as a deletion, cannot be confirmed in advance. It can be
+        // confirmed only while it is asking for a confirmation.
         boolean awaitsConfirmation = findRequest(run, step, direction)
                 .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
                 .isPresent();

@@ -152,9 +152,9 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
     }
 
     /**
-     * Returns whether a failed step may be retried as far as its time limit is concerned. The limit applies only to
-     * steps that report no measured progress. For those, any change in the handler's stored state counts as progress
-     * and resets the failure count, so they could otherwise be retried forever.
+     * Returns whether a failed step's time limit allows another retry. The limit applies only to steps that report no
+     * measured progress. Without it, such a step could be retried forever, because any change in its handler's stored
+     * state counts as progress and resets the failure count.
      */
     private static boolean hasTimeLeft(ClaimedStep claimedStep, FailureCounters failureCounters, Instant now) {
         Instant startedAt = failureCounters.timeLimitStart(claimedStep.attempt().startedAt());

@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Distinguishes a stalled step from a slow one. Only steps with measured progress can be detected as stalled. */
+/**
+ * Detects a step that has stalled, as opposed to one that progresses slowly. This works only for steps that measure
+ * their progress.
+ */
 final class StallDetector {
 
     /**
@@ -15,7 +18,10 @@ final class StallDetector {
      */
     private static final Duration MIN_THRESHOLD = Duration.ofMinutes(5);
 
-    /** A step must show progress within its expected duration divided by this number. */
+    /**
+     * A step counts as stalled after making no progress for its expected duration divided by this number, or for {@code
+     * MIN_THRESHOLD} if that is longer.
+     */
     private static final int EXPECTED_DURATION_DIVISOR = 10;
 
     private StallDetector() {}

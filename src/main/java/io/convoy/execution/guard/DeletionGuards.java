@@ -41,8 +41,8 @@ public class DeletionGuards {
             if (risk.isEmpty() || isAccepted(risk.get(), context.notes())) {
                 continue;
             }
-            // The worst possible loss is stored before the check. If the check throws or is still waiting, that is the
-            // loss which an operator must accept to override the step.
+            // Store the worst possible loss before the check. If the check throws or has no result yet, an operator
+            // must accept this loss to override the step.
             saveVerdict(position, context, List.of(risk.get()));
             Optional<Outcome> blockingOutcome = guard.check(step, position, context);
             if (blockingOutcome.isPresent()) {

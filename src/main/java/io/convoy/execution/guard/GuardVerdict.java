@@ -5,8 +5,8 @@ import io.convoy.execution.run.Position;
 import java.util.List;
 
 /**
- * The stored result of the checks against data loss in a step's latest poll. An operator who overrides the step must
- * accept exactly these losses, by name.
+ * The stored result of the data-loss checks in a step's latest poll. To override the step, an operator must accept
+ * exactly the listed losses, by name.
  *
  * @param losses the losses that could not be ruled out; empty if all checks passed
  */

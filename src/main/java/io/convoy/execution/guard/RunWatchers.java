@@ -26,8 +26,9 @@ public class RunWatchers {
     }
 
     /**
-     * Adds a warning to a waiting outcome, keeping its progress and poll interval. Other outcomes are returned
-     * unchanged, because they either end the step or already alert the operator.
+     * Adds a watcher's warning, if there is one, to a waiting outcome. The outcome then asks for the operator's
+     * attention, but keeps its progress and poll interval. Other outcomes are returned unchanged, because they either
+     * end the step or already alert the operator.
      */
     public Outcome addWarnings(Outcome outcome, Position position, StepContext context) {
         Outcome result = outcome;

@@ -8,22 +8,23 @@ import io.convoy.plan.model.TwoClusterStep;
 import java.util.Optional;
 
 /**
- * Describes the data loss that is possible if an operator skips a verification step whose check no {@link
- * DeletionGuard} repeats later. The operator must explicitly accept that loss in order to mark such a step as done by
- * hand.
+ * Describes the data loss that an operator risks by skipping a verification step. It covers only the checks that no
+ * {@link DeletionGuard} repeats later. To mark such a step as done by hand, the operator must explicitly accept the
+ * loss.
  */
 public final class UnrepeatedChecks {
 
     private UnrepeatedChecks() {}
 
     /**
-     * Returns the loss that skipping the step risks, or empty if there is none. These steps carry a risk:
+     * Returns the data loss that skipping the step risks, or empty if there is none. Skipping these steps carries a
+     * risk:
      *
      * <ul>
-     * <li>Adding Kafka brokers, creating a new Kafka cluster ({@code FoundCluster}) and verifying Cassandra's settings,
-     * because the new nodes' settings would stay unchecked.
-     * <li>Comparing two Cassandra datacenters while the clients are stopped ({@code standstill}), because they might
-     * disagree on lightweight transactions.
+     * <li>Adding Kafka brokers, creating a new Kafka cluster ({@code FoundCluster}) and verifying Cassandra's settings.
+     * Each of these steps checks the new nodes' settings, which would otherwise stay unchecked.
+     * <li>Comparing two Cassandra datacenters while the clients are stopped ({@code standstill}). A lightweight
+     * transaction that only one datacenter has would go unnoticed.
      * </ul>
      */
     public static Optional<StepObjection> findRisk(Step step) {

@@ -85,7 +85,7 @@ public class LatencyStore implements PanacheRepositoryBase<LatencyRow, LatencyRo
         }
     }
 
-    /** Deletes the samples before the cutoff, except for one in every ten minutes. */
+    /** Thins out the samples from before the cutoff, keeping only those of every tenth minute. */
     @Transactional
     void downsample(Instant cutoff) {
         delete("at < ?1 and mod(extract(minute from at), 10) <> 0", cutoff);

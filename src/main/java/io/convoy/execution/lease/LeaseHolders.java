@@ -5,7 +5,7 @@ import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState;
 import java.util.Optional;
 
-/** Looks up the run that holds a lease, that is, a cluster setting that the run has changed temporarily. */
+/** Looks up the run that holds a lease. A lease records a cluster setting that a run has changed temporarily. */
 @FunctionalInterface
 public interface LeaseHolders {
 

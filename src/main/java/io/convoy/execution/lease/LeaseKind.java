@@ -34,9 +34,9 @@ public interface LeaseKind<T> {
     /**
      * A stored lease, that is, a setting that is currently changed and must be restored later.
      *
-     * @param run the run that holds the lease; without one, {@code restore} is never called and {@link #apply} must end
-     *     the lease itself
-     * @param description the setting, for the log, such as {@code the schema freeze}
+     * @param run the run that holds the lease; if it is empty, {@code restore} is never called, and {@link #apply} must
+     *     end the lease itself
+     * @param description the name of the setting in log messages, such as {@code the schema freeze}
      */
     record Held<T>(Optional<RunId> run, String description, T stored) {}
 
@@ -61,16 +61,16 @@ public interface LeaseKind<T> {
     }
 
     /**
-     * Applies the temporary value again where it was lost, for example on a restarted node. An implementation whose
-     * step handler does that itself need not override this method.
+     * Applies the lease's temporary value again where it was lost, for example on a restarted node. The default does
+     * nothing, which suffices if a step handler reapplies the value itself.
      */
     default void apply(Cluster cluster, T stored, Optional<Position> position) {}
 
     /**
      * Restores the setting's original value and deletes the stored record.
      *
-     * @param isStillAbandoned checks again that no run needs the temporary value; for implementations that wait for a
-     *     lock first
+     * @param isStillAbandoned returns whether it is still true that no run needs the temporary value; an implementation
+     *     that takes a lock calls it once it holds the lock
      * @return why the value could not be restored yet, or empty if it has been restored
      */
     Optional<String> restore(Cluster cluster, T stored, BooleanSupplier isStillAbandoned);

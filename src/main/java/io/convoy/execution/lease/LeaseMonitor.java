@@ -54,7 +54,10 @@ class LeaseMonitor {
         check(Job.FREEZES);
     }
 
-    /** Checks the nodes that could not be restored when their schema freeze ended, because they were unreachable. */
+    /**
+     * Checks the nodes that were unreachable when their schema freeze ended, and whose guardrail settings therefore
+     * still have to be restored.
+     */
     @Scheduled(identity = "freeze-leftovers", every = "{convoy.hooks.leftovers-every:10s}", concurrentExecution = SKIP)
     void checkFreezeLeftovers() {
         check(Job.FREEZE_LEFTOVERS);
@@ -80,8 +83,8 @@ class LeaseMonitor {
     }
 
     /**
-     * Starts a check of each cluster that has temporarily changed settings (leases) for which this job is responsible.
-     * All of them are checked in one task per cluster, because they may need the same lock.
+     * Starts a check of the leases (temporarily changed settings) for which this job is responsible. All leases of one
+     * cluster are checked in a single task, because they may need the same lock.
      */
     private void check(Job job) {
         Map<ClusterName, List<LeaseKind<?>>> kindsByCluster = new LinkedHashMap<>();

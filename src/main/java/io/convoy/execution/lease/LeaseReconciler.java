@@ -33,7 +33,7 @@ public class LeaseReconciler {
 
     private static final Logger LOG = Logger.getLogger(LeaseReconciler.class);
 
-    /** The key under which logged problems are remembered. */
+    /** The key of {@code loggedProblems}, which keeps the same problems from being logged repeatedly. */
     private record Subject(LeaseKind<?> kind, ClusterName cluster) {}
 
     private final LeaseHolders holders;
@@ -53,8 +53,8 @@ public class LeaseReconciler {
     private <T> Optional<String> reconcile(LeaseKind<T> kind, Cluster cluster, Held<T> lease) {
         Optional<Holder> holder = lease.run().flatMap(holders::find);
         if (!isAbandoned(kind, cluster, lease, holder)) {
-            // // If Convoy's database was restored from a backup, the lease may be outdated: the migration may have
-            // finished since.
+            // Do not reapply the lease if its run was stopped by a restore of Convoy's database. The lease may be
+            // outdated, because the migration may have finished after the backup was taken.
             if (holder.map(Holder::state)
                     .filter(RestoreStop::isStoppedByRestore)
                     .isEmpty()) {

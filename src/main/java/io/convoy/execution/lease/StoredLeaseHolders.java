@@ -9,7 +9,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.Optional;
 
-/** Reads from the database the state of a run that holds a lease, that is, a temporarily changed cluster setting. */
+/**
+ * Reads the state of a lease's run from the database. A lease records a cluster setting that a run has changed
+ * temporarily.
+ */
 @ApplicationScoped
 class StoredLeaseHolders implements LeaseHolders {
 

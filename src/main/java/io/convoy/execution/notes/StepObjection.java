@@ -4,7 +4,7 @@ package io.convoy.execution.notes;
  * One named reason why a step does not continue. An operator can overrule it by its name.
  *
  * @param name {@code TYPE:NAME}, for example {@code topic:hr.salaries}; it stays the same from poll to poll
- * @param detail what was observed; for a loss, exactly what is lost if the step continues
+ * @param detail what was observed; for the kind {@code LOSS}, exactly which data is lost if the step continues
  */
 public record StepObjection(Kind kind, String name, String detail) {
 
@@ -16,8 +16,8 @@ public record StepObjection(Kind kind, String name, String detail) {
          */
         LOSS,
         /**
-         * Continuing leaves a client, group, keyspace or table out of a check. An operator allows that with {@code
-         * convoy waive}.
+         * The step can continue only if a client, group, keyspace or table is exempted from a check. An operator grants
+         * the exemption with {@code convoy waive}.
          */
         WAIVABLE
     }

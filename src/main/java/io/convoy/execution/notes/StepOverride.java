@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /**
  * An operator's statement that a migration step, or its undo, was done by hand, so that Convoy skips it. It is stored
- * in the run's notes, its key-value data.
+ * in the run's notes, a key-value store that each run has.
  *
  * @param by the operator's name
  * @param applied whether Convoy actually skipped the step because of this statement; it stays false if a poll that was

@@ -115,8 +115,8 @@ public record Attempt(
     }
 
     /**
-     * Returns what this attempt needs from the operator, or empty if the run has since stopped (it is no longer
-     * "driven", that is, polled automatically) or waits for another reason, such as a pause imposed on its cluster.
+     * Returns what this attempt needs from the operator, if anything. The result is empty if Convoy has stopped polling
+     * the run. It is also empty if the run now waits for another reason, such as a pause imposed on its cluster.
      */
     public Optional<OperatorRequest> findRequest(RunState state) {
         return progress.filter(lastProgress -> isOpen() && state.isDriven())

@@ -11,9 +11,9 @@ public interface DriftProbe {
     boolean supportsPlan(ChangePlan plan);
 
     /**
-     * Returns the differences between the cluster and the state that the completed steps should have produced. Possible
-     * effects of the current step and nodes that are down do not count. Throws an exception if the cluster cannot be
-     * read.
+     * Returns the differences between the cluster and the state that the completed steps should have produced. It
+     * ignores nodes that are down, and changes that the current step may have made. Throws an exception if the cluster
+     * cannot be read.
      */
     List<Difference> findDrift(Cluster cluster, Position position);
 }

@@ -52,8 +52,8 @@ public record FailureCounters(
     }
 
     /**
-     * Returns the instant from which the step's time limit is counted. If progress is not measured, all attempts share
-     * one limit.
+     * Returns the instant from which the step's time limit is counted. For a step that reports its progress as a
+     * fraction, the limit restarts with each attempt. Otherwise all attempts share one limit.
      */
     public Instant timeLimitStart(Instant attemptStart) {
         return furthest.isPresent() ? attemptStart : begun.orElse(attemptStart);

@@ -12,11 +12,11 @@ import java.util.Optional;
  */
 public record OperatorRequest(Need need, List<String> instructions, Optional<List<StepObjection>> objections) {
 
-    /** How the wait ends. */
+    /** What the operator must do so that the step can continue. */
     public enum Need {
-        /** The operator removes an obstacle, and the step notices it. */
+        /** The operator removes an obstacle. The step detects that it is gone and continues without a confirmation. */
         CORRECTION,
-        /** The operator follows the instructions, and the step notices it. */
+        /** The operator follows the instructions. The step detects the result and continues without a confirmation. */
         ACTION,
         /**
          * The operator follows the instructions and then confirms the step with {@code convoy answer}, because Convoy
@@ -30,7 +30,7 @@ public record OperatorRequest(Need need, List<String> instructions, Optional<Lis
         objections = objections.map(List::copyOf);
     }
 
-    /** Creates a request that offers the operator nothing to overrule. */
+    /** Creates a request without objections, which are the reasons for stopping that an operator can overrule. */
     public OperatorRequest(Need need, List<String> instructions) {
         this(need, instructions, Optional.empty());
     }

@@ -31,7 +31,10 @@ public sealed interface Outcome {
      */
     record NeedsOperator(Progress progress, OperatorRequest request, Duration checkAgainAfter) implements Outcome {
 
-        /** Creates an outcome that waits for actions whose result the step detects by itself. */
+        /**
+         * Creates an outcome that waits for the operator to follow the instructions. No confirmation is needed, because
+         * the step detects the result by itself.
+         */
         public static NeedsOperator of(String summary, List<String> instructions, Duration checkAgainAfter) {
             return new NeedsOperator(
                     Progress.unmeasured(summary),

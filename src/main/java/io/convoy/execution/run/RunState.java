@@ -26,7 +26,10 @@ public sealed interface RunState {
         FORWARD,
         BACK;
 
-        /** Returns what a run executes for a planned step: the step going forwards, and its undo, if it has one, going back. */
+        /**
+         * Returns the step to execute in this direction: the planned step itself when going forwards, and its undo
+         * step, if any, during a rollback.
+         */
         public Optional<Step> selectStep(PlannedStep planned) {
             return this == FORWARD
                     ? Optional.of(planned.apply())
@@ -34,7 +37,10 @@ public sealed interface RunState {
         }
     }
 
-    /** Returns the run's direction; that of a run that has not started or has ended is forwards. */
+    /**
+     * Returns whether the run is moving forwards or rolling back. The result is {@code FORWARD} before the run starts
+     * and after it ends.
+     */
     default Direction currentDirection() {
         return this instanceof Active active ? active.direction() : Direction.FORWARD;
     }

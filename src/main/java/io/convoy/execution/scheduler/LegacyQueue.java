@@ -8,9 +8,10 @@ import java.time.OffsetDateTime;
 import javax.sql.DataSource;
 
 /**
- * Supports the rolling upgrade from Convoy releases before 0.2.0. Their instances poll runs from a queue in the table
- * {@code run_turn} instead of Quartz, and write heartbeats to the table {@code instance}. While such an instance is
- * alive, the old instances poll all runs. Afterwards the queue's entries are moved to Quartz.
+ * Supports the rolling upgrade from Convoy releases before 0.2.0. Instances of those releases take due runs from a
+ * queue in the table {@code run_turn} instead of from Quartz, and write heartbeats to the table {@code instance}. As
+ * long as any old instance is alive, only the old instances poll runs. When the last has stopped, the queue's entries
+ * are moved to Quartz.
  */
 @Singleton
 class LegacyQueue {
@@ -66,8 +67,8 @@ class LegacyQueue {
     }
 
     /**
-     * Replaces each entry of the old {@code run_turn} queue by a Quartz trigger with the same due time, in one
-     * transaction per run.
+     * Replaces each entry of {@code run_turn}, the queue table of earlier Convoy releases, by a Quartz trigger with the
+     * same due time. It uses one transaction per run.
      */
     void moveEntriesTo(RunTriggers triggers) {
         for (RunId run : sql.queryRunIds(SCHEDULED_RUNS)) {

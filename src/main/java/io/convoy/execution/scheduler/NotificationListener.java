@@ -73,7 +73,7 @@ class NotificationListener {
             PGConnection postgres = connection.unwrap(PGConnection.class);
             while (!thread.isStopping()) {
                 dispatch(postgres.getNotifications(RECEIVE_TIMEOUT_MILLIS));
-                // Without a query, a connection that has failed silently would never be noticed.
+                // Run a query to detect a connection that has failed silently. Listening alone would never reveal that.
                 statement.execute("select 1");
             }
         } finally {

@@ -33,8 +33,9 @@ class QuartzRunTriggers implements RunTriggers {
     private static final String LOCK_RUN = "select wake_up from run where id = ? for no key update";
     private static final String SET_WAKE_UP = "update run set wake_up = ? where id = ?";
     /**
-     * Tests that this firing of the trigger has not been recovered by another instance, and that no instance of an
-     * older Convoy release, which would poll the runs itself, is alive.
+     * The SQL that tests whether this instance may poll a run. The trigger's firing must still be recorded, which shows
+     * that no other instance has recovered it. Also, no instance of an older Convoy release may be alive, because that
+     * instance would poll the runs itself.
      */
     private static final String MAY_CLAIM = """
             select exists (select from qrtz_fired_triggers where sched_name = 'runs' and entry_id = ?) and not
@@ -90,8 +91,8 @@ class QuartzRunTriggers implements RunTriggers {
     }
 
     /**
-     * Stops polling a run that waits for an operator, unless an immediate poll is pending. It also makes all instances
-     * check which waiting clusters may start now (admission).
+     * Stops polling a run that waits for an operator; an immediate poll that is already pending still takes place. It
+     * also notifies all instances to check which waiting clusters may start now.
      */
     @Override
     public void suspend(RunId run) {
@@ -108,9 +109,11 @@ class QuartzRunTriggers implements RunTriggers {
     }
 
     /**
-     * Locks the run's row and clears its request for an immediate poll, unless Quartz has meanwhile handed the poll to
-     * another instance. That is checked only after the lock is granted, so a delayed worker cannot start its poll after
-     * its successor has.
+     * Locks the run's row and clears its request for an immediate poll. Returns false and keeps the request if Quartz
+     * has meanwhile handed the poll to another instance.
+     *
+     * <p>The handover is checked only after the lock is granted. A delayed worker therefore cannot start the poll after
+     * the other instance has started it.
      */
     @Override
     public boolean lockForClaim(FiredTrigger trigger) {
@@ -125,8 +128,8 @@ class QuartzRunTriggers implements RunTriggers {
     }
 
     /**
-     * Moves the run's trigger to a later time after a poll has failed. It is called outside a transaction. A pending
-     * request for an immediate poll neither shortens the delay nor is lost: the delayed poll serves it.
+     * Moves the run's trigger to a later time after a poll has failed. It is called outside a transaction. If an
+     * immediate poll has been requested, that request also waits for the delayed poll.
      */
     void postpone(RunId run, Instant at) {
         moveTrigger(run, at);
@@ -182,8 +185,8 @@ class QuartzRunTriggers implements RunTriggers {
         }
         Instant at = nextPoll.getValue().get();
         Optional<Boolean> isBlocked = moveTrigger(nextPoll.getKey(), at);
-        // Quartz blocks a trigger while its run is being polled. The schedulers need no notification then, because the
-        // end of that poll wakes them.
+        // Quartz blocks a trigger while its run is being polled. A blocked trigger needs no notification, because the
+        // end of that poll wakes the schedulers.
         if (isBlocked.equals(Optional.of(false)) && isDue(at)) {
             notifier.notifyRunDue();
         }
@@ -201,9 +204,9 @@ class QuartzRunTriggers implements RunTriggers {
     }
 
     /**
-     * Converts a time by the database's clock into a fire time for Quartz, which uses this machine's clock. If the poll
-     * is already due and the machine's clock is slightly behind, the machine's current time is used, so that the poll
-     * is not delayed.
+     * Converts a time on the database's clock into a fire time for Quartz, which uses this machine's clock. The time is
+     * normally unchanged. If it is already due but this machine's clock has not reached it, the machine's current time
+     * is returned, so that the poll is not delayed.
      */
     private Instant toFireTime(Instant at) {
         Instant machineTime = Clock.systemUTC().instant();

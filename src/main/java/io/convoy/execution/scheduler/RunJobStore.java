@@ -32,9 +32,9 @@ final class RunJobStore extends FastFailoverJobStore {
      * The statement that begins each of Quartz's own transactions. It turns off synchronous commit, because these
      * transactions hold a cluster-wide lock and should not wait for the disk.
      *
-     * <p>A database crash can thus lose the record that a trigger fired, but not once the poll has committed its first
-     * transaction: that commit is synchronous and comes later in the same write-ahead log. {@link #repairTriggers}
-     * handles the other lost commits.
+     * <p>A database crash can thus lose the record that a trigger fired. That record is safe once the trigger's poll
+     * has committed its first transaction, because this synchronous commit also flushes the earlier part of the
+     * write-ahead log. {@link #repairTriggers} recovers from any other Quartz commits that a crash loses.
      */
     private static final String CONFIGURE_TRANSACTION =
             "select set_config('synchronous_commit', 'off', true), " + LIMIT_IDLE_TIME;
@@ -152,8 +152,9 @@ final class RunJobStore extends FastFailoverJobStore {
     }
 
     /**
-     * Unblocks the trigger after its poll has ended. If another instance has meanwhile taken this one for failed and
-     * recovered the job, the trigger is left alone, because that instance's poll may now be blocking it.
+     * Unblocks the trigger after its poll has ended. Another Convoy instance may meanwhile have declared this instance
+     * dead and recovered the job. The trigger is then left alone, because the other instance's poll may now be blocking
+     * it.
      *
      * <p>Quartz's {@code instruction} is ignored, because only the transactions that change a run's state may delete
      * its trigger.

@@ -131,7 +131,7 @@ class RunScheduler {
         call(quartz::standby);
     }
 
-    /** Looks for due triggers now. */
+    /** Makes the scheduler look for due triggers immediately. */
     void signal() {
         store.signal();
     }

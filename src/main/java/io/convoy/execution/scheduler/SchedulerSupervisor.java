@@ -126,8 +126,8 @@ class SchedulerSupervisor {
     }
 
     /**
-     * Takes over the entries of older releases' queue, and releases stuck triggers. Less often, it also creates the
-     * missing triggers of runs that should be polled.
+     * Converts the entries in the queue table of earlier Convoy releases to triggers, and releases stuck triggers. Less
+     * often, it also creates the missing triggers of runs that should be polled.
      */
     private void maintainTriggers(long cycle) {
         if (cycle % CYCLES_PER_REPAIR == 0) {

@@ -37,9 +37,9 @@ class ActiveRunRestrictions implements RunRestrictions {
     }
 
     /**
-     * Returns why the run's current step rules out schema changes, if it does. A datacenter's removal counts only once
-     * its first step has begun. That condition is first tested with {@code hasBegun} assumed true, so that the attempts
-     * are queried only if they matter.
+     * Returns why the run's current step rules out schema changes, if it does. The removal of a datacenter rules them
+     * out only once its first step has begun. Finding that out takes a database query, so the code first tests whether
+     * a step that has begun would rule them out at all.
      */
     private Optional<String> findReason(Run run) {
         Position position = Position.of(run, plans.requirePlan(run));

@@ -70,7 +70,10 @@ class FreezeLeases implements LeaseKind<SchemaFreeze> {
         return progress.isComplete() ? Optional.empty() : Optional.of(progress.describe());
     }
 
-    /** Registers the freezes that operators set by hand. */
+    /**
+     * Registers the schema freezes that operators set by hand, outside any run, with the background job that maintains
+     * freezes.
+     */
     @Produces
     @Singleton
     static LeaseKind<ClusterName> operatorFreezes(OperatorFreezes freezes) {

@@ -30,16 +30,19 @@ class OpenPermitsPrecondition implements StepPrecondition {
     }
 
     /**
-     * Returns a waiting outcome while a permit is open, if the run is streaming data under a schema freeze or is
-     * removing a datacenter. In the first case it also requests the freeze, which is idempotent. The argument {@code
-     * true} says that the current step has begun, because its attempt is already stored.
+     * Makes the step wait while a client job holds a permit to change the schema. This applies only while the run
+     * streams data under a schema freeze or removes a datacenter. While streaming, this method also requests the
+     * freeze, which is idempotent.
+     *
+     * <p>{@code isDatacenterLeaving} is told that the current step has begun ({@code true}), because the step's attempt
+     * is already stored.
      */
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
         ClusterName cluster = context.cluster().name();
         if (SchemaWindows.reliesOnFreeze(position)) {
-            // The schema freeze normally exists already. It is missing only if an operator skipped the step that sets
-            // it; a background job then enforces it on the reachable nodes.
+            // The schema freeze normally exists already, unless an operator skipped the step that sets it. If this
+            // request creates the freeze, a background job enforces it on the reachable nodes.
             freezes.requestFreeze(cluster, context.run(), "Run " + context.run() + " streams data to a new datacenter");
         } else if (!SchemaWindows.isDatacenterLeaving(position, true)) {
             return Optional.empty();
@@ -48,8 +51,8 @@ class OpenPermitsPrecondition implements StepPrecondition {
         if (openPermits.isEmpty()) {
             return Optional.empty();
         }
-        // A client's permit to change the schema may last longer than the step's time limit. NeedsOperator is returned
-        // because, unlike Waiting, it does not count against that limit.
+        // A client's permit to change the schema may last longer than the step's time limit. The outcome is
+        // NeedsOperator rather than Waiting, because time spent in NeedsOperator does not count against that limit.
         return Optional.of(Outcome.NeedsOperator.of(
                 new FreezeProgress.WaitingForPermits(openPermits).describe(),
                 List.of(

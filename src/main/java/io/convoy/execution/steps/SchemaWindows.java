@@ -52,11 +52,13 @@ final class SchemaWindows {
 
     /**
      * Returns whether a datacenter is being removed. That period lasts from the first step that removes its nodes until
-     * the next change to the replication of system_auth. Cassandra writes roles and permissions at EACH_QUORUM, also
-     * for CREATE TABLE and DROP TABLE, and these writes fail while system_auth names a datacenter without live nodes.
+     * the next change to the replication of system_auth.
      *
-     * @param hasBegun whether the current step has been attempted; a run may wait days for a maintenance window before
-     *     its first removal
+     * <p>Cassandra writes roles and permissions at EACH_QUORUM, and CREATE TABLE and DROP TABLE cause such writes too.
+     * They fail while system_auth names a datacenter without live nodes.
+     *
+     * @param hasBegun whether the current step has been attempted. A removal counts only from then on, because the run
+     *     may first wait days for a maintenance window.
      */
     static boolean isDatacenterLeaving(Position position, boolean hasBegun) {
         boolean isForward = position.direction() == Direction.FORWARD;
@@ -74,8 +76,8 @@ final class SchemaWindows {
 
     /**
      * Returns whether the step removes nodes from the ring. {@link LeaveDatacenter} does so only in a rollback, where
-     * it removes the new datacenter's nodes. As a forward step it runs before they are started, and only checks that
-     * the ring has none of them.
+     * it removes the new datacenter's nodes. As a forward step it runs before those nodes start, and only checks that
+     * none of them is in the ring.
      */
     private static boolean removesNodes(Step step, boolean isForward) {
         return isForward

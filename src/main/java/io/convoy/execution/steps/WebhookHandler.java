@@ -23,9 +23,9 @@ class WebhookHandler implements StepHandler<Webhook, WebhookHandler.DeferralCoun
     private final WebhookCaller caller;
 
     /**
-     * The number of times the webhook has answered "not yet". It is stored because a change in a handler's stored state
-     * counts as progress and resets the failure count, so occasional failures during a long wait do not exhaust the
-     * step's attempts.
+     * The number of times the webhook has answered "not yet". Storing this count makes each such answer count as
+     * progress, because the handler's stored state changes. Progress resets the step's failure count, so occasional
+     * failures during a long wait do not exhaust its attempts.
      */
     record DeferralCount(int times) {}
 
@@ -59,8 +59,8 @@ class WebhookHandler implements StepHandler<Webhook, WebhookHandler.DeferralCoun
     }
 
     /**
-     * Converts the answer to an outcome. The response text is omitted; it is in the delivery log, which only
-     * administrators can read.
+     * Converts the webhook's answer to the step's outcome. The outcome omits the response text, which is kept in the
+     * delivery log that only administrators can read.
      */
     private static Outcome toOutcome(String webhookLabel, WebhookAnswer answer, ClusterName cluster) {
         if (answer instanceof WebhookAnswer.Agreed agreed) {

@@ -58,8 +58,8 @@ public class DriftStore implements PanacheRepositoryBase<WatchRow, UUID> {
     public record DriftState(List<Difference> observed, List<Difference> reported, List<Difference> accepted) {
 
         /**
-         * Returns the accepted and the reported differences together. This becomes the accepted list when the operator
-         * continues the run.
+         * Returns the outside changes to the cluster that an operator has accepted, followed by those that are reported
+         * but not yet accepted. All of them become accepted when the operator continues the run.
          */
         public List<Difference> acceptedAndReported() {
             return Stream.concat(accepted.stream(), reported.stream()).toList();
@@ -67,8 +67,8 @@ public class DriftStore implements PanacheRepositoryBase<WatchRow, UUID> {
     }
 
     /**
-     * Returns the runs whose cluster is due to be checked for outside changes, and reserves them for this instance. No
-     * other instance checks them before {@code dueAt}, or before {@code soonestAt} if the run moves to another step.
+     * Returns the runs whose cluster is due to be checked for outside changes, and reserves them for this instance. A
+     * reservation lasts until {@code dueAt}. If the run moves to another step, it lasts only until {@code soonestAt}.
      */
     public List<RunId> claimDueRuns(Instant now, Instant soonestAt, Instant dueAt, int limit) {
         List<?> runs = getEntityManager()

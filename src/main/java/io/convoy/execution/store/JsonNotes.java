@@ -59,7 +59,10 @@ public final class JsonNotes implements RunNotes {
         changes.put(key, Optional.empty());
     }
 
-    /** Returns the JSON to store by key; an empty value deletes the note. Notes that are known to be stored already are left out. */
+    /**
+     * Returns the unsaved changes as JSON by note key. An empty value means that the note is to be deleted. A note
+     * whose new value is known to equal the stored one is left out.
+     */
     synchronized Map<String, Optional<String>> changes() {
         Map<String, Optional<String>> unsaved = new HashMap<>(changes);
         unsaved.entrySet()

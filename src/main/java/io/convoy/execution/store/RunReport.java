@@ -68,8 +68,8 @@ public record RunReport(Run run, List<StepReport> steps) {
     }
 
     /**
-     * Returns the status of a step that was started but not completed. Once a rollback has passed it, it counts as
-     * pending again.
+     * Returns the status of a step that was started but not completed. Such a step counts as pending again once a
+     * rollback has moved on to the steps before it.
      */
     private static StepStatus statusOfUnfinishedStep(Run run, int index, boolean isOpen) {
         if (!(run.state() instanceof Active state)) {

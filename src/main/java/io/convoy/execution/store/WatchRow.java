@@ -26,8 +26,8 @@ class WatchRow {
     Instant dueAt;
 
     /**
-     * The earliest time of the next check for outside changes. It applies instead of the later {@code dueAt} once the
-     * run has moved to another step.
+     * When the cluster is next checked for changes made outside the run, if the run has moved to another step since the
+     * last check. Otherwise the check waits until {@code dueAt}, which is later.
      */
     @Column(name = "soonest_at")
     Instant soonestAt;

@@ -77,8 +77,9 @@ class DriftDetector implements DriftChecker {
     }
 
     /**
-     * Runs a periodic check and stores its result, unless the check failed or took so long ({@code settings.longest()})
-     * that the result is stale. If no probe supports the run's plan, further checks of the run are disabled.
+     * Checks a run's cluster for changes made outside the run, and stores the result. Nothing is stored if the check
+     * failed, or if it took longer than {@code settings.longest()}, which makes the result stale. If no probe supports
+     * the run's plan, further checks of the run are disabled.
      */
     private void checkAndRecord(WatchedRun watchedRun) {
         List<DriftProbe> applicableProbes = probesFor(watchedRun);
@@ -97,7 +98,10 @@ class DriftDetector implements DriftChecker {
         }
     }
 
-    /** Returns the drift, or empty if the cluster cannot be read. A failed check is treated as not having happened. */
+    /**
+     * Returns the changes that were made to the cluster outside Convoy (drift), or empty if the cluster cannot be read.
+     * A failed check is treated as if it had not run.
+     */
     private static Optional<List<Difference>> tryFindDrift(
             List<DriftProbe> probes, Cluster cluster, WatchedRun watchedRun) {
         try {

@@ -82,8 +82,9 @@ class DriftLedger {
     }
 
     /**
-     * Stores the outside changes that a check found. Those that the previous check also found are passed to the run for
-     * reporting. The result is discarded if the run has moved to another step since the check started.
+     * Stores the drift (changes made to the cluster outside the run) that a check found. A change is passed to the run
+     * for reporting only if the previous check found it too. The result is discarded if the run has moved to another
+     * step since the check started.
      */
     @Transactional
     void recordResult(WatchedRun watchedRun, List<Difference> differences, Instant now) {
@@ -91,8 +92,8 @@ class DriftLedger {
         boolean hasAdvanced = findWatchedRun(id)
                 .filter(current -> current.position().isSameAs(watchedRun.position()))
                 .isEmpty();
-        // The accepted differences are read after the run's state. If an operator has just continued the run, they then
-        // include everything that the operator accepted.
+        // Read the accepted differences after the run's state, not before it. An operator may have just accepted
+        // differences and continued the run, and this order ensures that those differences are included.
         DriftStore.DriftState driftState = driftStore.findDriftState(id).orElseThrow();
         if (hasAdvanced) {
             driftStore.saveObservedDrift(id, driftState.observed(), now.plus(settings.again()));
@@ -103,8 +104,8 @@ class DriftLedger {
                 .filter(difference -> difference.isAmong(driftState.observed()))
                 .toList();
         if (!confirmed.isEmpty()) {
-            // This call also locks the run's row. It must precede the writes below, because a poll takes its locks in
-            // the same order.
+            // Waking the run also locks its row. This must precede the writes below, because a poll of the run also
+            // locks that row first, and the opposite order could deadlock.
             triggers.wakeUp(id);
         }
         boolean hasUnconfirmed = confirmed.size() < unaccepted.size();

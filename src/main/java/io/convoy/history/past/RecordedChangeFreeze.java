@@ -3,8 +3,8 @@ package io.convoy.history.past;
 import java.time.Instant;
 
 /**
- * A period in which the selected clusters may start no run and no step other than an undo step, as recorded in the
- * audit log.
+ * A change freeze, as recorded in the audit log. During its interval, the selected clusters may start no runs, and the
+ * only steps that they may start are undo steps.
  */
 public record RecordedChangeFreeze(String name, RecordedSelector selector, TimeInterval interval) {
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 /**
  * A hold (a pause of the migration of selected clusters) that the audit log shows as set and not yet removed.
  *
- * @param scope the clusters that it pauses: {@code program} for all of them, {@code wave:NAME}, {@code region:NAME} or
- *     {@code cluster:NAME}
+ * @param scope the clusters that it pauses: {@code program} for all of them, {@code wave:NAME}, {@code
+ *     region:PROVIDER/REGION} or {@code cluster:NAME}
  * @param until when it expires; empty if it lasts until it is removed
  * @param setBy a description of the audit entry that set it
  */
@@ -20,8 +20,8 @@ public record RecordedHold(String scope, Instant since, Optional<Instant> until,
     }
 
     /**
-     * Returns the hold that results when a later hold replaces this one for the same clusters. If this hold has not
-     * expired by then, the pause is continuous and keeps this hold's start time.
+     * Merges this hold (a pause set by an operator) with a later one that replaces it for the same clusters. If this
+     * hold has not expired when the later one begins, the pause is continuous and keeps this hold's start time.
      */
     public RecordedHold mergeWith(RecordedHold next) {
         boolean isStillActive = until.map(next.since()::isBefore).orElse(true);

@@ -16,7 +16,10 @@ public final class ReplayedCluster {
     private Optional<RecordedApproval> previousApproval = Optional.empty();
     private Optional<ReplayedRun> activeRun = Optional.empty();
     private Optional<RunEnd> lastRunEnd = Optional.empty();
-    /** The entry in which an operator excluded the cluster from the migration; a retry clears it. */
+    /**
+     * The audit entry in which an operator excluded the cluster from the migration. It is cleared when an operator
+     * retries the cluster.
+     */
     private Optional<HistoryEvent> skipEvent = Optional.empty();
     private Optional<String> wave = Optional.empty();
     private boolean retryRequested;
@@ -145,7 +148,9 @@ public final class ReplayedCluster {
                         .at());
     }
 
-    /** Returns whether an operator has retried or approved the cluster again since its last run ended. */
+    /**
+     * Returns whether, since the cluster's last run ended, an operator has requested a retry or approved a plan for it.
+     */
     public boolean isRestartAuthorized() {
         return lastRunEnd
                 .filter(runEnd -> retryRequested || isApprovedSince(runEnd))
@@ -153,8 +158,9 @@ public final class ReplayedCluster {
     }
 
     /**
-     * Returns whether the latest approval was given after the run ended, allowing for the tolerated delay between a
-     * decision and its audit entry.
+     * Returns whether the latest approval was given after the run ended. An approval up to {@code
+     * GracePeriods.DECISION} before the run's end also counts, because an audit entry may be written that much later
+     * than the decision it records.
      */
     private boolean isApprovedSince(RunEnd runEnd) {
         Instant threshold = runEnd.event().at().minus(GracePeriods.DECISION);

@@ -34,8 +34,8 @@ public final class ReplayedLimitUsage {
     }
 
     /**
-     * Adds {@code delta} to the number of migrations that can no longer be rolled back, for each of the cluster's
-     * attribute values.
+     * Adds {@code delta} to the count of migrations that can no longer be rolled back. There is one count per attribute
+     * value, such as a region, and the counts of all this cluster's values are adjusted.
      */
     public void adjustPastNoReturnCount(RecordedClusterAttributes cluster, int delta) {
         cluster.traits().forEach((dimension, values) -> values.stream()

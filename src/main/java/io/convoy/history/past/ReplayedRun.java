@@ -100,16 +100,18 @@ public final class ReplayedRun {
     }
 
     /**
-     * Returns the attempts at a step to which an audit entry about a failure refers. Such an entry does not say whether
-     * the step was being executed or undone. The undo attempts are chosen if one of them is in progress, and otherwise
-     * the forward attempts.
+     * Returns the step's undo attempts if one of them is in progress, and otherwise its forward attempts. This serves
+     * audit entries about failures, which do not say whether the step was being executed or undone.
      */
     public ReplayedAttempts currentAttemptsAt(String step) {
         ReplayedAttempts undoAttempts = attemptsAt(step, RecordedDirection.BACK);
         return undoAttempts.isOpen() ? undoAttempts : attemptsAt(step, RecordedDirection.FORWARD);
     }
 
-    /** Returns another step that has an open attempt in the same direction, if any. */
+    /**
+     * Returns a step other than the given one that has an unfinished attempt in the same direction (forward or
+     * rollback), if there is any.
+     */
     public Optional<ReplayedAttempts> findOtherOpenStep(ReplayedAttempts attempts) {
         return attemptsByStep.values().stream()
                 .filter(other -> other != attempts && other.direction() == attempts.direction() && other.isOpen())

@@ -21,11 +21,11 @@ final class RecordedLimitReader {
      * time.
      *
      * <ul>
-     * <li>{@code clusters} limits the whole fleet.
-     * <li>{@code onCall} limits the fleet to the number of engineers on call times the clusters that each can
-     * supervise.
-     * <li>Each of the {@code rules} applies per value of the cluster attribute {@code by}, or just to the value {@code
-     * only}. Its {@code pastReturn} limits the migrations that can no longer be rolled back.
+     * <li>{@code clusters} limits the number of clusters that migrate at once in the whole fleet.
+     * <li>{@code onCall} limits that number to the engineers on call times the clusters that each can supervise.
+     * <li>{@code rules} set limits for groups of clusters. A rule groups the clusters by the attribute in its {@code
+     * by} field, and applies to each group or just to the one in its {@code only} field. Its {@code pastReturn} field
+     * limits the migrations that can no longer be rolled back.
      * </ul>
      */
     static List<RecordedLimit> read(JsonNode limits) {

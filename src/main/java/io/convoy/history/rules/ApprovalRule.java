@@ -48,7 +48,8 @@ final class ApprovalRule implements HistoryRule {
     }
 
     /**
-     * Returns whether the approval ended so shortly before the event that the decision to start may have preceded it.
+     * Returns whether the approval ended at most {@code GracePeriods.DECISION} before the event. The decision to start
+     * may then have been made while the approval was still valid.
      */
     private static boolean endedWithinGracePeriod(RecordedApproval approval, HistoryEvent event) {
         return approval.endedBy()

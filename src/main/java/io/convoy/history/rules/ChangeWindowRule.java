@@ -14,8 +14,8 @@ import java.util.Optional;
 
 /**
  * Checks that runs and their steps, except undo steps, start inside a maintenance window and outside every change
- * freeze. An uninterruptible step must also fit into the window with the P90 duration that the server recorded, or with
- * its expected duration if that is longer.
+ * freeze. An uninterruptible step must also fit into the rest of the window. Its length is taken as the longer of its
+ * expected and P90 durations in the audit entry.
  */
 final class ChangeWindowRule implements HistoryRule {
 
@@ -61,8 +61,9 @@ final class ChangeWindowRule implements HistoryRule {
     }
 
     /**
-     * Reports a violation only if the period is forbidden both from the entry's time and from slightly earlier, because
-     * the decision precedes its audit entry.
+     * Checks that the cluster's maintenance windows and change freezes allowed an activity of the given length. The
+     * decision to start may precede its audit entry by up to {@code GracePeriods.DECISION}. A violation is therefore
+     * reported only if a start was forbidden both at the entry's time and that much earlier.
      */
     private static List<String> checkPeriod(
             String activity,

@@ -21,9 +21,13 @@ final class LimitRule implements HistoryRule {
     }
 
     /**
-     * Checks an entry that allows a run to start. A migrated cluster still counts against the limits during an
-     * observation period (soak), so the elapsed soaks and this cluster's own are first removed from the state. {@code
-     * PAST_RETURN} limits, on runs that can no longer be rolled back, are left to {@code PointOfNoReturnLimitRule}.
+     * Checks that an audit entry which allows a run to start exceeds no concurrency limit.
+     *
+     * <p>A migrated cluster still counts against the limits during an observation period (soak). Before counting, this
+     * method therefore ends the soaks that have elapsed, and any soak of the starting cluster.
+     *
+     * <p>{@code PAST_RETURN} limits count the runs that can no longer be rolled back. {@code PointOfNoReturnLimitRule}
+     * checks those.
      */
     @Override
     public List<String> findViolations(HistoryEvent event, ReplayState state) {

@@ -35,8 +35,8 @@ final class WaveOrderRule implements HistoryRule {
     }
 
     /**
-     * Describes at most one cluster of the preceding wave whose migration has not ended, or ended less than that wave's
-     * observation period (soak) ago.
+     * Describes one cluster of the preceding wave that is unfinished at this instant, if there is any. A cluster is
+     * unfinished until its migration has ended and that wave's observation period (soak) has passed.
      */
     private static Stream<String> findUnfinishedCluster(RecordedWave precedingWave, Instant at, ReplayState state) {
         Instant latestAllowedEnd = at.minus(precedingWave.soak()).plus(GracePeriods.DECISION);

@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param subject the cluster or wave that the message is about
  * @param receiver the secret reference to the receiver's URL
  * @param attempt the one-based count of how often this message has been sent to this receiver
- * @param result empty until the response is stored, and permanently if Convoy crashed before that; the message may or
- *     may not have arrived then, and is sent again
+ * @param result empty until the response is stored. It stays empty if Convoy crashes first; the message may or may not
+ *     have arrived, so it is sent again.
  */
 public record Delivery(
         long number,

@@ -43,7 +43,7 @@ class DeliveryRow {
     @Column
     String subject;
 
-    /** The secret reference, such as {@code env:NAME}, to the receiver's URL. */
+    /** The reference to the secret that holds the receiver's URL, such as {@code env:NAME}. */
     @Column
     String receiver;
 
@@ -56,7 +56,7 @@ class DeliveryRow {
     @Nullable
     String step;
 
-    /** The one-based count of how often this message has been sent to this receiver. */
+    /** The number of this attempt to send the message to the receiver, starting at 1. */
     @Column
     int attempt;
 

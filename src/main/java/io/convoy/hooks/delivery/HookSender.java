@@ -48,8 +48,8 @@ public class HookSender {
     }
 
     /**
-     * Lists the receiver's secret references, to its URL and its signing keys, that this server is not allowed to read.
-     * References in the server's own configuration are always allowed.
+     * Lists the references to the receiver's URL and signing keys that this server is not allowed to read. References
+     * in the server's own configuration are always allowed.
      */
     public List<SecretReference> listForbiddenReferences(HookReceiver receiver) {
         return Stream.concat(Stream.of(receiver.url()), receiver.secret().stream())

@@ -54,7 +54,7 @@ final class SigningKeys {
         try {
             return Base64.getDecoder().decode(base64);
         } catch (IllegalArgumentException e) {
-            // The exception is dropped because its message would reveal a character of the key.
+            // The exception is not propagated, because its message would reveal a character of the key.
             return new byte[0];
         }
     }

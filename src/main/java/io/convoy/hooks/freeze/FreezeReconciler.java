@@ -10,9 +10,9 @@ import java.util.List;
 import org.jboss.logging.Logger;
 
 /**
- * Keeps schema freezes in effect, during which Cassandra guardrails prevent tables from being dropped or truncated. It
- * sets the guardrails on nodes that restart or join, and releases freezes that are left over after their run has ended
- * or passed its release step.
+ * Keeps schema freezes in effect. During a freeze, Cassandra guardrails prevent tables from being dropped or truncated.
+ * This class sets the guardrails on nodes that restart or join. It also releases a freeze that is left over after its
+ * run has ended or has passed the step that should have released it.
  */
 @ApplicationScoped
 public class FreezeReconciler {
@@ -41,8 +41,8 @@ public class FreezeReconciler {
     /**
      * Sets the freeze's guardrails on nodes that still allow tables to be dropped.
      *
-     * @param isPastFreezeStep whether the run has moved past the step that freezes the schema; a freeze that is only
-     *     requested, as after an operator's override of that step, is then enforced too
+     * @param isPastFreezeStep whether the run has moved past the step that freezes the schema. If so, a freeze that is
+     *     still in state {@code REQUESTED} is enforced too; that state remains if an operator overrode the step.
      */
     public void maintain(Cluster cluster, SchemaFreeze freeze, boolean isPastFreezeStep) {
         if (freeze.state() == FreezeState.ENFORCED) {

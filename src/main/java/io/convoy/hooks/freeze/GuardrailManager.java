@@ -59,8 +59,9 @@ class GuardrailManager {
     }
 
     /**
-     * Restores nodes that were unreachable when their freeze ended. A node that still refuses drops was never restarted
-     * and gets its original settings back. Any other node has been restarted and already has its configured settings.
+     * Restores the guardrail settings of nodes that were unreachable when their schema freeze ended. A node that still
+     * refuses to drop tables gets its original settings back. Any other node has been restarted since, which has
+     * already reset it to its configured settings.
      */
     GuardrailRestoreResult restoreLeftoverNodes(Cluster cluster) {
         SchemaGuard guard = requireGuard(cluster);

@@ -117,7 +117,8 @@ public class SchemaFreezes {
     }
 
     FreezeProgress release(Cluster cluster, RunId run, String reason) {
-        // Mark the release before waiting for the lock, so that the reconciler stops reapplying the freeze.
+        // Record that the release has begun before waiting for the lock, so that the background reconciler stops
+        // reapplying the freeze.
         return ledger.beginRelease(cluster.name(), run)
                 ? lock.withNodeLock(cluster.name(), () -> releaseUnderLock(cluster, run, reason))
                 : new Released(List.of());

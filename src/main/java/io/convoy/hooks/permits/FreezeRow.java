@@ -37,7 +37,7 @@ class FreezeRow {
     @Column(name = "requested_at")
     Instant requestedAt;
 
-    /** When every node was first found to refuse drops; null until then. */
+    /** The time at which all nodes were first confirmed to reject DROP statements; null until then. */
     @Column(name = "enforced_at")
     @Nullable
     Instant enforcedAt;

@@ -42,8 +42,8 @@ class EventSender {
     }
 
     /**
-     * Sends the reserved events in order until one is not accepted, and returns the last answer. The initial answer
-     * with status 0 is a placeholder, because a claim has at least one event.
+     * Sends the events of the claim (a batch reserved for delivery) in order until one is not accepted, and returns the
+     * last answer. A claim has at least one event, so the placeholder answer with status 0 is never returned.
      */
     private WebhookAnswer sendEvents(SubscriberLedger.Claim claim) {
         WebhookAnswer answer = new WebhookAnswer.Agreed(0);

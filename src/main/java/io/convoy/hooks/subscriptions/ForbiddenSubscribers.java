@@ -43,8 +43,8 @@ public class ForbiddenSubscribers {
     }
 
     /**
-     * Logs a warning for each subscriber whose secrets the server may not read. Later calls do nothing once one call
-     * has reached the database.
+     * Logs a warning for each subscriber whose secrets the server may not read. After the first successful call,
+     * further calls do nothing. A call fails if the database is unreachable.
      */
     void logOnce() {
         if (!isLogged.get()) {

@@ -67,8 +67,9 @@ class SubscriberLedger {
     }
 
     /**
-     * Reserves the first audit entry of the next page that produces events for the subscriber, and moves the position
-     * past the entries before it. The reservation lasts for one webhook timeout per event, plus two as a margin.
+     * Reads the next page of the audit log and reserves the first entry that produces events for the subscriber. The
+     * subscriber's position moves past the entries before it. For n events, the reservation lasts n + 2 webhook
+     * timeouts; the extra two are a margin.
      */
     private Optional<Claim> claimFirstMatchingEntry(HookSubscription subscription, SubscriberRow row, Instant now) {
         List<AuditEntry> page = audit.listEntries(row.position, PAGE_SIZE, Optional.empty());

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 @Table(name = "hook_subscriber")
 class SubscriberRow {
 
-    /** The secret reference, such as {@code env:NAME}, to the subscriber's URL. */
+    /** The reference to the secret that holds the subscriber's URL, such as {@code env:NAME}. */
     @Id
     String receiver;
 

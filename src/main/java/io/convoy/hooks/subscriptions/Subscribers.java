@@ -52,8 +52,8 @@ public class Subscribers {
     /**
      * Sends events to a subscriber again.
      *
-     * @param after the sequence number of the last audit entry that is not to be resent; if empty, only the waiting
-     *     events are sent, immediately
+     * @param after an audit entry's sequence number; the events of all later entries are resent. If it is empty, only
+     *     the events that are still undelivered are sent, without further delay.
      */
     @Transactional
     public SubscriberReport redeliverEvents(String receiver, Optional<Long> after, Actor actor) {

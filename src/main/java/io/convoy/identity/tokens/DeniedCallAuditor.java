@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.Map;
 
 /**
- * Writes calls that lacked a permission to the audit record. Each pair of caller and permission is recorded at most
- * once in ten minutes, so that a retrying job does not flood the record.
+ * Writes calls that lacked a permission to the audit log. Each pair of caller and permission is recorded at most once
+ * in ten minutes, so that a retrying job does not flood the log.
  */
 @ApplicationScoped
 public class DeniedCallAuditor {

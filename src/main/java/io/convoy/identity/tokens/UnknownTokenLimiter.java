@@ -33,7 +33,8 @@ public class UnknownTokenLimiter {
     static final Duration WINDOW = Duration.ofMinutes(1);
 
     /**
-     * The maximum number of addresses written to the audit record within {@link #AUDIT_PERIOD}. Each is written once.
+     * The maximum number of client addresses that are written to the audit log within {@link #AUDIT_PERIOD}. Each
+     * address is written once in that period.
      */
     static final int MAX_AUDITED_ADDRESSES = 20;
 

@@ -23,7 +23,9 @@ final class FieldReader {
     private final Mapping mapping;
     private final ProblemCollector problems;
     private final int problemsBefore;
-    /** The known keys that were suggested for a typo. They are not reported a second time as missing. */
+    /**
+     * The known keys that were suggested as the correction of a misspelled key. They are not also reported as missing.
+     */
     private final Set<String> misspelledKeys = new HashSet<>();
 
     private FieldReader(Mapping mapping, ProblemCollector problems) {

@@ -81,7 +81,7 @@ final class FileTypeHint {
                         : Optional.empty());
     }
 
-    /** Returns whether more than 1 % of the characters are control characters below the tab. */
+    /** Returns whether more than 1 % of the characters are control characters with codes 0 to 8. */
     private static boolean isBinary(String head) {
         long controlCharacters =
                 head.chars().filter(character -> character < '\t').count();

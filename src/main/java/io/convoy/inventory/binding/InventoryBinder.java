@@ -69,8 +69,8 @@ final class InventoryBinder {
             }
         }
         clusters.forEach(cluster -> kinds.put(cluster.name(), cluster.kind()));
-        // A cluster that failed validation has no known kind, but other clusters may name it as sharing their
-        // ZooKeeper. Treat it as Kafka, so that those references cause no follow-up errors.
+        // A cluster that failed validation has no known kind, but other clusters may declare that they share ZooKeeper
+        // with it. Treat it as Kafka, so that those declarations cause no follow-up errors.
         placesByName.keySet().forEach(name -> kinds.putIfAbsent(name, ClusterKind.KAFKA));
         zooKeeperSharing.checkDeclarations(kinds, problems);
         return clusters;

@@ -55,9 +55,9 @@ public final class SharedZooKeeperCheck {
     }
 
     /**
-     * Checks a {@code sharedWith} entry that names no cluster in the file, and reports it only if it closely resembles
-     * the name of one. A cluster outside the file, such as another team's or one that is not migrated, may legitimately
-     * share the ZooKeeper ensemble.
+     * Reports a {@code sharedWith} entry as a typo if it names no cluster in the file but closely resembles the name of
+     * one. Other unknown names are accepted, because a cluster outside the file may legitimately share the ZooKeeper
+     * ensemble. It may belong to another team, or not be part of the migration.
      */
     private static void checkForTypo(
             Declaration declaration, Map<ClusterName, ClusterKind> clusters, ProblemCollector problems) {

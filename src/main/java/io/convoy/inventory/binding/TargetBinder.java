@@ -227,8 +227,8 @@ final class TargetBinder {
     }
 
     /**
-     * Reads a keyspace's options. {@code compare} is the share of its data that is compared to verify the copy, and
-     * {@code first} makes it be copied before the other keyspaces.
+     * Reads a keyspace's options. {@code compare} is the percentage of its data that is compared to verify the copy. If
+     * {@code first} is true, the keyspace is copied before the other keyspaces.
      */
     private static Optional<KeyspaceOptions> bindKeyspaceOptions(FieldReader keyspace) {
         Optional<Integer> replicas = keyspace.readOptional("replicas", NumberParser::parseNodeCount);

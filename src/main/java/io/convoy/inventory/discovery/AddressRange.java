@@ -46,8 +46,8 @@ public record AddressRange(InetAddress network, int prefixLength) {
      * hands out the machine's credentials.
      */
     public static boolean mayBeMetadataService(InetAddress address) {
-        // Most clouds use a link-local address. The exceptions listed here are AWS over IPv6, Azure, Alibaba and
-        // Oracle.
+        // The metadata service of most clouds has a link-local address. The listed addresses are the exceptions: AWS
+        // over IPv6, Azure, Alibaba and Oracle.
         return address.isLinkLocalAddress()
                 || address.isAnyLocalAddress()
                 || address.isMulticastAddress()

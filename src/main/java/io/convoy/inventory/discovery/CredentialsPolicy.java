@@ -68,17 +68,20 @@ public record CredentialsPolicy(List<AddressRange> ranges) {
     }
 
     /**
-     * Returns why credentials may not be sent to the host; empty if it lies in the configured address ranges or, when
-     * none are configured, in a private network. This rule applies if no known cluster uses the credentials, or if the
-     * host belongs to a cluster that does.
+     * Returns why credentials may not be sent to the host, or empty if the host is in an allowed address range. The
+     * allowed ranges are the configured ones, or the private networks if none are configured.
+     *
+     * <p>This check applies to credentials that no known cluster uses, and to a host of a cluster that already uses
+     * them.
      */
     private Optional<String> findObjectionForNewCredentials(String host) {
         return new CredentialsPolicy(ranges.isEmpty() ? PRIVATE_RANGES : ranges).findObjection(host);
     }
 
     /**
-     * Returns why credentials may not be sent to a host for which the inventory does not already use them. The result
-     * is empty, which allows it, only if the host is within an address range that an administrator has configured.
+     * Checks whether credentials may be sent to a host with which the inventory does not use them yet. This is allowed
+     * only within the address ranges that an administrator has configured. Returns the reason for a refusal, or empty
+     * if it is allowed.
      */
     Optional<String> findObjectionToNewHost(String host) {
         return ranges.isEmpty()

@@ -31,8 +31,8 @@ public class ImportCredentialsCheck {
      * Rejects an import that would make Convoy send credentials to a new host, unless the host is within the address
      * ranges that an administrator has configured.
      *
-     * @param wasApproved tests whether a plan for a cluster was ever approved; from then on Convoy also logs in to that
-     *     cluster with its own Cassandra superuser, whose password needs the same protection
+     * @param wasApproved tests whether a plan for a cluster was ever approved. After an approval, Convoy also logs in
+     *     to that cluster with its own Cassandra superuser, so that password must be protected too.
      */
     public void requireAllowedDestinations(Fleet imported, Predicate<ClusterName> wasApproved) {
         findViolation(imported, inventory.listClusters(), CredentialsPolicy.fromConfig(), wasApproved)

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A pair of credentials and a host to which Convoy would send them because of an inventory entry.
+ * One login, and one host to which Convoy would send it because of an inventory entry.
  *
  * @param login the secret reference to the credentials, or a synthetic name for credentials that the inventory does not
  *     list, such as those of Convoy's own Cassandra superuser
@@ -22,13 +22,17 @@ import java.util.stream.Stream;
 record LoginDestination(String login, String host) {
 
     /**
-     * The prefix of the synthetic login name for Convoy's own Cassandra superuser, which is used only on clusters with
-     * an approved plan. The cluster's name is appended, so that a host accepted for an unapproved cluster is not
-     * thereby accepted for an approved one.
+     * The prefix of the synthetic login name for Convoy's own Cassandra superuser. That superuser is used only on
+     * clusters with an approved plan. The cluster's name is appended, which makes it a separate login for each cluster.
+     * Otherwise a host that was accepted for an unapproved cluster could receive the password on behalf of an approved
+     * one.
      */
     private static final String SUPERUSER_PREFIX = "superuser of ";
 
-    /** The prefix of the synthetic login name for credentials that are stored in Kubernetes. */
+    /**
+     * The prefix of the placeholder that {@code login} holds when the credentials are stored in Kubernetes and the
+     * inventory has no secret reference to them.
+     */
     private static final String KUBERNETES_PREFIX = "kept in ";
 
     /**

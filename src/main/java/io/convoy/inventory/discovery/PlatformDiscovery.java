@@ -8,7 +8,10 @@ import java.util.Map;
  */
 public interface PlatformDiscovery {
 
-    /** Returns the name that the operator gives instead of an address, for example {@code kubernetes}. */
+    /**
+     * Returns the platform's name, for example {@code kubernetes}. The operator enters it in place of a cluster's
+     * address to discover all clusters on the platform.
+     */
     String name();
 
     /**

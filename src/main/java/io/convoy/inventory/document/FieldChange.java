@@ -35,8 +35,8 @@ public record FieldChange(String fact, Optional<String> before, Optional<String>
     }
 
     /**
-     * Converts a difference in the JSON to text. If named children differ only in their order, fixed phrases stand in
-     * for the two values.
+     * Converts a difference in the JSON to text. If a list has the same named elements before and after, only their
+     * order has changed. The two values are then shown as "another order" and "this order".
      */
     private static FieldChange of(JsonChange change) {
         String fact = String.join(".", change.path());

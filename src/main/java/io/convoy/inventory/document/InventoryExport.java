@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes a fleet as a file that reads back as the same fleet. */
+/** Exports a fleet as an inventory file. Importing that file gives the same fleet again. */
 public final class InventoryExport {
 
     private static final JsonMapper JSON =

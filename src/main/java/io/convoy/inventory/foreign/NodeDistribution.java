@@ -16,8 +16,8 @@ public record NodeDistribution(int nodes, List<String> racks) {
 
     /**
      * Distributes nodes over racks of which only the number is known, usually from the replication factor. The racks
-     * are named {@code rack1}, {@code rack2} and so on. There is at least one rack, and no more than there are nodes or
-     * than 100.
+     * are named {@code rack1}, {@code rack2} and so on. Their number is at least one, and is capped at the number of
+     * nodes and at 100.
      */
     public static NodeDistribution overUnnamedRacks(int nodes, int rackCount) {
         return new NodeDistribution(

@@ -5,7 +5,7 @@ import io.convoy.inventory.gathering.FactRow;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Reads providers, regions and zones as the providers' own tools spell them. */
+/** Parses the names of cloud providers, regions and zones, as spelled by the providers' own tools. */
 public final class Regions {
 
     private static final Pattern AWS_REGION = Pattern.compile("(?:us|eu|ap|sa|ca|me|af|il|mx|cn)(?:-gov)?-[a-z]+-\\d");

@@ -24,8 +24,8 @@ final class AccessAssembler {
     private static final int MAX_ZOOKEEPER_SERVERS = 20;
 
     /**
-     * The metadata mode and chroot that the rows give. A conflict is reported under the name of the cluster, which the
-     * constructor takes as {@code subject}.
+     * The Kafka metadata mode (ZooKeeper or KRaft) and the ZooKeeper chroot, merged from the imported rows. Conflicts
+     * are reported under the cluster's name, which is the constructor's {@code subject}.
      */
     private final MergedFacts metadata;
     private final Map<String, SourceItem> contactPoints = new LinkedHashMap<>();

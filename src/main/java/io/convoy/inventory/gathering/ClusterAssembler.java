@@ -89,8 +89,9 @@ final class ClusterAssembler {
 
     /**
      * Fills the cluster's missing values from the defaults in the operator's mapping file, and guesses the environment
-     * if none is stated. If the cluster comes from a tool's output, required values that are still missing are reported
-     * here. For a table they are reported later, during validation, which can name the empty column.
+     * if none is stated. For a cluster imported from a tool's output, it also reports required values that are still
+     * missing. For a cluster imported from a table, the later validation reports them, because it can name the empty
+     * column.
      */
     void fillMissingValues(SourceMapping mapping) {
         CLUSTER_COLUMNS.stream()

@@ -75,7 +75,10 @@ public final class ClusterKindDetector {
         return text.length() <= MAX_LENGTH && KIND_WORD.matcher(text).find() ? findInName(text) : Optional.empty();
     }
 
-    /** Returns whether the text names unrelated software, or an auxiliary service of Cassandra or Kafka. */
+    /**
+     * Returns whether the text names software other than Cassandra and Kafka themselves. Their auxiliary services, such
+     * as Kafka Connect, count as other software.
+     */
     public static boolean isOtherSoftware(String text) {
         return text.length() <= MAX_LENGTH
                 && parseKindName(text).isEmpty()

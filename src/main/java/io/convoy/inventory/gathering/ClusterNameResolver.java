@@ -95,9 +95,9 @@ final class ClusterNameResolver {
     }
 
     /**
-     * Returns whether converting this cluster name to a DNS label gives the same label as a different name did, for
-     * example because non-ASCII letters are dropped. The caller then keeps the unconverted name, which fails
-     * validation, instead of merging two clusters.
+     * Returns whether a different cluster name has already been converted to the same DNS label. This can happen
+     * because the conversion drops non-ASCII letters. To avoid merging two clusters, the caller then keeps the
+     * unconverted name, which fails validation.
      */
     private boolean collidesWithOtherName(String label, String sourceName) {
         String letters = sourceName.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{M}\\p{N}]+", "");

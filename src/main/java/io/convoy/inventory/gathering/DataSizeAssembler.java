@@ -42,8 +42,9 @@ final class DataSizeAssembler {
     }
 
     /**
-     * Marks the row's host as included in the cluster's total data size, and returns false if it already was. An import
-     * may contain the {@code nodetool status} output of several nodes, each of which lists all nodes.
+     * Marks the row's host as counted in the cluster's total data size, and returns false if it already was. A host can
+     * appear more than once, because an import may contain the {@code nodetool status} output of several nodes, and
+     * each output lists all nodes.
      */
     private boolean tryMarkCounted(FactRow row) {
         return !row.isHost() || countedHosts.add(row.getText(Column.ADDRESS) + " " + row.getText(Column.HOST));

@@ -16,7 +16,7 @@ import java.util.Set;
  */
 final class MergedFacts {
 
-    /** The subject's name in error messages, such as {@code Cluster 'orders'}. */
+    /** How error messages name the cluster or node that these values describe, such as {@code Cluster 'orders'}. */
     private final String subject;
     private final ProblemCollector problems;
     private final Map<String, Scalar> facts = new LinkedHashMap<>();

@@ -9,7 +9,10 @@ import java.util.regex.Pattern;
  */
 public final class VersionExtractor {
 
-    /** Captures the version that follows the product's name and, if present, the Scala version. */
+    /**
+     * Captures the version in a text, skipping any product name and Scala version before it, as in {@code
+     * kafka_2.13-3.9.0}.
+     */
     private static final Pattern PREFIXED_VERSION = Pattern.compile(
             "(?i)(?:.*(?:cassandra|kafka)[\\s:_-]*)?(?:(?:scala[ _-]?)?2\\.1[0-3][-_])?v?[.\\s]*(\\d.*)");
 

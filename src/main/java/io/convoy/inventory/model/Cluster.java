@@ -11,8 +11,8 @@ import java.util.function.Function;
 public sealed interface Cluster permits CassandraCluster, KafkaCluster {
 
     /**
-     * Returns the name, version and data size, and the organisational attributes (environment, tier, owner and labels),
-     * which the profile calls {@code standing}.
+     * Returns the properties that Cassandra and Kafka clusters have in common: name, version, data size, environment,
+     * tier, owner and labels.
      */
     ClusterProfile profile();
 

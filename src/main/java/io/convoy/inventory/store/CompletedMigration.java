@@ -77,11 +77,11 @@ record CompletedMigration(Cluster before, String strategy) {
     }
 
     /**
-     * Detects an imported entry that was not updated after this migration: it still lists the old datacenters, and
-     * either the same migration target or none.
+     * Detects an imported inventory entry that was not updated after this migration. Such an entry still lists the old
+     * datacenters, and has either the same migration target or none.
      *
-     * @return this migration, with the imported entry's other values (such as the owner) in its {@code before} cluster;
-     *     empty if the entry is not outdated
+     * @return a copy of this migration whose {@code before} cluster takes values such as the owner from the imported
+     *     entry; empty if the entry is not outdated
      */
     Optional<CompletedMigration> matchStaleImport(Cluster imported) {
         boolean hasOldDatacenters = imported.kind() == before.kind()
@@ -143,9 +143,9 @@ record CompletedMigration(Cluster before, String strategy) {
     }
 
     /**
-     * Returns contact points at the given addresses: up to three, or as many as before if that is more. They keep the
-     * old port, unless the target sets {@code native_transport_port}. The old contact points stay if no datacenter was
-     * retired or no address is known.
+     * Returns the cluster's contact points after the migration, taken from the given addresses. There are at most
+     * three, or as many as before if there were more. They keep the old port, unless the target sets {@code
+     * native_transport_port}. The old contact points stay if no datacenter was retired or no address is given.
      */
     private List<Endpoint> contactPointsAfter(MigrationTarget target, List<String> addresses) {
         List<Endpoint> oldContactPoints =

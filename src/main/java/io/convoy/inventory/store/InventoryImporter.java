@@ -130,8 +130,8 @@ public class InventoryImporter {
     }
 
     /**
-     * Adds to the import report, as ignored content, each cluster for which the file still lists the datacenters from
-     * before its migration.
+     * Builds the import report. If the file still lists a cluster's datacenters from before its migration, the report
+     * lists that cluster under ignored content.
      */
     private static SourceReport buildReport(ReadResult readResult, ReconciledFleet reconciled) {
         SourceReport sourceReport = readResult.report();

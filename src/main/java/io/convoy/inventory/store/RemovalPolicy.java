@@ -14,10 +14,7 @@ public record RemovalPolicy(boolean requested, Optional<Integer> confirmedCount)
 
     public static final RemovalPolicy NONE = new RemovalPolicy(false, Optional.empty());
 
-    /**
-     * The divisor of the fleet's size above which a removal needs confirmation: 10 means more than a tenth of the
-     * fleet's clusters.
-     */
+    /** Removing more than {@code 1 / CONFIRMATION_DIVISOR} of a fleet's clusters needs confirmation. */
     private static final int CONFIRMATION_DIVISOR = 10;
 
     /** Rejects the removal of more than a tenth of a fleet, unless the caller has confirmed the exact number. */

@@ -44,9 +44,9 @@ record StoredLayoutMerger(ClusterName cluster, Datacenter imported, Datacenter s
     }
 
     /**
-     * Returns the stored KRaft controllers if the imported datacenter can keep them. They must be described like the
-     * imported nodes, either by count or by name. They must also not appear among the imported nodes, because some
-     * sources list controllers as if they were brokers.
+     * Returns the stored KRaft controllers if the imported datacenter can keep them. The controllers and the imported
+     * nodes must both be given as a count, or both by name. The controllers must also be absent from the imported
+     * nodes; some sources list them as if they were brokers.
      */
     private Optional<NodeLayout> findReusableControllers(NodeLayout nodes) {
         return stored.controllers()

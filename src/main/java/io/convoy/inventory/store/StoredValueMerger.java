@@ -61,8 +61,8 @@ final class StoredValueMerger {
 
     private Cluster mergeCluster(Cluster imported, ClusterProfile profile) {
         Optional<MigrationTarget> target = imported.target().or(stored::target);
-        // Keep the stored connection settings as a whole. Mixing them with imported ones could pair the stored
-        // credentials with other contact points.
+        // Keep the stored connection settings as a whole. Merging them with imported ones could send the stored
+        // credentials to imported contact points.
         Optional<Access> access = stored.access().or(imported::access);
         List<Datacenter> datacenters = StoredLayoutMerger.mergeDatacenters(imported, stored);
         return imported.match(
@@ -89,9 +89,9 @@ final class StoredValueMerger {
     }
 
     /**
-     * Returns whether the import is a table that has this column, in which case an empty cell clears the stored value.
-     * Another tool's output never clears a value, because a tool may report it for one cluster and omit it for the
-     * next.
+     * Returns whether the import is a table that has this column. An empty cell in that column clears the stored value.
+     * An import of a tool's output never clears a value, because the tool may report it for one cluster and omit it for
+     * the next.
      */
     private boolean isProvidedByTable(String column) {
         return sourceKind == SourceKind.TABLE && providedColumns.contains(column);
@@ -114,8 +114,8 @@ final class StoredValueMerger {
                         .or(() -> isProvidedByTable("contact")
                                 ? Optional.empty()
                                 : stored.owner().contact()));
-        // In a tool's output, "production" may be only the tool's default, so it must not replace the stored
-        // environment.
+        // In an import from another tool's output, "production" may be only a default, so it must not replace the
+        // stored environment.
         boolean isEnvironmentDefaulted =
                 sourceKind == SourceKind.TOOL && imported.environment() == Environment.PRODUCTION;
         return new Ownership(

@@ -31,8 +31,8 @@ final class CsvTableParser {
     private static final int SAMPLE_CHARACTERS = 1 << 16;
     private static final int SAMPLE_COLUMNS = 500;
     /**
-     * The score that a separator earns for each recognised column name in a line. One name outweighs any number of
-     * cells.
+     * The score that a candidate separator earns for each recognised column name that results from splitting a line
+     * with it. The score is high so that one name outweighs any number of cells.
      */
     private static final int KNOWN_COLUMN_SCORE = 1000;
 

@@ -159,9 +159,9 @@ public final class AclReader {
     }
 
     /**
-     * Returns the topic patterns from the cluster's ACLs, and the wildcard, whose topics Convoy's Kafka user may not
-     * describe. Each pattern is tested by describing one matching name. That topic need not exist, because Kafka checks
-     * the authorization first.
+     * Returns the topic patterns that Convoy's Kafka user may not describe. The candidates are the wildcard and every
+     * topic pattern in the cluster's ACLs. Each is tested by describing one matching topic name. That topic need not
+     * exist, because Kafka checks the authorization first.
      */
     private Set<String> findDeniedPatterns(Set<String> listed) {
         KafkaFuture<Collection<AclBinding>> acls =

@@ -61,9 +61,10 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
     }
 
     /**
-     * Returns a possible data loss, which blocks the step, for each topic that ACLs hide from Convoy's Kafka user. If
-     * not all brokers' log directories could be read, further hidden topics may exist, so one is also returned for each
-     * topic name pattern that the user may not describe.
+     * Returns one possible data loss for each topic that ACLs hide from Convoy's Kafka user. Each loss blocks the step.
+     *
+     * <p>Hidden topics are found in the brokers' log directories, so the list may be incomplete if a directory could
+     * not be read. A loss is then also returned for each topic name pattern that the user may not describe.
      */
     public List<StepObjection> listLosses(int expectedBrokers) {
         List<StepObjection> losses = new ArrayList<>(listHiddenTopics());

@@ -29,8 +29,8 @@ import java.util.TreeMap;
 public class AwaitNewClusterHandler implements StatelessHandler<FoundCluster> {
 
     /**
-     * The broker settings that earlier Convoy releases set on a new cluster without storing their values in this step.
-     * For a plan from such a release, the new brokers' actual values are accepted as the planned ones.
+     * The broker settings that earlier Convoy releases set on a new cluster without recording their values in the plan
+     * step. With such a plan, the values that the first new broker reports are taken as the planned ones.
      */
     private static final Set<String> KEYS_SET_BY_EARLIER_RELEASES = Set.of(
             "auto.create.topics.enable",

@@ -29,9 +29,10 @@ import java.util.stream.Stream;
  * Prevents a step from deleting a broker that still has a replica, or a controller that is still a quorum voter. If new
  * replicas land on a broker after it was drained, for example because a topic is created, they are moved away again.
  *
- * <p>These checks apply only if the cluster outlives the deleted nodes. That is assumed if the plan has broker ids for
- * the nodes or, for plans from earlier Convoy releases, if the run has reassigned partitions. A cluster that is deleted
- * as a whole is not checked, because all its data was consumed or copied to another cluster before.
+ * <p>These checks apply only if the cluster outlives the deleted nodes. Convoy assumes so if the plan has broker ids
+ * for the nodes. For a plan from an earlier Convoy release, it assumes so if the run has reassigned partitions. A
+ * cluster that is deleted as a whole is not checked, because all its data has already been consumed or copied to
+ * another cluster.
  *
  * <p>The checks run in every poll of a {@code RetireNodes} step, and return the outcome that holds the step back, or
  * empty if it may proceed. A planned node's {@code number} is its broker id.
@@ -63,9 +64,10 @@ public final class BrokerMembership implements NodeMembershipCheck {
     }
 
     /**
-     * Returns what still prevents the deletion of the nodes; empty if they hold no replicas. This method also changes
-     * the cluster: it unregisters those of the brokers that are stopped and empty, and starts or continues moving
-     * replicas off the step's brokers.
+     * Returns what still prevents the deletion of the nodes; empty if they hold no replicas.
+     *
+     * <p>This method also changes the cluster. It unregisters each of these nodes that is a stopped, empty broker. If
+     * replicas remain, it starts or continues moving them off the step's brokers.
      */
     @Override
     public Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
@@ -137,9 +139,8 @@ public final class BrokerMembership implements NodeMembershipCheck {
     }
 
     /**
-     * Returns a message if one of the nodes to be deleted may still hold replicas; empty otherwise. That is the case if
-     * the node is down and its broker id is unknown, while the cluster has replicas on brokers that are down: the node
-     * may be one of those brokers.
+     * Returns a message if one of the nodes to be deleted may still hold replicas; empty otherwise. If the cluster has
+     * replicas on brokers that are down, any node that is down and has no known broker id may be one of those brokers.
      */
     static Optional<String> describeUnidentifiedNode(
             List<PlannedNode> nodes, LiveBrokers liveBrokers, Map<BrokerId, Long> replicas) {

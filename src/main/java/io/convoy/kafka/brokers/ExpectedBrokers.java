@@ -39,7 +39,10 @@ final class ExpectedBrokers {
     /** The expected rack of each broker that may be alive, by broker id. */
     private final Map<Integer, String> racks;
     private final Set<Integer> unregistered;
-    /** The sorted ids of the expected KRaft voters; empty while voters are not compared. */
+    /**
+     * The sorted ids of the expected KRaft voters. It is empty, and voters are not checked, until a step has set the
+     * voters and while a step is changing them.
+     */
     private final Optional<List<Integer>> voters;
 
     public ExpectedBrokers(Position position) {

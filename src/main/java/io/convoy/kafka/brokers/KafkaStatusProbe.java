@@ -38,9 +38,8 @@ final class KafkaStatusProbe implements StatusProbe {
     }
 
     /**
-     * Returns the status of the old and the new brokers. If they form one cluster (a shared cluster), it is read once.
-     * Otherwise both clusters are read, and the nodes of an unreachable one are diagnosed from the other one's
-     * snapshot.
+     * Returns the status of the old and the new brokers. If they form one cluster, it is read once. Otherwise both
+     * clusters are read. If only one responds, its snapshot is used to diagnose the nodes of both.
      *
      * @throws UnreachableKafkaException if no cluster responds
      */

@@ -46,8 +46,8 @@ record LateReplicaMover(MovePartitionsHandler moveHandler) {
     }
 
     /**
-     * Returns the brokers that stay in the cluster, to which replicas may be moved. A broker that is down but has
-     * replicas is included; the reassignment waits for it to return, and eventually continues without it.
+     * Returns the brokers that stay in the cluster, to which replicas may be moved. This includes a broker that is down
+     * but has replicas. The reassignment waits for such a broker, and eventually continues without it if it stays down.
      */
     static List<Integer> listRemainingBrokers(
             Collection<Integer> leavingIds, LiveBrokers liveBrokers, Set<BrokerId> replicaHolders) {

@@ -19,9 +19,9 @@ import java.util.Optional;
  * Removes controllers that are about to be deleted from the KRaft quorum's voters, one at a time and the active
  * controller last.
  *
- * <p>Each controller is stopped first, keeping its disk, and is removed afterwards. A running one would rejoin if
- * {@code controller.quorum.auto.join.enable} is set. Also, a node that is both broker and controller no longer finds a
- * controller after it has given up the leadership, so requests sent through it would hang.
+ * <p>Each controller is stopped, keeping its disk, before it is removed. There are two reasons. A running controller
+ * would rejoin if {@code controller.quorum.auto.join.enable} is set. Also, a combined broker and controller cannot find
+ * the active controller after it has given up the leadership, so requests sent through it would hang.
  *
  * <p>The provisioner is the program or operator that manages the nodes' machines. A {@code NodeOrder} describes one
  * node in a request to it.
@@ -55,8 +55,8 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
 
     /**
      * Stops the controller and, once it has stopped, removes it from the voters. It waits if the remaining voters would
-     * have no majority. The stop is skipped if the node is not among the step's nodes, or if the current quorum would
-     * lose its majority by it.
+     * have no majority. The controller is removed without being stopped if it is not among the step's nodes ({@code
+     * order} is empty), or if stopping it would cost the current quorum its majority.
      */
     private static Outcome stopAndRemoveVoter(
             QuorumReplica voter,

@@ -38,8 +38,8 @@ public record AccessRules(
     }
 
     /**
-     * Creates the rules of a cluster whose Kafka version is new enough to report its quotas and SCRAM users, so that
-     * {@code unsupported} is empty.
+     * Creates the rules of a cluster whose Kafka version can report both quotas and SCRAM users. The list {@code
+     * unsupported} is therefore empty.
      */
     public AccessRules(
             Optional<Set<AclBinding>> acls, Map<ClientQuotaEntity, Map<String, Double>> quotas, Set<String> users) {

@@ -49,8 +49,8 @@ public final class ClusterStateReader {
     private static final String MIN_IN_SYNC = "min.insync.replicas";
 
     /**
-     * The time without catching up after which a KRaft voter counts as lagging. A healthy voter catches up at least
-     * twice a second, because the active controller writes to the metadata log that often.
+     * A KRaft voter counts as lagging if it has not caught up with the leader for this long. A healthy voter catches up
+     * at least twice a second, because the active controller writes to the metadata log that often.
      */
     private static final long MAX_VOTER_LAG_MILLIS = 10_000;
 
@@ -313,9 +313,9 @@ public final class ClusterStateReader {
     }
 
     /**
-     * Returns the KRaft voters that have not caught up with the leader recently. To avoid comparing different clocks,
-     * the newest {@code lastCaughtUpTimestamp} serves as the current time; the leader reports its own clock's time as
-     * that value for itself.
+     * Returns the KRaft voters that have not caught up with the leader recently. The leader reports its current time as
+     * its own {@code lastCaughtUpTimestamp}. The newest of these timestamps therefore serves as "now", which avoids
+     * comparing the clocks of different machines.
      */
     private static Set<Integer> findLaggingVoters(QuorumInfo info) {
         long now = info.voters().stream()

@@ -3,8 +3,8 @@ package io.convoy.kafka.client;
 import io.convoy.execution.notes.RunNotes;
 
 /**
- * A marker, stored with a run, which records that the new Kafka cluster has been operational and may hold data. Without
- * the marker, a rollback may delete new brokers even if it cannot read them, because they never formed a cluster.
+ * A marker, stored with a run, which records that the new Kafka cluster has been operational and may hold data. If the
+ * marker is absent, the new brokers never formed a cluster, so a rollback may delete them even if it cannot read them.
  */
 public record DestinationInUse() {
 

@@ -63,8 +63,8 @@ public record KafkaConnection(
     }
 
     /**
-     * Returns the settings for one cluster of a two-cluster migration. The bootstrap list is empty if the inventory
-     * names no address.
+     * Returns the connection settings for the old or the new cluster of a migration between two Kafka clusters, chosen
+     * by its datacenter. The bootstrap list is empty if the inventory names no address.
      */
     public static KafkaConnection forSide(MigrationNodes nodes, String datacenter) {
         Optional<Access> sourceAccess = nodes.cluster().access();

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Opens key and trust stores before a Kafka client does, because the client would only report that it could not be
- * constructed.
+ * Opens key and trust stores before a Kafka client does, to give a specific error. For an unusable store, Kafka reports
+ * only that the client could not be constructed.
  */
 public final class KeyStoreChecker {
 

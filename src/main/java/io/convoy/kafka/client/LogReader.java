@@ -2,7 +2,10 @@ package io.convoy.kafka.client;
 
 import io.convoy.kafka.model.PartitionId;
 
-/** Distinguishes offsets that hold records from those that hold only transaction markers and aborted records. */
+/**
+ * Reads a partition to tell whether a range of offsets holds records for consumers, or only transaction markers and
+ * aborted records.
+ */
 public interface LogReader {
 
     /** Returns whether a consumer would receive no record between the two offsets. */

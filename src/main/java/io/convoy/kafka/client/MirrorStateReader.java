@@ -13,8 +13,8 @@ public final class MirrorStateReader {
 
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
     /**
-     * The number of consecutive consumer polls that do not advance the position, after which reading a topic stops even
-     * though its end has not been reached.
+     * The maximum number of consecutive consumer polls that do not advance the position. After that many, the reader
+     * stops before the end of the topic.
      */
     private static final int MAX_IDLE_POLLS = 20;
 

@@ -68,8 +68,8 @@ public final class BrokerMetricsReader {
     }
 
     /**
-     * Reads the broker's request quota metrics. The result maps the name of each client in them to whether it sent a
-     * request in the last ten seconds.
+     * Returns, by client name, whether the client sent a request to the broker in the last ten seconds. The result
+     * covers the clients that appear in the broker's request quota metrics.
      */
     Map<String, Boolean> readRequestCounters(String address, Jmx jmx) {
         return queryWithTimeout("clients", address, jmx, BrokerMetricsReader::readRequestCounters);
@@ -138,8 +138,8 @@ public final class BrokerMetricsReader {
     }
 
     /**
-     * Connects to the RMI registry with TLS, or else without. The JDK encrypts its registry only with {@code
-     * com.sun.management.jmxremote.registry.ssl=true}.
+     * Connects to the RMI registry with TLS, and falls back to plain text if that fails. The JDK encrypts its registry
+     * only with {@code com.sun.management.jmxremote.registry.ssl=true}.
      */
     private static Socket openRegistrySocket(int port, HostSockets encrypted, HostSockets plain) throws IOException {
         try {
@@ -194,7 +194,7 @@ public final class BrokerMetricsReader {
                     ? Optional.of(number.doubleValue())
                     : Optional.empty();
         } catch (AttributeNotFoundException | InstanceNotFoundException e) {
-            // The metric has expired since the query, or the bean holds other metrics.
+            // The MBean has expired since it was listed, or it does not have this attribute.
             return Optional.empty();
         }
     }

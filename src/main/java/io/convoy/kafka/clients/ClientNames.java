@@ -13,7 +13,10 @@ import java.util.stream.Stream;
  */
 public final class ClientNames {
 
-    /** The part before the colon in the name by which an operator exempts a client. */
+    /**
+     * The prefix in {@code client:NAME}, the form in which an operator names a client to exempt it from the migration's
+     * checks.
+     */
     public static final String TYPE = "client";
 
     private static final String USER_PREFIX = "user=";

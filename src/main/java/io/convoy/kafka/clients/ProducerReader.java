@@ -91,7 +91,10 @@ public final class ProducerReader {
         return new NonIdempotentWrites(List.copyOf(topics), Optional.empty());
     }
 
-    /** Searches as {@link #findNonIdempotentWrites} does, but reports a temporary failure too instead of throwing it. */
+    /**
+     * Works like {@link #findNonIdempotentWrites}, but does not throw if the cluster is unreachable. The failure is
+     * reported in the result instead.
+     */
     public NonIdempotentWrites tryFindNonIdempotentWrites(Instant now) {
         try {
             return findNonIdempotentWrites(now);

@@ -75,8 +75,9 @@ public final class BrokerComparison {
     }
 
     /**
-     * Returns whether the key is compared by value on this broker. That excludes node-specific keys, the protocol map,
-     * which is compared with the listeners, and ZooKeeper keys on a KRaft broker.
+     * Returns whether this broker's value for the key is compared with the expected value. It is not for node-specific
+     * keys or for ZooKeeper keys on a KRaft broker. Nor is it for the protocol map, which is checked as part of the
+     * listener comparison.
      */
     private static boolean appliesTo(BrokerConfiguration actual, String key) {
         boolean isKRaft = actual.find("process.roles").isPresent();
@@ -129,8 +130,8 @@ public final class BrokerComparison {
             boolean isCritical = SettingKeys.AUTHORIZER_KEYS.contains(key)
                     ? expectedConfiguration.find(SettingKeys.AUTHORIZER).isPresent()
                     : SettingKeys.isCritical(key);
-            // Only whether the key is set is compared. The "(value hidden)" suffix says so, and keeps compareSetting
-            // from skipping the key because its name looks like that of a secret.
+            // Compare only whether the key is set, and tell the operator so with the suffix "(value hidden)". Without
+            // the suffix, compareSetting would skip the key, because its name looks like that of a secret.
             result.compareSetting(
                     node, key + " (value hidden)", describePresence(isExpected), describePresence(isSet), isCritical);
         }

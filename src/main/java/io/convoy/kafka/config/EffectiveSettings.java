@@ -168,7 +168,7 @@ final class EffectiveSettings {
         }
         return switch (key) {
             case SettingKeys.PROTOCOL_VERSION -> text.replaceFirst("^([1-9]\\d*\\.\\d+).*", "$1");
-            // Every version since 0.11 writes the same record format.
+            // Every Kafka version since 0.11 writes the same record format, v2.
             case SettingKeys.MESSAGE_FORMAT -> text.matches("0\\.([89]|10)\\b.*") ? text : "v2";
             case SettingKeys.PRINCIPAL_BUILDER -> text.isEmpty() ? DEFAULT_PRINCIPAL_BUILDER : text;
             case BrokerConfiguration.INTER_BROKER_LISTENER, BrokerConfiguration.INTER_BROKER_SECURITY ->

@@ -44,9 +44,9 @@ public final class RetirementSteps {
     }
 
     /**
-     * Creates the step that deletes the old brokers, with the ports that are probed to see whether a broker still runs.
-     * If the brokers do not all use the same port, the step lists no ports, and those of the inventory's contact points
-     * are probed instead.
+     * Creates the step that deletes the old brokers. The step lists the ports that are probed to see whether a broker
+     * still runs. If the brokers use different ports, the list is empty, and the ports of the inventory's contact
+     * points are probed instead.
      */
     public static RetireNodes ofOldBrokers(
             MigrationNodes migrationNodes,
@@ -60,8 +60,8 @@ public final class RetirementSteps {
                 .count();
         Map<String, Integer> ports = distinctPorts == 1 ? toPortsByName(source.boundListeners()) : new TreeMap<>();
         if (!ports.isEmpty() && !ports.containsValue(migrationNodes.clientPort())) {
-            // The client port in the inventory is none of the brokers' own listener ports, so it must be forwarded to
-            // one. Probe that port too.
+            // No broker listens on the inventory's client port, so that port is presumably forwarded to a listener.
+            // Probe it too.
             ports.put(NodePorts.CLIENT, migrationNodes.clientPort());
         }
         return ofOldNodes(migrationNodes, nodes, ports);

@@ -61,7 +61,10 @@ final class SettingKeys {
             TIMESTAMP_BEFORE,
             TIMESTAMP_DIFFERENCE);
 
-    /** Size limits that are harmful only when the new value is lower. */
+    /**
+     * The keys of size limits for which a difference is harmful only if the new brokers' value is lower than the old
+     * brokers'.
+     */
     private static final Set<String> SIZE_LIMIT_KEYS = Set.of(
             "fetch.max.bytes",
             "replica.fetch.max.bytes",

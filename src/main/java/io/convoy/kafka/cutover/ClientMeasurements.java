@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 final class ClientMeasurements {
 
-    /** The report's list of what the observation can never detect. */
+    /** The kinds of client that Convoy cannot detect, as listed in the run's report. */
     private static final List<String> BLIND_SPOTS = List.of(
             "Clients that were switched off during the whole observation.",
             "Running clients that sent no request to an old broker and whose restart leaves no trace: consumers without"

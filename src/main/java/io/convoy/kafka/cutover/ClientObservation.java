@@ -36,7 +36,10 @@ record ClientObservation(String name, Kind kind, String description) {
         REJOINED,
         UNTRACEABLE;
 
-        /** Returns whether the observation disappears once the client is restarted with the new bootstrap list. */
+        /**
+         * Returns whether an observation of this kind stops being reported once the client is restarted with the new
+         * bootstrap list.
+         */
         boolean isTransient() {
             return this == NOT_RESTARTED || this == SENDS_REQUESTS;
         }
@@ -48,8 +51,7 @@ record ClientObservation(String name, Kind kind, String description) {
 
     /**
      * Converts the observations into reasons to hold back the step, one per client and at most {@link #MAX_OBJECTIONS}.
-     * Clients beyond the limit are reported once the first ones have left the old brokers or an operator has exempted
-     * them.
+     * Further clients are reported later, as the listed ones leave the old brokers or are exempted by an operator.
      */
     static List<StepObjection> toObjections(List<ClientObservation> observations) {
         return groupByClient(observations).entrySet().stream()

@@ -42,7 +42,8 @@ record ClientWatch(
 
     /**
      * The time for which a request remains visible in a broker's per-client request rate metric. If polls are further
-     * apart than this, a request can go unnoticed, unless it is the client's first and so creates the metric.
+     * apart than this, a request can go unnoticed. A client's first request is noticed regardless, because it creates
+     * the metric.
      */
     private static final Duration RATE_WINDOW = Duration.ofSeconds(10);
 
@@ -87,8 +88,8 @@ record ClientWatch(
     }
 
     /**
-     * Starts tracking without a first sample. Every client seen later then counts as newly started, rather than as
-     * still running with the old bootstrap list.
+     * Starts tracking from an empty first sample. Every client seen later therefore counts as newly started, rather
+     * than as still running with the old bootstrap list.
      */
     static ClientWatch beginEmpty(Instant now) {
         ProducerSample noProducers = new ProducerSample(List.of(), Optional.empty());
@@ -199,9 +200,9 @@ record ClientWatch(
     }
 
     /**
-     * Lists the consumers and producers that started around the time when the named client sent requests to the old
-     * brokers, to help the operator identify that client. Consumers are matched by client id where possible. Producers
-     * are matched only by time, because Kafka does not report their client ids or hosts.
+     * Lists the consumers and producers that started at about the time when the named client sent requests to the old
+     * brokers. The list helps the operator to identify that client. Consumers are matched by client id where possible.
+     * Producers are matched only by time, because Kafka does not report their client ids or hosts.
      */
     private List<String> listStartedDuring(String name, ClientSighting sighting) {
         Stream<String> consumers = members.findNew()

@@ -37,9 +37,14 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
     }
 
     /**
-     * Builds the outcome of an incomplete cutover. It asks the operator to act while clients still need a restart,
-     * waits while the quiet time runs, and otherwise asks for a confirmation, because the remaining doubts cannot be
-     * resolved by observation.
+     * Builds the outcome of an incomplete cutover. The first case that applies decides:
+     *
+     * <ol>
+     * <li>If clients still need a restart, it asks the operator to restart them.
+     * <li>If the brokers' request metrics are readable, it waits for the required time without client requests.
+     * <li>Otherwise, it asks the operator to confirm the cutover, because further observation cannot prove that all
+     * clients have switched.
+     * </ol>
      */
     Outcome toWaitingOutcome(StepContext context, Duration checkAgainAfter) {
         if (remaining.stream().anyMatch(observation -> observation.kind().isTransient())) {
@@ -62,7 +67,10 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
         return askOperator(context, OperatorRequest.Need.CONFIRMATION, summary, checkAgainAfter);
     }
 
-    /** Builds a request to the operator that also offers to exempt each remaining client. */
+    /**
+     * Builds an outcome that asks the operator to act. It also offers to exempt each client that still uses the old
+     * brokers from the check.
+     */
     private Outcome askOperator(StepContext context, OperatorRequest.Need need, String summary, Duration retryDelay) {
         Optional<OperatorRequest> waiverRequest = StepObjections.raise(
                         context, summary, ClientObservation.toObjections(remaining), retryDelay)

@@ -26,7 +26,8 @@ record ProducerWatch(
      * What is remembered about one producer between samples.
      *
      * @param position the sum of its sequence numbers in the latest sample, which changes whenever it writes
-     * @param appearance when the producer first wrote; empty if it was already in the first sample
+     * @param appearance the interval in which the producer first wrote; empty if it was already present in the first
+     *     sample
      */
     record TrackedProducer(long position, Optional<Appearance> appearance) {}
 
@@ -65,7 +66,10 @@ record ProducerWatch(
         return writing.stream().filter(trace -> findAppearance(trace).isEmpty());
     }
 
-    /** Finds the writing producers that may have started between these two times. */
+    /**
+     * Finds the producers that wrote between the last two samples and that may have started between {@code from} and
+     * {@code to}.
+     */
     Stream<ProducerTrace> findStartedBetween(Instant from, Instant to) {
         return writing.stream().filter(trace -> findAppearance(trace)
                 .filter(appearance ->

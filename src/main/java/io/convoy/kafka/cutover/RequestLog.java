@@ -29,8 +29,9 @@ record RequestLog(Map<String, BrokerCounters> counters, Map<String, ClientSighti
     record BrokerCounters(Instant readAt, Set<String> clients) {
 
         /**
-         * Given that the broker now has a request metric for the client, returns whether the client must have sent a
-         * request since {@code readAt}. That is so if the metric did not exist then, or would have expired by now.
+         * Returns whether a request metric that the broker has now for the client proves a request since {@code
+         * readAt}. It does if the client had no metric at {@code readAt}, or if the metric from that time would have
+         * expired by now.
          */
         boolean provesNewRequest(String client, Instant now) {
             return !clients.contains(client) || readAt.plus(COUNTER_LIFETIME).isBefore(now);

@@ -39,8 +39,8 @@ import java.util.stream.Collectors;
 public class ReturnedClientsGuard implements DeletionGuard {
 
     /**
-     * How long a check that found no client of the old brokers is reused before it is repeated. A check reads every
-     * partition, and the step is polled often while brokers stop.
+     * How long the result "no client uses the old brokers" stays valid before it is checked again. The result is reused
+     * because a check reads every partition, and the step is polled often while brokers stop.
      */
     private static final Duration CLEARANCE_VALIDITY = Duration.ofSeconds(30);
 
@@ -65,8 +65,8 @@ public class ReturnedClientsGuard implements DeletionGuard {
     }
 
     /**
-     * Describes the harm that the step could do without this check; empty if the step does not retire brokers that had
-     * a cutover, in which case the guard does not apply.
+     * Describes the harm that the step could do without this check. The guard applies only to a step that retires old
+     * brokers after their clients have switched to the new ones (the cutover). For any other step, the result is empty.
      */
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
@@ -123,8 +123,9 @@ public class ReturnedClientsGuard implements DeletionGuard {
         Optional<ClientConfirmation> confirmation = ClientConfirmation.find(context.notes());
         Set<String> confirmedClients =
                 confirmation.map(ClientConfirmation::clients).orElse(Set.of());
-        // If an operator confirmed the switch to the new brokers, that accepted every client running at the time, even
-        // idle ones. Only actual requests to an old broker count after that.
+        // By confirming the switch to the new brokers, an operator accepted every client that was running at the time,
+        // even idle ones. After a confirmation, any other client blocks the step only if it sends a request to an old
+        // broker.
         List<ClientObservation> remaining = watch.listObservations().stream()
                 .filter(observation ->
                         !waivedClients.contains(observation.name()) && !confirmedClients.contains(observation.name()))
@@ -156,15 +157,16 @@ public class ReturnedClientsGuard implements DeletionGuard {
 
     /**
      * Samples the clients and updates the tracking state that the run has stored since clients were switched to the new
-     * brokers. A run that an earlier Convoy release started has no such state, so all its clients are treated as if
-     * they had restarted.
+     * brokers. A run started by an earlier Convoy release has no such state. All its clients then count as restarted,
+     * rather than as still running with the old bootstrap servers.
      */
     private ClientWatch pollClients(LeaveClients cutover, StepContext context, Set<String> waivedClients) {
         ClientWatch earlier = ClientWatch.find(context.notes()).orElseGet(() -> ClientWatch.beginEmpty(context.now()));
         ClientSample sample = sampler.sampleClients(context.cluster(), cutover.brokers(), true);
         ClientWatch watch = earlier.update(sample, waivedClients, context.now());
-        // Store the earlier producer state, not the new one. Every check then compares with the last sample from the
-        // switch to the new brokers, so a producer that has written just once since then is still reported.
+        // Keep the stored producer sample, which was taken when clients were switched to the new brokers, instead of
+        // replacing it. Every check then compares with that sample, so it reports even a producer that has written only
+        // once since the switch.
         watch.withProducers(earlier.producers()).saveTo(context.notes());
         return watch;
     }

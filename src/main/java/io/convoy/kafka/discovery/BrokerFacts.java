@@ -70,9 +70,13 @@ record BrokerFacts(
     }
 
     /**
-     * Builds the facts from a broker's configuration. The Kafka version is derived from the highest {@code
-     * metadata.version} level that the broker supports or, failing that, from {@code inter.broker.protocol.version}:
-     * its built-in default if known, otherwise its effective value.
+     * Builds the facts from a broker's configuration. The Kafka version comes from the first of these that is known:
+     *
+     * <ol>
+     * <li>The highest {@code metadata.version} level that the broker supports.
+     * <li>The built-in default of {@code inter.broker.protocol.version}.
+     * <li>The effective value of that setting.
+     * </ol>
      */
     static BrokerFacts of(BrokerConfiguration configuration, Optional<Short> newestMetadataLevel, int groupCount) {
         Optional<String> release = newestMetadataLevel

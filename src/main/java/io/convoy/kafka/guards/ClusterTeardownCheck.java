@@ -35,9 +35,9 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
     private static final Duration IMMEDIATE_RECHECK = Duration.ofMillis(100);
 
     /**
-     * How long a passed data-loss check stays valid if the step has not yet been allowed to stop any node. It is long
-     * enough for another Convoy instance to take over after a crash. After a longer pause, a stopped node is not
-     * attributed to this step, and the check must pass again.
+     * How long a passed data-loss check stays valid if the step has not yet been allowed to stop any node. Within this
+     * time, a node that has stopped since the check is assumed to have been stopped by this step. After it, the check
+     * must pass again. The time is long enough for another Convoy instance to take over after a crash.
      */
     private static final Duration UNUSED_PROOF_LIFETIME = Duration.ofMinutes(10);
 
@@ -53,8 +53,8 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
      * Runs the given data-loss check ({@code proof}) for a step that deletes a whole cluster. Returns the outcome that
      * holds the step back, or empty if the step may stop and delete nodes.
      *
-     * @param mayHoldData false if the brokers were never seen to form a cluster; they are then deleted even if they
-     *     cannot be read
+     * @param mayHoldData whether the brokers were ever seen to form a cluster; if not, they may be deleted even when
+     *     they are unreachable
      */
     Optional<Outcome> check(
             RetireNodes step, boolean mayHoldData, StepContext context, Supplier<Optional<Outcome>> proof) {
@@ -109,7 +109,7 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
     }
 
     /**
-     * Returns whether the node is known not to be running. A provisioner failure does not count, because it reveals
+     * Returns whether the node is known to be down. Returns false if the provisioner has failed, because that reveals
      * nothing about the node.
      */
     private static boolean isDown(ProvisionState state) {

@@ -20,15 +20,19 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Guards the cleanup of a new ZooKeeper ensemble that began as a copy of a shared one, and so also holds other
- * applications' znodes. Those copies may be deleted only while the old ensemble still has the same paths.
+ * Guards the step that deletes other applications' znodes from a new ZooKeeper ensemble. The new ensemble holds these
+ * znodes because it began as a copy of an old, shared one. They may be deleted only if the old ensemble still has the
+ * same paths.
  */
 @Singleton
 public final class ExternalZnodesGuard implements DeletionGuard {
 
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(3);
 
-    /** Maps each path of another application in the new ensemble to whether it also exists in the old ensemble. */
+    /**
+     * Finds the paths that other applications own in the new ZooKeeper ensemble. Each path maps to true if the old
+     * ensemble has it too.
+     */
     private final Function<CleanMetadata, Map<String, Boolean>> findOriginals;
 
     @Inject
@@ -41,8 +45,8 @@ public final class ExternalZnodesGuard implements DeletionGuard {
     }
 
     /**
-     * Describes the data that the step could lose without this check; empty unless the step is that cleanup, {@code
-     * CleanMetadata}.
+     * Describes the data that the step could lose if this guard were skipped. The result is empty for every step except
+     * {@code CleanMetadata}, which deletes other applications' znodes from the new ensemble.
      */
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
@@ -56,8 +60,9 @@ public final class ExternalZnodesGuard implements DeletionGuard {
     }
 
     /**
-     * Records the comparison for the run's report, and returns an outcome that holds the cleanup back if a path exists
-     * only in the new ensemble; empty if it may proceed.
+     * Checks that the old ZooKeeper ensemble has every path of another application that is about to be deleted from the
+     * new one. Returns an outcome that holds the deletion back if a path is missing there; otherwise empty. The result
+     * for each path is recorded for the run's report.
      */
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {

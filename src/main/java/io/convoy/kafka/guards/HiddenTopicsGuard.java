@@ -47,8 +47,9 @@ public final class HiddenTopicsGuard implements DeletionGuard {
     }
 
     /**
-     * Describes the data that the step could lose without this check; empty if the step neither deletes ({@code
-     * RetireNodes}) nor unregisters ({@code LeaveBrokers}) brokers of such a cluster.
+     * Describes the data that the step could lose without this check. The result is present only if the step deletes
+     * ({@code RetireNodes}) or unregisters ({@code LeaveBrokers}) brokers, and the old and new brokers belong to the
+     * same cluster.
      */
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
@@ -58,7 +59,8 @@ public final class HiddenTopicsGuard implements DeletionGuard {
     }
 
     /**
-     * Returns the outcome that holds the step back while its brokers may hold a hidden topic; empty if it may proceed.
+     * Returns the outcome that holds the step back while its brokers may hold a topic that ACLs hide from Convoy; empty
+     * if the step may proceed.
      */
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
@@ -83,8 +85,9 @@ public final class HiddenTopicsGuard implements DeletionGuard {
     }
 
     /**
-     * Returns whether the step deletes brokers that the plan adds to, or removes from, a running cluster. This excludes
-     * dedicated controllers, which hold no topics, and migrations to a separate cluster, which have their own checks.
+     * Returns whether the step deletes a broker that the plan adds to a running cluster or removes from one. It returns
+     * false for dedicated controllers, which hold no topics. It also returns false for migrations to a separate
+     * cluster, which have their own checks.
      */
     private static boolean hasBrokers(RetireNodes retire, ChangePlan plan) {
         Set<String> names = retire.nodes().stream().map(PlannedNode::name).collect(Collectors.toSet());

@@ -89,8 +89,8 @@ record LiveClusterContents(TopicAndGroupAdmin admin) implements ClusterContents 
 
     /**
      * Returns whether the producer is certainly not MirrorMaker. MirrorMaker writes only in transactions, with
-     * transactional ids that start with {@code <source>-mm2-}. A transactional producer whose transactional id is no
-     * longer listed may be an earlier MirrorMaker producer, so the result for it is false.
+     * transactional ids that start with {@code <source>-mm2-}. The result is false for a transactional producer whose
+     * transactional id is no longer listed, because it may be an earlier MirrorMaker producer.
      */
     private static boolean isOtherProducer(ProducerState producer, Map<Long, String> transactionalIds, String source) {
         String id = transactionalIds.get(producer.producerId());

@@ -24,12 +24,17 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Allows a rollback to delete MirrorMaker's destination only if the source is readable and the destination holds
- * nothing but copies.
+ * Allows a rollback to delete MirrorMaker's destination cluster only if the source is readable and the destination
+ * holds nothing but copies.
  *
- * <p>Applications that both consume and produce write to the destination as soon as they move, and nothing copies their
- * records back. The guard detects such records in three ways: they are in a partition to which MirrorMaker never
- * copied, they have another producer's id, or they arrived after MirrorMaker stopped.
+ * <p>An application that both consumes and produces writes to the destination as soon as it is switched over, and
+ * nothing copies its records back. The guard treats a record as an application's own if any of these holds:
+ *
+ * <ul>
+ * <li>It is in a partition to which MirrorMaker never copied.
+ * <li>Its producer id is not MirrorMaker's.
+ * <li>It arrived after MirrorMaker stopped.
+ * </ul>
  */
 @Singleton
 public final class MirrorRollbackGuard implements DeletionGuard {
@@ -53,8 +58,8 @@ public final class MirrorRollbackGuard implements DeletionGuard {
     }
 
     /**
-     * Describes the data that the step could lose without this check; empty unless the step deletes the brokers of
-     * MirrorMaker's destination.
+     * Describes the data that the step could lose without this check. The result is empty unless the step deletes the
+     * brokers of the cluster to which MirrorMaker copies.
      */
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
@@ -75,8 +80,9 @@ public final class MirrorRollbackGuard implements DeletionGuard {
     }
 
     /**
-     * Returns the outcome that holds the deletion back; empty if the destination may be deleted. A destination that
-     * holds records must also have been watched for the plan's quiet period.
+     * Checks that the destination cluster holds only MirrorMaker's copies of the source's records. Returns the outcome
+     * that holds the destination's deletion back; empty if it may be deleted. A destination that holds records must
+     * also have been watched for writes throughout the plan's quiet period.
      *
      * <p>Neither cluster is changed. The method stores the end offsets with the run, for later checks and for the
      * report, and records that the destination may hold data.

@@ -60,7 +60,8 @@ public final class MirroredSourceGuard implements DeletionGuard {
     }
 
     /**
-     * Describes the data that the step could lose without this check; empty if the guard does not apply to the step.
+     * Describes the data that the step could lose if this guard were skipped; empty if the guard does not apply to the
+     * step.
      */
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {

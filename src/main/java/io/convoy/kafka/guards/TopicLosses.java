@@ -38,17 +38,18 @@ final class TopicLosses {
     }
 
     /**
-     * Returns the possible loss of all data in a datacenter's cluster. An operator must accept it in order to delete
-     * the cluster if it cannot be read and checked topic by topic.
+     * Returns an objection that stands for the loss of all data in the Kafka cluster in this datacenter. It applies
+     * when the cluster cannot be read and checked topic by topic. An operator must then accept the loss before the
+     * cluster is deleted.
      */
     static StepObjection ofWholeCluster(String datacenter, String detail) {
         return StepObjection.loss("cluster", datacenter, detail);
     }
 
     /**
-     * Searches the brokers' log directories for topics that the migration has skipped. A non-empty topic that may have
-     * been mistaken for an internal one is added as a loss. Returns an outcome that holds the step back if ACLs hide
-     * topics from Convoy; empty otherwise.
+     * Searches the brokers' log directories for topics that the migration has skipped. A non-empty topic that has an
+     * internal topic's name but may belong to a user is recorded as a possible data loss. Returns an outcome that holds
+     * the step back if ACLs hide topics from Convoy; empty otherwise.
      */
     Optional<Outcome> checkLogDirectories(ClusterContents contents) {
         TopicVisibility visibility =
@@ -88,8 +89,9 @@ final class TopicLosses {
     }
 
     /**
-     * Returns an outcome that holds the deletion back while there is a collected loss, or an entry of {@code
-     * otherObjections}, that no operator has accepted. Returns empty if the deletion may proceed.
+     * Returns an outcome that delays the deletion until an operator has accepted every possible data loss, or empty if
+     * the deletion may proceed. The losses are those recorded in this object, one per topic, and those in {@code
+     * otherObjections}.
      */
     Optional<Outcome> raiseObjections(String remedy, List<StepObjection> otherObjections) {
         List<StepObjection> objections = new ArrayList<>(otherObjections);

@@ -25,7 +25,7 @@ import java.util.Optional;
  */
 record TwoClusterRun(String source, String destination, Duration quiet, Optional<String> mirrorPrefix) {
 
-    /** Extracts the parameters from a plan; returns empty if the plan is not a two-cluster migration. */
+    /** Reads the parameters of a two-cluster migration from its plan; returns empty for any other kind of plan. */
     static Optional<TwoClusterRun> of(ChangePlan plan) {
         return findFirst(plan, MakeTopics.class).flatMap(topics -> findFirst(plan, AwaitQuiet.class)
                 .map(quiet -> new TwoClusterRun(
@@ -36,9 +36,9 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
     }
 
     /**
-     * Returns whether the new cluster may hold data, which the run records once it has seen that cluster working. Older
-     * Convoy releases did not record this, so the result is always true for their plans, which are recognised by having
-     * no {@code MeasureOffsets} step.
+     * Returns whether the new cluster may hold data. The run records this once it has seen the new cluster working.
+     * Older Convoy releases did not record it, so the result is always true for their plans. Those plans have no {@code
+     * MeasureOffsets} step.
      */
     static boolean mayDestinationHoldData(ChangePlan plan, RunNotes notes) {
         return DestinationInUse.isRecordedIn(notes)

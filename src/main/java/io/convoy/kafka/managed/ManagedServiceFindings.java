@@ -30,7 +30,10 @@ public final class ManagedServiceFindings {
         return findings;
     }
 
-    /** Returns the warnings that apply when clients move from this cluster to a separate one. */
+    /**
+     * Returns the warnings about moving clients from a managed cluster to a separate new cluster. Only Strimzi clusters
+     * have any.
+     */
     public static List<Finding> forTwoClusters(ServiceIndicators indicators) {
         return ManagedService.detect(indicators)
                 .filter(ManagedService.STRIMZI::equals)

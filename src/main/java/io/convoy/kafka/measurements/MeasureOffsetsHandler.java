@@ -72,7 +72,10 @@ public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
         return comparison.summarize();
     }
 
-    /** Returns the blind spots that concern producers which may use {@code acks=1} or {@code acks=0}. */
+    /**
+     * Describes what the offset measurement cannot detect about producers that may use {@code acks=1} or {@code
+     * acks=0}, such as records lost at a leader change.
+     */
     private static List<String> describeAcks(TopicAndGroupAdmin admin, StepContext context) {
         NonIdempotentWrites writes = admin.withAdmin(ProducerReader::new)
                 .tryFindNonIdempotentWrites(context.now())

@@ -25,8 +25,9 @@ public record MeasurementSteps(List<String> datacenters) {
     }
 
     /**
-     * Builds the step that records the offsets before the migration. In a rollback, the corresponding step measures
-     * again, but only the source cluster, because a broken destination may be the reason for the rollback.
+     * Builds the step that records the offsets before the migration. Undoing this step in a rollback records the
+     * offsets again. It then reads only the source cluster, because a broken destination may be the reason for the
+     * rollback.
      */
     public StepDraft measureBefore(String phase) {
         return StepDraft.of(

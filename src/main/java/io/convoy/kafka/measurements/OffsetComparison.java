@@ -30,8 +30,8 @@ record OffsetComparison(String cluster, Optional<OffsetSnapshot> before, OffsetS
     static final String ABSENT = "–";
 
     /**
-     * Builds a report table from the offsets before the migration alone. It remains in the run's report if the run ends
-     * before the offsets are measured again.
+     * Builds a report table that shows only the offsets measured before the migration. This table remains in the run's
+     * report if the run ends before the offsets are measured again.
      */
     static Measurement describeBaseline(String cluster, OffsetSnapshot snapshot) {
         return new Measurement(

@@ -26,8 +26,8 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Reads an {@link OffsetSnapshot} in batches. A partition or a group that cannot be read is recorded as such, so that one dead broker
- * does not hide the rest.
+ * Reads an {@link OffsetSnapshot} in batches. A partition or group that cannot be read is recorded as unreadable, so
+ * that one dead broker does not fail the whole snapshot.
  */
 final class OffsetReader {
 

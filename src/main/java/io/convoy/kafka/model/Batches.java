@@ -3,7 +3,7 @@ package io.convoy.kafka.model;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Splits large requests, so that each one is answered within its timeout. */
+/** Splits a large request into batches, so that each batch is answered within the request timeout. */
 public final class Batches {
 
     private Batches() {}

@@ -81,14 +81,17 @@ public record BrokerConfiguration(
         differingSettings = List.copyOf(differingSettings);
     }
 
-    /** Creates the configuration of a broker for which only these keys are known. */
+    /**
+     * Creates a broker's configuration from the given settings and secret keys alone, without any further information
+     * from a running cluster.
+     */
     public BrokerConfiguration(Map<String, String> settings, Set<String> secrets) {
         this(settings, secrets, List.of(), new RuntimeSettings(settings, Map.of(), Optional.empty()));
     }
 
     /**
-     * Returns the configuration of the broker with the lowest id, as the representative of all. Its {@code
-     * differingSettings} lists the keys that could be the same on every broker but are not.
+     * Returns the configuration of the broker with the lowest id, as the representative of all brokers. Its {@code
+     * differingSettings} lists the settings that differ between the brokers, except node-specific keys and secrets.
      */
     public static BrokerConfiguration ofFirstBroker(Map<BrokerId, BrokerConfiguration> configurations) {
         Map<String, Map<String, String>> values = new TreeMap<>();
@@ -141,8 +144,8 @@ public record BrokerConfiguration(
     }
 
     /**
-     * Returns the sorted keys that a new broker needs just as this one does, but whose values Kafka does not reveal,
-     * such as passwords.
+     * Returns the sorted keys of the secret settings, such as passwords, that a new broker needs too. Kafka does not
+     * reveal their values.
      */
     public List<String> commonSecrets() {
         return secrets.stream().filter(BrokerConfiguration::isCommon).sorted().toList();

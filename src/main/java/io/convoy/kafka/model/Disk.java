@@ -22,8 +22,9 @@ public record Disk(
     private static final double RESERVED_FRACTION = 0.15;
 
     /**
-     * The free space below which a disk counts as full, because replica copying at full speed could fill it before
-     * Convoy's next poll. On a small disk the lower {@code MIN_FREE_FRACTION} of its size applies instead.
+     * The free space in bytes below which a disk counts as full, because replica copying at full speed could fill it
+     * before Convoy's next poll. On a small disk, the threshold is {@code MIN_FREE_FRACTION} of the disk's size if that
+     * is less.
      */
     private static final long MIN_FREE_BYTES = 2L << 30;
 

@@ -33,7 +33,10 @@ public record Traffic(Map<PartitionId, Long> writeRates, Map<PartitionId, Intege
         return bytesIn(partition) * (replicationFactor - 1 + groupCounts.getOrDefault(partition, 0));
     }
 
-    /** Returns the partitions whose write rate is at least the given copy rate, so that a copy would never catch up. */
+    /**
+     * Returns the partitions whose write rate is at least the given copy rate. A copy of such a partition would never
+     * catch up.
+     */
     public List<PartitionId> findPartitionsFasterThan(long bytesPerSecond) {
         return writeRates.entrySet().stream()
                 .filter(entry -> entry.getValue() >= bytesPerSecond)

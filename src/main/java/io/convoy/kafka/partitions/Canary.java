@@ -96,9 +96,9 @@ final class Canary implements AutoCloseable {
     }
 
     /**
-     * Returns the longest time that a probe record has waited for its acknowledgement since the previous call. Until a
-     * first record has been acknowledged the result is a failed reading, because a topic that cannot be written at all
-     * says nothing about the load caused by the partition reassignment.
+     * Returns the longest time that a probe record has waited for its acknowledgement since the previous call. The
+     * reading is marked as failed until the first record has been acknowledged: a topic that cannot be written at all
+     * says nothing about the load that the reassignment causes.
      */
     ProducerLatency.LatencyReading readLatency() {
         long now = System.nanoTime();
@@ -150,9 +150,9 @@ final class Canary implements AutoCloseable {
     }
 
     /**
-     * Records a failed probe write. After a retriable failure the partition is still measured, and the time until the
-     * failure counts as latency. After any other failure it is no longer measured, so that an immediate rejection is
-     * not mistaken for low latency.
+     * Records a failed test write. After a retriable failure, the partition's latency is still measured and includes
+     * the time until the failure. After any other failure, the partition is left out of the measurement, so that an
+     * immediate rejection is not mistaken for low latency.
      */
     private void recordFailure(int partition, Exception exception) {
         recordFailure(exception);

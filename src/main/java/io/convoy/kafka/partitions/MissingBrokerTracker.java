@@ -79,8 +79,8 @@ record MissingBrokerTracker(Duration gracePeriod, Map<RunId, Map<BrokerId, Insta
         }
 
         /**
-         * Returns a status in which the migration continues at once without these brokers, instead of waiting for them
-         * to return, because they were stopped on purpose.
+         * Returns a status in which these deliberately stopped brokers count as lost. The migration then continues
+         * without them at once, instead of waiting for them to return.
          */
         MissingBrokerStatus markAsLost(Collection<Integer> stoppedBrokers) {
             Map<BrokerId, Instant> backdated = new HashMap<>(missingSince);
@@ -89,8 +89,8 @@ record MissingBrokerTracker(Duration gracePeriod, Map<RunId, Map<BrokerId, Insta
         }
 
         /**
-         * Returns the brokers that the reassignment leaves out: those that have been down for longer than the grace
-         * period, and those that are down but neither hold nor are to receive a replica.
+         * Returns the down brokers that the reassignment leaves out. A broker is left out once it has been down for
+         * longer than the grace period, or at once if it has no current or planned replica.
          */
         Set<BrokerId> excludedBrokers() {
             return Stream.concat(lostBrokers().stream(), idleBrokers.stream()).collect(Collectors.toSet());

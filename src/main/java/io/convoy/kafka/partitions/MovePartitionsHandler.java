@@ -63,8 +63,9 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
     private final Map<RunId, TrackedReassignment> trackedReassignments = new ConcurrentHashMap<>();
 
     /**
-     * The state that {@link #moveLatePartitions} keeps between polls, by run; it is not persisted. It is needed because
-     * the replication throttle is adapted from the replica lag that the previous poll measured.
+     * The state that {@link #moveLatePartitions} keeps between polls, by run. Late partitions are those that were
+     * placed on the source brokers after these had been emptied. The state is not persisted. It holds the replica lag
+     * that the previous poll measured, from which the replication throttle is adapted.
      */
     private final Map<RunId, ReassignmentMemory> latePartitionMemories = new ConcurrentHashMap<>();
 
@@ -152,9 +153,9 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
     }
 
     /**
-     * Runs one poll that moves late partitions: those that were placed on the step's source brokers after these had
-     * been emptied. The source brokers are uncordoned too ({@code cordoned.log.dirs}), because Kafka after 4.3.1
-     * refuses to add a replica to a partition that has a replica on a cordoned broker.
+     * Runs one poll that moves late partitions, which were placed on the step's source brokers after those brokers had
+     * been emptied. It also uncordons the source brokers ({@code cordoned.log.dirs}), because Kafka after 4.3.1 refuses
+     * to add a replica to a partition that has one on a cordoned broker.
      */
     public Outcome moveLatePartitions(MovePartitions step, StepContext context) {
         StepMemory<ReassignmentMemory> memory = new StepMemory<>(
@@ -204,8 +205,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
         }
         List<MigrationBlocker> fullDiskBlockers =
                 new FullDiskCheck(poll.step(), poll.view()).cancelCopiesToFullDisks(poll.liveCluster());
-        // In a rollback the disks may have been this full before the migration, so operations that copy nothing to them
-        // continue.
+        // A full disk blocks a forward run, but not a rollback, because the disk may have been just as full before the
+        // migration. A rollback continues with the operations that copy nothing to that disk.
         if (!fullDiskBlockers.isEmpty() && context.direction() != RunState.Direction.BACK) {
             return poll.toBlockedOutcome(fullDiskBlockers);
         }
@@ -292,7 +293,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
 
     /**
      * Returns the step's source and destination brokers without the lost ones, which are down and no longer waited for.
-     * If every destination broker is lost, none is left out.
+     * If every destination broker is lost, both lists are returned in full.
      */
     private static SourceAndDestination buildSides(
             MovePartitions step, StepContext context, KafkaView view, Set<BrokerId> lostBrokers) {

@@ -29,7 +29,7 @@ public interface ProducerLatency {
      */
     record LatencyReading(Optional<Duration> maxWait, Optional<String> failure) {
 
-        /** The reading for a cluster in which no test producer is configured to measure the latency. */
+        /** The empty reading, for a cluster that has no test producer configured to measure its latency. */
         static final LatencyReading NONE = new LatencyReading(Optional.empty(), Optional.empty());
 
         public static LatencyReading failed(String reason) {

@@ -71,8 +71,8 @@ public record ReassignmentConcurrency(
     }
 
     /**
-     * Returns how many copies and leader elections each broker may run at a time. The election limit is the current
-     * number of copies divided by the planned number, rounded down, and at least one.
+     * Returns how many copies and leader elections each broker may run at a time. The election limit grows with the
+     * adaptive copy limit: it is {@code copies / plannedCopies}, rounded down, but at least one.
      */
     Limits toLimits(int plannedCopies) {
         return new Limits(copies, Math.max(1, copies / plannedCopies));

@@ -50,7 +50,10 @@ record ReassignmentPoll(
     /** The interval is short because copying a few partitions often takes less than a second. */
     private static final Duration COPY_POLL_INTERVAL = Duration.ofMillis(400);
 
-    /** Producers get one second between elections to find their new leaders. */
+    /**
+     * The delay after a poll that elected leaders. It gives producers time to find their new leaders before the next
+     * election.
+     */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
@@ -59,7 +62,10 @@ record ReassignmentPoll(
         return new ReassignmentPoll(step, context, liveCluster, newView, throttleManager, memory);
     }
 
-    /** Starts no operation while these partitions are below {@code min.insync.replicas}. Running copies continue. */
+    /**
+     * Returns a waiting outcome, so that no new operation starts while these partitions are below {@code
+     * min.insync.replicas}. Running copies continue.
+     */
     Outcome waitForMinInSync(List<PartitionId> underMinInSync) {
         return adjustThrottleAndWait(
                 Progress.unmeasured("waits to move further partitions until those below min.insync.replicas have"
@@ -67,7 +73,10 @@ record ReassignmentPoll(
                 POLL_INTERVAL);
     }
 
-    /** Starts no operation while a missing broker may still return with its replicas. */
+    /**
+     * Waits for brokers that are down but may still return with their replicas. No reassignment is started in the
+     * meantime.
+     */
     Outcome waitForBrokers(MissingBrokerStatus missingBrokers) {
         return adjustThrottleAndWait(
                 Progress.unmeasured("waits to move further partitions for brokers that are down: "
@@ -87,8 +96,9 @@ record ReassignmentPoll(
     }
 
     /**
-     * Ends a reassignment in which no partition is left to move. It removes the throttle, and reports the step as done
-     * only when all replicas are in sync and the source brokers hold no topic that ACLs hide.
+     * Ends a reassignment in which no partition is left to move, and removes its throttle. The step is done only when
+     * all replicas are in sync. The source brokers' log directories must also be free of topics that ACLs hide from
+     * Convoy.
      */
     Outcome complete() {
         ThrottleRemoval throttleRemoval = throttleManager.removeThrottle(throttleContext());
@@ -135,7 +145,10 @@ record ReassignmentPoll(
         return toWaitingOutcome(reportedProgress, throttleStatus, hasElection ? POLL_INTERVAL : COPY_POLL_INTERVAL);
     }
 
-    /** Runs an operation that is never postponed, and returns an empty reason for a delay. */
+    /**
+     * Runs an operation that is never postponed. The result stands for the reason for a postponement, so it is always
+     * empty.
+     */
     private static Optional<String> runWithoutDelay(Runnable action) {
         action.run();
         return Optional.empty();

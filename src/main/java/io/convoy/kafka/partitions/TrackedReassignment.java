@@ -40,8 +40,9 @@ final class TrackedReassignment {
     private final Map<String, List<PartitionState>> partitionsByTopic = new HashMap<>();
 
     /**
-     * The topics that stay in the snapshot even when they do not move, because the concurrency limit depends on them:
-     * the topic to which Convoy writes test records to measure latency, and one topic that had a lagging replica.
+     * The topics that stay in the cluster snapshot even when they do not move, because the limit on concurrent moves
+     * depends on their state. They are the topic to which Convoy writes test records to measure latency, and one topic
+     * that had a lagging replica when tracking started.
      */
     private final Set<String> alwaysIncludedTopics = new HashSet<>();
 
@@ -110,8 +111,9 @@ final class TrackedReassignment {
     }
 
     /**
-     * Reads the moving topics again. Returns false if a full scan is needed: one is due, the plan is complete, or the
-     * step, the brokers or the partitions' health have changed.
+     * Rereads only the topics that are being moved. Returns false if the whole cluster must be scanned instead. That is
+     * the case when a full scan is due, when the planned moves are complete, or when the step, the brokers or the
+     * partitions' health have changed.
      */
     boolean tryRefresh(MovePartitions currentStep, LiveCluster liveCluster) {
         return currentStep.equals(step)
@@ -127,8 +129,8 @@ final class TrackedReassignment {
             KafkaView refreshed = liveCluster.refreshState(movingTopicsView(), topics);
             return refreshed.brokers().equals(view.brokers()) && applyIfHealthy(refreshed, topics);
         } catch (UnreachableKafkaException e) {
-            // The read fails if, for example, a topic was deleted. Returning false makes the caller read the whole
-            // cluster, which reveals the cause.
+            // Reading the moving topics fails if, for example, one was deleted. Returning false makes the caller read
+            // the whole cluster, which reveals the cause.
             return false;
         }
     }

@@ -18,8 +18,8 @@ final class UncordonTracker {
     private final Map<RunId, Set<BrokerId>> uncordonedByRun = new ConcurrentHashMap<>();
 
     /**
-     * Uncordons the live brokers that were not live at the previous call. They are recorded only if the action
-     * succeeds.
+     * Runs the {@code uncordon} action on the brokers that are live now but were not at the previous call. If the
+     * action throws, these brokers are not recorded as uncordoned, so the next call tries again.
      */
     void uncordonNewBrokers(RunId run, List<BrokerId> liveBrokerIds, Consumer<List<BrokerId>> uncordon) {
         Set<BrokerId> uncordoned = uncordonedByRun.getOrDefault(run, Set.of());

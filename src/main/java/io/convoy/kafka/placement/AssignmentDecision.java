@@ -23,8 +23,9 @@ public record AssignmentDecision(Assignment from, Assignment to) {
     }
 
     /**
-     * Returns a copy in which these lost brokers are removed from all replica lists. A reassignment that was started
-     * without the lost brokers is then still recognised as following this decision.
+     * Returns a copy in which the given lost brokers are removed from the original and the target replica lists. A
+     * reassignment that was started without those brokers matches the copy, so it is still recognised as following this
+     * decision.
      */
     public AssignmentDecision withoutBrokers(Set<BrokerId> lostBrokers) {
         return lostBrokers.isEmpty()
@@ -32,7 +33,7 @@ public record AssignmentDecision(Assignment from, Assignment to) {
                 : new AssignmentDecision(from.withoutBrokers(lostBrokers), to.withoutBrokers(lostBrokers));
     }
 
-    /** Returns whether the partition's running reassignment follows from this decision, in either direction. */
+    /** Returns whether the partition's running reassignment carries out this decision or rolls it back. */
     public boolean explainsReassignment(PartitionState partition) {
         Set<BrokerId> before = new HashSet<>(from.findReplicas(partition.id()).orElse(List.of()));
         Set<BrokerId> after = new HashSet<>(to.findReplicas(partition.id()).orElse(List.of()));

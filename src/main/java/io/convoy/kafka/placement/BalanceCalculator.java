@@ -56,8 +56,8 @@ final class BalanceCalculator {
     }
 
     /**
-     * Describes the broker that must hold the most extra data because its rack has fewer brokers than other racks;
-     * empty if it holds less than 1.2 times what it would with racks of equal size.
+     * Describes the broker that is most overloaded because its rack has fewer brokers than other racks. The result is
+     * empty if that broker holds less than 1.2 times the data that it would hold with racks of equal size.
      */
     private Optional<String> describeRackImbalance() {
         int broker = findWorstBroker(this::rackLoadFactor);
@@ -78,8 +78,8 @@ final class BalanceCalculator {
     }
 
     /**
-     * Returns the broker's share of bytes divided by the share that it would have if racks did not constrain the
-     * placement.
+     * Returns the factor by which rack constraints change the broker's even share of bytes: its share with the
+     * constraints, divided by its share without them.
      */
     private double rackLoadFactor(int broker) {
         return shares.byteShare(broker) / Math.max(1, shares.byteShareIgnoringRacks(broker));
@@ -105,7 +105,8 @@ final class BalanceCalculator {
         return countDeviation(leaderCounts[broker], shares.leaderShare(broker));
     }
 
-    // A count within 1 of the share is no deviation: a share of 3.33 is best met by 3 or 4.
+    // A count that differs from the broker's even share by less than 1 is no deviation: a share of 3.33 is best met by
+    // 3 or 4.
     private static double countDeviation(int count, double share) {
         double deviation = Math.abs(count - share);
         return deviation < 1 ? 0 : deviation / Math.max(1, share);

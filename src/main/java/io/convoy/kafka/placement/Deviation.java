@@ -5,7 +5,8 @@ import java.util.Optional;
 /**
  * The largest deviation of any broker from its share, the amount that it would hold in a perfectly even placement.
  *
- * @param percent the deviation as a percentage of the share; rounding to whole replicas does not count
+ * @param percent the deviation as a percentage of the share, excluding the part that arises because a replica cannot be
+ *     divided
  * @param explanation the cause of the deviation; present only above {@link #TARGET_PERCENT}
  */
 public record Deviation(double percent, Optional<String> explanation) {

@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
  * index.
  *
  * <p>Each amount is spread as evenly as its bounds allow. A broker gets at least what it already holds, and no more
- * bytes than its capacity. A rack gets between the fewest and the most replicas that spreading each partition over the
- * racks permits. A {@code PartitionDemand} lists the brokers that a partition keeps and the number of replicas that
- * still need a broker.
+ * bytes than its capacity. A rack's number of replicas also has a minimum and a maximum, because each partition must be
+ * spread over the racks. A {@code PartitionDemand} lists the brokers that a partition keeps and the number of replicas
+ * that still need a broker.
  */
 final class EvenShares {
 

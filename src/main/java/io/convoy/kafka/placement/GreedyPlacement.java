@@ -20,12 +20,12 @@ import java.util.Optional;
  */
 final class GreedyPlacement {
 
-    // A replica prefers the destination rack that corresponds to its source rack, even if the broker there is fuller
-    // than the best broker by this fraction of an even share. More would create imbalance that {@code
-    // ReplicaLoadBalancer} must repair.
+    // A replica prefers the destination rack that corresponds to its source rack. That rack's broker is chosen even if
+    // it is fuller than the best broker by up to this fraction of an even share. A larger tolerance would create
+    // imbalance that {@code ReplicaLoadBalancer} must repair.
     private static final double PAIRED_RACK_TOLERANCE = 0.01;
-    // To spread each topic, a broker counts as fuller by this fraction of its even share for each replica of that topic
-    // that it already holds.
+    // This penalty spreads each topic over the brokers. For each replica of the topic that a broker already holds, this
+    // fraction of its even share is added to its load.
     private static final double SAME_TOPIC_PENALTY = 0.005;
 
     private final WorkingPlacement placement;
@@ -139,8 +139,8 @@ final class GreedyPlacement {
             return broker >= 0 && cost <= best.cost + PAIRED_RACK_TOLERANCE * score.marginalCost(best.broker, size, 1);
         }
 
-        // Breaks ties pseudo-randomly. Otherwise equally loaded brokers would always share the same partitions, and one
-        // would inherit all leaders of another that fails.
+        // Breaks ties between equally loaded brokers pseudo-randomly. With a fixed order, the same brokers would always
+        // share partitions, so a single broker would take over all leaders of a failed one.
         private int tieBreakHash(int brokerIndex) {
             int mixed = (partition * 31 + brokerIndex) * 0x9E3779B9;
             return (mixed ^ (mixed >>> 15)) & Integer.MAX_VALUE;

@@ -24,8 +24,8 @@ record ImbalanceScore(WorkingPlacement placement, EvenShares shares) {
     }
 
     /**
-     * Returns the larger of the broker's absolute byte and replica deviations. A replica count within 1 of the share
-     * counts as no deviation.
+     * Returns how far the broker is from its even share of bytes or of replicas, whichever is further, as a
+     * non-negative fraction of that share. A difference of less than one replica is ignored.
      */
     double maxDeviation(int broker) {
         boolean isWithinRounding = Math.abs(placement.replicaCountOn(broker) - shares.replicaShare(broker)) < 1;
@@ -48,7 +48,10 @@ record ImbalanceScore(WorkingPlacement placement, EvenShares shares) {
                 * (bytes / Math.max(1, shares.byteShare(broker)) + replicas / Math.max(1, shares.replicaShare(broker)));
     }
 
-    /** Returns the number of bytes that must move between the two brokers to give both the same relative deviation. */
+    /**
+     * Returns the number of bytes that must move between the two brokers so that both deviate from their even share of
+     * the data by the same percentage.
+     */
     double bytesToEqualize(int overloadedBroker, int underloadedBroker) {
         return (relativeBytesExcess(overloadedBroker) - relativeBytesExcess(underloadedBroker))
                 / (1 / Math.max(1, shares.byteShare(overloadedBroker))

@@ -34,7 +34,10 @@ final class LeaderSelector {
     private final int[] leaders;
     private final List<NavigableSet<Integer>> partitionsByLeader;
     private final TopicSpread topicSpread;
-    /** The brokers from which no chain of transfers exists at present. They are skipped until the next transfer. */
+    /**
+     * The brokers that cannot currently pass a leadership, directly or through other brokers, to a broker with at least
+     * two fewer leaders. They are skipped until any leadership is transferred.
+     */
     private final BitSet exhaustedBrokers = new BitSet();
 
     private LeaderSelector(WorkingPlacement placement) {
@@ -66,9 +69,14 @@ final class LeaderSelector {
     }
 
     /**
-     * Returns the brokers that may lead a partition. If its target replicas are all fixed already, that is only the
-     * first of them. Otherwise, in-sync replicas that it keeps are required if there are any, unless its current leader
-     * stays, in which case new replicas qualify too.
+     * Returns the brokers that may lead a partition. The first case that applies decides:
+     *
+     * <ol>
+     * <li>If all its target replicas are already fixed, only the first of them may lead.
+     * <li>If it keeps no in-sync replica, any target replica may lead.
+     * <li>If it keeps its current leader, the kept in-sync replicas and the new replicas may lead.
+     * <li>Otherwise, only the kept in-sync replicas may lead.
+     * </ol>
      */
     private static int[] findCandidates(WorkingPlacement placement, int partition) {
         PartitionDemand demand = placement.partitions().get(partition);
@@ -83,9 +91,10 @@ final class LeaderSelector {
     }
 
     /**
-     * Returns the brokers chosen for the partition's replicas, except those with an existing replica that is out of
-     * sync. New replicas may lead too: the current leader is already a destination broker, so they copy from it and
-     * cause no extra traffic between source and destination.
+     * Returns the brokers chosen for the partition's replicas, except those whose existing replica is out of sync.
+     *
+     * <p>This method is only for a partition whose current leader stays, and so is a destination broker. New replicas
+     * copy from that leader, so they may lead too without extra traffic between source and destination.
      */
     private static int[] findNonLaggingHolders(WorkingPlacement placement, int partition) {
         Set<Integer> lagging = Arrays.stream(placement
@@ -161,8 +170,9 @@ final class LeaderSelector {
                 }
             }
         }
-        // The search reached no broker with at least two fewer leaders. It would also fail from any visited broker that
-        // leads no more partitions than the start broker, so those are skipped until a leadership is transferred.
+        // The search found no broker that leads at least two partitions fewer than the start broker. It would also fail
+        // from any visited broker that leads at most as many as the start broker. Skip those brokers until a leadership
+        // is transferred.
         visited.stream()
                 .filter(broker -> partitionsByLeader.get(broker).size()
                         <= partitionsByLeader.get(startBroker).size())

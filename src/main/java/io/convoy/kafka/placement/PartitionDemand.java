@@ -90,14 +90,17 @@ public record PartitionDemand(
         return replicationFactor - keptBrokers.size();
     }
 
-    /** Returns whether the partition had replicas in the destination before anything was planned. */
+    /**
+     * Returns whether the partition has replicas on destination brokers that it keeps, and no earlier planning pass has
+     * decided its target replicas.
+     */
     boolean wasAlreadyInDestination() {
         return !isDecided && !keptBrokers.isEmpty();
     }
 
     /**
-     * Returns the brokers that are certain to be in the target replica list and are in sync, so that they can lead
-     * without first copying from a source broker. If there are none, any broker of the target list may be the first
+     * Returns the brokers that have an in-sync replica and are certain to keep it after the move. They can lead without
+     * first copying from a source broker. If there are none, any broker of the final replica list may be the preferred
      * leader.
      */
     List<BrokerId> eligibleLeaders() {

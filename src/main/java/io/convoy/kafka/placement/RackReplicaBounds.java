@@ -19,8 +19,8 @@ record RackReplicaBounds(BrokerIndex brokerIndex, int replicationFactor) {
     }
 
     /**
-     * Returns the highest number of replicas that every rack can be given, as far as it has brokers, without exceeding
-     * the replication factor in total.
+     * Returns the largest number of a partition's replicas that can be put in each rack without exceeding the
+     * replication factor in total. A rack with fewer brokers than that number counts with one replica per broker.
      */
     private int replicasPerRack() {
         int level = 0;
@@ -31,8 +31,8 @@ record RackReplicaBounds(BrokerIndex brokerIndex, int replicationFactor) {
     }
 
     /**
-     * Returns the total number of replicas if every rack holds {@code level} of them, or one per broker if it has fewer
-     * brokers.
+     * Returns the total number of replicas if every rack holds {@code level} of them. A rack with fewer than {@code
+     * level} brokers holds one replica per broker.
      */
     private int countSlots(int level) {
         int slots = 0;

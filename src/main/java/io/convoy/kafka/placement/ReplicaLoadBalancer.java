@@ -29,7 +29,7 @@ final class ReplicaLoadBalancer {
     private static final double TOLERANCE = 0.005;
     /** The maximum number of other brokers that are tried in one search for a swap. */
     private static final int MAX_PARTNERS = 16;
-    /** Limits the total number of swap searches to this number times the number of brokers. */
+    /** The budget of swap searches per broker. All brokers share the total budget. */
     private static final int STEPS_PER_BROKER = 60;
 
     private final WorkingPlacement placement;

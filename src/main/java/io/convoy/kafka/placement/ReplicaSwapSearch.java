@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaSwapSearch {
 
     private static final double MIN_GAIN = 1e-12;
-    // On a broker with thousands of replicas, an evenly spaced sample of this size covers nearly every partition size.
+    // The maximum number of the overloaded broker's partitions that are tried. Even among thousands of replicas, an
+    // evenly spaced sample of this size covers nearly every partition size.
     private static final int MAX_CANDIDATES = 150;
-    /** The number of partitions on each side of the ideal size that are tried as the returned partition. */
+    /**
+     * The number of next smaller, and of next larger, partitions that are tried in exchange for one partition. They are
+     * counted from the size that would even out the two brokers.
+     */
     private static final int NEIGHBOURS = 3;
 
     private final WorkingPlacement placement;
@@ -56,8 +60,8 @@ final class ReplicaSwapSearch {
     }
 
     /**
-     * Tries to exchange the partition for those on the underloaded broker whose sizes are closest to that of {@code
-     * idealPartition}, the size that would even out both brokers.
+     * Tries to swap {@code partition} with partitions on the underloaded broker whose size is close to that of {@code
+     * idealPartition}. A swap with a partition of the ideal size would even out both brokers.
      */
     private void considerPartners(int partition, int idealPartition) {
         NavigableSet<Integer> candidates = placement.movablePartitionsOn(underloadedBroker);

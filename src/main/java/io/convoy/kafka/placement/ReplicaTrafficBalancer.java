@@ -22,10 +22,14 @@ final class ReplicaTrafficBalancer {
 
     private static final int STEPS_PER_BROKER = 40;
     /**
-     * The approximate size of the evenly spaced sample of the busiest broker's partitions that is tried in one search.
+     * The approximate maximum number of the busiest broker's partitions that one search tries. They are sampled at even
+     * intervals.
      */
     private static final int MAX_CANDIDATES = 200;
-    /** The number of next smaller, and of next larger, partitions that are tried in exchange for one partition. */
+    /**
+     * The number of swap partners that are tried for a partition on each side of its size. The partners are the other
+     * broker's next smaller and next larger partitions.
+     */
     private static final int NEIGHBOURS = 4;
     /** The largest size difference between two swapped replicas, as a fraction of the broker's even share of bytes. */
     private static final double MAX_SIZE_DIFFERENCE = 0.001;
@@ -67,8 +71,10 @@ final class ReplicaTrafficBalancer {
 
     /**
      * Makes the best swap between the rack's busiest and quietest broker, and returns whether there was one. Nothing is
-     * swapped if their loads differ by at most twice the tolerance. A partition that carries more than a quarter of
-     * that difference counts as hot and is tried even if it is not in the sample.
+     * swapped if their loads differ by at most twice {@code TrafficLoad.TOLERANCE}, relative to the higher load.
+     *
+     * <p>The search tries a sample of the busiest broker's partitions. It also tries every hot partition, which is one
+     * that carries more than a quarter of the difference in load.
      */
     private boolean swapBetweenExtremes(List<Integer> rackBrokers, TrafficLoad load) {
         Comparator<Integer> byTraffic = Comparator.comparingDouble(load::relativeBrokerLoad);
@@ -111,7 +117,8 @@ final class ReplicaTrafficBalancer {
 
     /**
      * Finds the best replica on the quietest broker to exchange for this partition's replica on the busiest broker.
-     * Only partitions with a nearby index are tried: indexes are ordered by size, so these have nearly the same size.
+     * Partitions are indexed in order of size, and only those with a nearby index are tried, so the two replicas have
+     * nearly the same size.
      */
     private Optional<ReplicaSwap> findBestSwapFor(int partition, int busiestBroker, int quietestBroker) {
         Optional<ReplicaSwap> best = Optional.empty();

@@ -22,10 +22,7 @@ import java.util.stream.Stream;
 public record SourceAndDestination(
         List<Broker> sources, List<Broker> destinations, Set<BrokerId> lostBrokers, boolean isRelaxed) {
 
-    /**
-     * Creates an instance in which no broker is lost and the replication factor, rack and disk requirements apply in
-     * full.
-     */
+    /** Creates an instance with no lost brokers and with {@code isRelaxed} set to false. */
     public SourceAndDestination(List<Broker> sources, List<Broker> destinations) {
         this(sources, destinations, Set.of(), false);
     }
@@ -45,7 +42,7 @@ public record SourceAndDestination(
         });
     }
 
-    /** Returns the sides for a rollback, with sources and destinations swapped. */
+    /** Returns a copy for a rollback, with the source and destination brokers swapped. */
     public SourceAndDestination swapped() {
         return new SourceAndDestination(destinations, sources, lostBrokers, isRelaxed);
     }

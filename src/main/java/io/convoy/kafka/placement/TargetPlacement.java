@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The replicas that each partition will have after a reassignment, and how evenly they load the brokers. Replicas that
- * are already on a destination broker, or whose broker an earlier planning pass chose, stay in place, so every moved
- * replica is copied exactly once.
+ * The replicas that each partition will have after a reassignment, and how evenly they load the brokers. A replica that
+ * is already on a destination broker stays there, and a broker chosen by an earlier planning pass is kept. Every moved
+ * replica is therefore copied exactly once.
  *
  * @see GreedyPlacement
  * @see ReplicaLoadBalancer

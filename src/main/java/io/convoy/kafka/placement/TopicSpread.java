@@ -9,7 +9,10 @@ import java.util.Map;
  */
 final class TopicSpread {
 
-    /** The counters by partition index and broker index. All partitions of one topic share the same inner array. */
+    /**
+     * The number of a topic's replicas or leaders on each broker, indexed by partition and then by broker. All
+     * partitions of one topic share the same inner array.
+     */
     private final int[][] countsByPartition;
 
     /** Creates the counters, all at zero. */
@@ -21,7 +24,7 @@ final class TopicSpread {
                 .toArray(int[][]::new);
     }
 
-    /** Returns the broker's count for the topic to which this partition belongs. */
+    /** Returns how many replicas or leaders of this partition's topic have been counted on the broker. */
     int countFor(int partition, int broker) {
         return countsByPartition[partition][broker];
     }

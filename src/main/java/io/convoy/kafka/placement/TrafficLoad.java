@@ -9,10 +9,13 @@ import java.util.function.IntFunction;
  */
 final class TrafficLoad {
 
-    /** A broker whose load is within this fraction of the average counts as even. */
+    /** A broker counts as evenly loaded if its load differs from the average by at most this fraction. */
     static final double TOLERANCE = 0.01;
 
-    /** The smallest {@link #computeGain gain} that justifies a swap. */
+    /**
+     * The smallest improvement in traffic balance, as {@link #computeGain} measures it, for which two brokers swap
+     * partitions.
+     */
     static final double MIN_GAIN = TOLERANCE * TOLERANCE / 10;
 
     private final double[] rates;

@@ -26,8 +26,8 @@ final class WorkingPlacement {
     private final List<NavigableSet<Integer>> movableByBroker;
 
     /**
-     * Creates a placement that contains only the replicas whose broker is already fixed, because they are on a
-     * destination broker or an earlier planning pass chose one.
+     * Creates a placement that contains only the replicas whose broker is already fixed. A broker is fixed if the
+     * replica is already on a destination broker, or if an earlier planning pass chose one for it.
      */
     WorkingPlacement(BrokerIndex brokerIndex, List<PartitionDemand> largestFirst) {
         this.brokerIndex = brokerIndex;

@@ -132,8 +132,8 @@ public final class MirrorMakerPlanBuilder {
 
     /**
      * Builds the step that creates the topics in the new cluster or updates their settings. If MirrorMaker prefixes
-     * topic names, the prefixed topics receive only mirrored records; they then ignore {@code settingOverrides} and
-     * always get the settings that preserve the original timestamps.
+     * topic names, {@code settingOverrides} is ignored. Prefixed topics receive only mirrored records, so they always
+     * get the settings that preserve the original timestamps.
      */
     private MakeTopics makeTopicsStep(Map<String, String> settingOverrides) {
         return mirror.prefix().isEmpty()

@@ -188,7 +188,8 @@ final class NewClusterConfiguration {
     }
 
     /**
-     * Selects three voters, or one if there are fewer than three nodes. Two voters would tolerate no failure either.
+     * Selects three voters, or one if there are fewer than three nodes. A quorum of two is no better than one, because
+     * it cannot survive the loss of a voter.
      */
     private static List<PlannedNode> selectVoters(TwoClusterMigration migration) {
         return VoterSelector.selectVoters(

@@ -14,8 +14,9 @@ import java.util.List;
  * Produces the notes and warnings in a migration plan that explain how its strategy affects Kafka's share groups and
  * streams groups.
  *
- * <p>In a shared cluster, new brokers join the existing cluster and the groups keep their state. With MirrorMaker, and
- * with drain-out, which copies no records, clients move to a separate cluster and the state stays behind.
+ * <p>With the shared-cluster strategy, new brokers join the existing cluster and the groups keep their state. With the
+ * MirrorMaker and drain-out strategies, clients move to a separate cluster and the groups' state stays behind.
+ * Drain-out copies no records.
  */
 final class NonConsumerGroupFindings {
 

@@ -66,9 +66,9 @@ final class ProposingPlanner implements Planner {
     }
 
     /**
-     * Returns the snapshot or, if the old brokers were unreachable, reads it again with the chosen planner's reader.
-     * When new brokers join the existing cluster, that reader also tries their addresses, so it succeeds even if the
-     * old brokers are gone.
+     * Returns the snapshot, or reads a new one with the chosen strategy's planner if the old brokers were unreachable.
+     * The planner that adds new brokers to the existing cluster also tries the new brokers' addresses, so it can read
+     * the cluster even if the old brokers are gone.
      */
     private static KafkaPlanningSnapshot readAgainIfUnobserved(
             KafkaPlanningSnapshot snapshot, SnapshotPlanner planner) {

@@ -58,8 +58,8 @@ final class StrategyAdvice {
     }
 
     /**
-     * Adds a finding to a plan whose strategy the operator chose in the inventory: what it costs, and which strategy
-     * Convoy would propose.
+     * Adds a finding to a plan whose strategy the operator chose in the inventory. The finding states the cost of that
+     * strategy, and which strategy Convoy would propose.
      */
     ChangePlan explainExplicit(ChangePlan plan) {
         List<String> drawbacks = choice.drawbacksOf(plan.strategy());

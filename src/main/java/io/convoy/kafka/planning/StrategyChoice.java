@@ -65,8 +65,9 @@ record StrategyChoice(
     }
 
     /**
-     * Returns the choice for the case that no strategy fits, with a blocking reason. It proposes that new brokers join
-     * the existing cluster, because that preserves record order and its obstacles can usually be removed.
+     * Returns the result for a cluster that no strategy fits, with a reason that blocks the plan. It still proposes the
+     * shared-cluster strategy, in which new brokers join the existing cluster. That strategy preserves record order,
+     * and its obstacles can usually be removed.
      */
     private static StrategyChoice noSuitableStrategy(Map<String, List<String>> drawbacks) {
         return new StrategyChoice(

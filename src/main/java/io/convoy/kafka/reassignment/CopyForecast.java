@@ -5,13 +5,14 @@ import io.convoy.kafka.placement.PartitionDemand;
 import java.util.List;
 
 /**
- * The amount of data that the rest of a reassignment copies. It excludes what clients write in the meantime: while a
- * destination broker leads and source replicas still follow, those writes are sent back to the source once per source
- * replica.
+ * The amount of data that the rest of a reassignment copies.
  *
- * @param data the size of one replica of every partition that needs a copy
+ * <p>It excludes what clients write in the meantime. While a destination broker leads and source replicas still follow,
+ * those writes are sent back to the source once per source replica.
+ *
+ * @param data the total size of the partitions that need a copy, counting one replica each
  * @param replicas the number of replicas to copy
- * @param minBytes the minimum that any plan must copy: each replica that the destination lacks, once
+ * @param minBytes the minimum that any plan must copy, which is one copy of each replica that the destination lacks
  * @param crossSiteBytes the bytes that this plan copies from the source
  * @param localBytes the bytes that this plan copies between destination brokers
  */
@@ -37,7 +38,10 @@ record CopyForecast(ByteSize data, int replicas, ByteSize minBytes, ByteSize cro
                 new ByteSize(data), replicas, new ByteSize(minimum), new ByteSize(crossSite), new ByteSize(local));
     }
 
-    /** Returns the copied bytes as a multiple of the minimum; 1 is optimal. */
+    /**
+     * Returns the bytes that this plan copies as a multiple of {@code minBytes}, the least that any plan must copy; 1
+     * is optimal.
+     */
     double ratioToMinimum() {
         long copied = crossSiteBytes.bytes() + localBytes.bytes();
         return copied == 0 ? 1 : (double) copied / Math.max(1, minBytes.bytes());

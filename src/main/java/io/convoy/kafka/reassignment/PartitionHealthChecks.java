@@ -13,8 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks the conditions that every partition must meet before any replica is moved. The request's {@code decision}
- * holds the original and the target replicas that Convoy chose earlier, by which it recognises its own reassignments.
+ * Checks the conditions that every partition must meet before any replica is moved.
+ *
+ * <p>The request's {@code decision} holds the original and the target replicas that Convoy chose earlier. Convoy uses
+ * them to recognise its own reassignments.
  *
  * @param knownBrokers the source brokers, the destination brokers, and the lost brokers, which are down and no longer
  *     waited for
@@ -89,9 +91,10 @@ public record PartitionHealthChecks(ReassignmentRequest request, Set<BrokerId> k
     }
 
     /**
-     * Returns whether an online partition has fewer in-sync replicas than {@code min.insync.replicas}, not counting
-     * replicas that are being added. The minimum is capped at the size of the chosen target replica list or, if there
-     * is none or brokers are lost, at the number of existing replicas.
+     * Returns whether an online partition has fewer in-sync replicas than {@code min.insync.replicas}. Replicas that
+     * are being added do not count. The minimum is capped at the replication factor, which is normally the size of the
+     * chosen target replica list. If no target was chosen, or the migration has given up on a broker that is down, the
+     * number of existing replicas is used instead.
      */
     private boolean isUnderMinInSync(PartitionState partition) {
         Replicas replicas = partition.replicas();

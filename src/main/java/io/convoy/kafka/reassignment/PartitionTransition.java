@@ -147,8 +147,8 @@ record PartitionTransition(PartitionState current, List<BrokerId> target, CrossS
     }
 
     /**
-     * Returns the target replicas that the {@code ADD} phase creates: only the future leader if the data is to be
-     * copied from the source once, and otherwise all of them.
+     * Returns the target replicas that are created first and copy from the source brokers. With {@code ONCE}, the data
+     * leaves the source only once, so this is just the future leader. Otherwise it is all target replicas.
      */
     private List<BrokerId> firstReplicas() {
         return switch (copyMode) {

@@ -77,7 +77,7 @@ record RackChecks(SourceAndDestination sides, Map<BrokerId, Broker> brokers) {
 
     /**
      * Lists the topics that need more brokers or racks than are available, each with the number that it needs; empty if
-     * there are none. Partitions whose target replicas an earlier planning pass chose are ignored.
+     * there are none. A partition is ignored if an earlier planning pass has already chosen its target replicas.
      */
     private static Optional<String> describeTopicsAbove(
             List<PartitionDemand> partitions, ToIntFunction<PartitionDemand> requirement, int available) {

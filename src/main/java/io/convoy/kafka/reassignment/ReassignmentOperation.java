@@ -58,7 +58,10 @@ public sealed interface ReassignmentOperation {
         }
     }
 
-    /** Elects the preferred leaders. It is complete when these brokers lead. */
+    /**
+     * Elects the preferred leaders. The operation is complete when each partition is led by its broker in {@code
+     * leaders}.
+     */
     record Elect(Map<PartitionId, BrokerId> leaders) implements ReassignmentOperation {
 
         public Elect {
@@ -82,8 +85,9 @@ public sealed interface ReassignmentOperation {
     }
 
     /**
-     * Reassigns partitions to their target. Missing replicas copy from the leader within the destination, and then the
-     * source's replicas are dropped. It is complete when the reassignment has ended, and is never throttled.
+     * Reassigns partitions to their final replicas. Any replica that is still missing copies from the leader, which is
+     * already a destination broker. Then the replicas on the source brokers are dropped. The operation is complete when
+     * the reassignment has ended, and is never throttled.
      */
     record Finish(Assignment replicas) implements ReassignmentOperation {
 

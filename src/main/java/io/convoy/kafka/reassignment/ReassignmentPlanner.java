@@ -29,9 +29,14 @@ import java.util.TreeMap;
  * <li>It orders the pending partitions for the {@link ReassignmentScheduler}.
  * </ol>
  *
- * <p>Every plan guarantees, in every intermediate state: a partition spans at least as many racks as before or as its
- * target, whichever is fewer; no replica is dropped before {@code min.insync.replicas} remaining replicas are in sync;
- * only an in-sync replica is elected; and every moved replica is copied once.
+ * <p>Every plan gives these guarantees in every intermediate state:
+ *
+ * <ul>
+ * <li>A partition spans at least as many racks as it did before the move or will after it, whichever is fewer.
+ * <li>A replica is dropped only when {@code min.insync.replicas} of the remaining replicas are in sync.
+ * <li>Only an in-sync replica is elected.
+ * <li>Every moved replica is copied once.
+ * </ul>
  */
 public final class ReassignmentPlanner {
 
@@ -62,9 +67,9 @@ public final class ReassignmentPlanner {
     }
 
     /**
-     * Returns the partitions that still have to move: those of the options' priority topic first, and then by
-     * descending size, so that no large partition is left for the end. The scheduler moves internal topics last,
-     * regardless of this order.
+     * Returns the partitions that still have to move, sorted. Partitions of the priority topic named in the options
+     * come first. The order is otherwise by descending size, so that no large partition is left for the end. The
+     * scheduler moves internal topics last, regardless of this order.
      */
     private static List<PartitionTransition> sortPending(
             List<PartitionTransition> transitions, ReassignmentOptions options) {

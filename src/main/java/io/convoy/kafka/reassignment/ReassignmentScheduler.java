@@ -225,8 +225,8 @@ public final class ReassignmentScheduler {
         }
 
         /**
-         * Counts a running replica copy against the concurrency limits of its sending and receiving brokers. A copy
-         * that was submitted but is not visible in the cluster's metadata yet is submitted again.
+         * Counts a running replica copy against the concurrency limits of its sending and receiving brokers. If a copy
+         * was submitted but the cluster's metadata does not show it yet, this method schedules it again.
          */
         void reserveIfRunning(PartitionTransition transition) {
             Phase phase = transition.nextPhase().orElseThrow();

@@ -15,8 +15,8 @@ import java.util.Optional;
  *
  * <p>{@code LeaveClients} waits until no client is known to use the old brokers. If Convoy has JMX access, {@code
  * NameClients(true)} first turns on the brokers' per-client request metrics, and {@code NameClients(false)} later turns
- * them off. A {@code Gate} is a question that an operator must confirm. The arguments of {@code StepDraft.of} are the
- * phase, the step's id, its title, its action and its expected duration.
+ * them off. A {@code Gate} is a step that waits until an operator answers a question with yes. The arguments of {@code
+ * StepDraft.of} are the phase, the step's id, its title, its action and its expected duration.
  */
 final class CutoverSteps {
 
@@ -38,9 +38,9 @@ final class CutoverSteps {
     }
 
     /**
-     * Returns the step that removes the client quota that Convoy set to make brokers count requests per client id. It
-     * runs after the old brokers have stopped, because the last check for clients, just before they stop, reads those
-     * counters. Empty without JMX access.
+     * Returns the step that removes Convoy's client quota, or empty without JMX access. The quota makes brokers count
+     * requests per client id. The last check for clients reads those counters just before the old brokers stop, so this
+     * step runs after they have stopped.
      */
     static Optional<StepDraft> cleanupStep(SharedClusterMigration migration) {
         return hasJmx(migration) ? Optional.of(removeQuotaStep()) : Optional.empty();

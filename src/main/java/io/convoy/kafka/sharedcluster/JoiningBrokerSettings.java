@@ -27,7 +27,10 @@ final class JoiningBrokerSettings {
      * changes.
      */
     static final int BACKOFF_MILLIS = 50;
-    /** The {@code replica.fetch.wait.max.ms} of the new brokers, which is low for the same reason. */
+    /**
+     * The {@code replica.fetch.wait.max.ms} of the new brokers, which is low to shorten producer waits at leader
+     * changes.
+     */
     static final int FETCH_WAIT_MILLIS = 100;
 
     private static final String BOOTSTRAP_CONTROLLERS = "controller.quorum.bootstrap.servers";
@@ -58,7 +61,8 @@ final class JoiningBrokerSettings {
                 migration.sourceConfiguration(),
                 VersionChange.of(cluster),
                 migration.zookeeper().isPresent());
-        // A follower waits this long after a leader change, and producers wait with it. Kafka's default is one second.
+        // After a leader change, a follower pauses for the fetch backoff, which also delays producers that wait for
+        // that follower. Kafka's default is one second.
         settings.put("replica.fetch.backoff.ms", Integer.toString(BACKOFF_MILLIS));
         settings.put("replica.fetch.wait.max.ms", Integer.toString(FETCH_WAIT_MILLIS));
         settings.putAll(new LinkThroughput(migration).brokerSettings());
@@ -110,7 +114,7 @@ final class JoiningBrokerSettings {
         if (!configuredListeners.isEmpty() || !reportedListeners.isEmpty()) {
             return configuredListeners.isEmpty() ? reportedListeners : configuredListeners;
         }
-        // An old static quorum does not report its endpoints.
+        // An old static quorum does not report its endpoints, so take the port from controller.quorum.voters.
         int port = source.find("controller.quorum.voters")
                 .map(voters -> voters.replaceFirst(".*:", ""))
                 .filter(text -> text.matches("\\d{1,5}"))

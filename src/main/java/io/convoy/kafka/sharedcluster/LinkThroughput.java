@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Estimates the copy throughput between old and new brokers. A connection carries one socket buffer per round trip, so
- * over a long distance Kafka's default buffers limit the throughput, not the bandwidth.
+ * Estimates the copy throughput between old and new brokers. A connection carries one socket buffer of data per round
+ * trip. Over a long distance, the limit is therefore Kafka's default buffer size rather than the network's bandwidth.
  */
 record LinkThroughput(SharedClusterMigration migration) {
 
@@ -24,7 +24,7 @@ record LinkThroughput(SharedClusterMigration migration) {
     private static final long AUTO_TUNED_BUFFER_BYTES = ByteSize.parse("4MiB").bytes();
 
     private static final long MAX_FETCH_BYTES = ByteSize.parse("16MiB").bytes();
-    /** The round-trip time from which socket buffers are taken to limit the throughput. */
+    /** The shortest round-trip time at which socket buffers are assumed to limit the throughput. */
     private static final Duration LONG_ROUND_TRIP = Duration.ofMillis(5);
     private static final String SEND_BUFFER_KEY = "socket.send.buffer.bytes";
     private static final String DEFAULT_SEND_BUFFER = "102400";
@@ -70,8 +70,9 @@ record LinkThroughput(SharedClusterMigration migration) {
 
     /**
      * Returns the settings that new brokers need to copy over a long distance; empty if the round trip is short or
-     * unknown. Socket buffers are left to the operating system. A fetch holds the bytes of two round trips at the
-     * desired rate, between 1 MiB and {@code MAX_FETCH_BYTES}, unless the old brokers already set a larger size.
+     * unknown. Socket buffer sizes are left to the operating system. The fetch size is the number of bytes that the
+     * desired rate transfers in two round trips, kept between 1 MiB and {@code MAX_FETCH_BYTES}. If the old brokers set
+     * a larger fetch size, theirs is used.
      */
     Map<String, String> brokerSettings() {
         Map<String, String> settings = new TreeMap<>();

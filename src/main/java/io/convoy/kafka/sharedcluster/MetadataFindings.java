@@ -110,8 +110,9 @@ final class MetadataFindings {
     }
 
     /**
-     * Explains whether the new ZooKeeper servers will be promoted to the voters of the existing ensemble, replacing the
-     * old servers, or why they will form a separate ensemble instead.
+     * Tells the reviewer how the new ZooKeeper servers will take over. If they can replace the voters of the existing
+     * ensemble, a warning says that the old servers will be stopped. Otherwise, notes explain why the new servers will
+     * form a separate ensemble.
      */
     private static List<Finding> explainPromotion(PromotionAssessment promotion) {
         if (promotion.isPossible()) {

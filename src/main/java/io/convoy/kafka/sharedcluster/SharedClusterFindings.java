@@ -24,8 +24,8 @@ final class SharedClusterFindings {
         if (migration.observed().isEmpty()) {
             findings.add(AccessFindings.unobservedCluster(migration.nodes(), migration.accessFailure()));
         }
-        // A finding at this point means that the cluster is a managed service that new brokers cannot join, or that it
-        // cannot be read. Further checks are then pointless.
+        // Skip the remaining checks if there is a finding already. It means that the cluster cannot be read, or that it
+        // is a managed service that new brokers cannot join.
         return findings.isEmpty()
                 ? checkSelfManagedCluster(migration, migration.observed().orElseThrow(), preview)
                 : findings;

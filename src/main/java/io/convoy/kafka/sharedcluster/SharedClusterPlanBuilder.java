@@ -62,7 +62,10 @@ public final class SharedClusterPlanBuilder {
         return plan.withOverview(KafkaOverview.of(migration.nodes(), migration.observed()));
     }
 
-    /** Returns the current blockers of the migration, with the same text as the plan's blocking findings. */
+    /**
+     * Returns the problems that currently prevent the migration. Each has the message and remedy that a plan would show
+     * for it.
+     */
     public static List<MigrationBlocker> findBlockers(SharedClusterMigration migration) {
         return SharedClusterFindings.of(migration, previewReassignment(migration)).stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
@@ -217,8 +220,8 @@ public final class SharedClusterPlanBuilder {
     }
 
     /**
-     * Estimates how long moving the partitions takes. Without a trial plan, it assumes that the inventory's data size
-     * is spread evenly over the new brokers.
+     * Estimates how long moving the partitions takes. The amount of data comes from {@code preview}, a dry run of the
+     * reassignment. Without it, the inventory's data size is assumed to be spread evenly over the new brokers.
      */
     private static Duration estimateCopyDuration(
             SharedClusterMigration migration, Optional<ReassignmentPreview> preview) {
@@ -269,8 +272,8 @@ public final class SharedClusterPlanBuilder {
     }
 
     /**
-     * Builds the step that unregisters the stopped old brokers. The step's last argument is set to true if the cluster
-     * uses ZooKeeper, where brokers are unregistered automatically.
+     * Builds the step that unregisters the stopped old brokers. With ZooKeeper, a stopped broker is unregistered
+     * automatically, so the step only checks that the brokers have left.
      */
     private static StepDraft unregisterStep(SharedClusterMigration migration) {
         String source = migration.nodes().source().name();

@@ -71,7 +71,10 @@ public record StrategyInputs(
             listeners = List.copyOf(listeners);
         }
 
-        /** Returns the maximum number of racks that the replicas of one partition span. */
+        /**
+         * Returns the number of racks that the destination needs: the most that the replicas of one partition can span
+         * in the source.
+         */
         public int requiredRacks() {
             return Math.min(maxReplicationFactor, sourceRacks);
         }

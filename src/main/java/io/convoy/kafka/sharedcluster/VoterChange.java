@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The voters of a KRaft quorum before and after a migration. They are either brokers or dedicated controllers. */
+/**
+ * The voters of a KRaft quorum before and after a migration. The voters are either brokers or dedicated controllers.
+ */
 record VoterChange(SharedClusterMigration migration, Quorum quorum) {
 
     static final String AUTO_JOIN_KEY = "controller.quorum.auto.join.enable";

@@ -33,9 +33,10 @@ public record ReplicaLagSample(Instant at, OptionalLong lag) {
 
     /**
      * Classifies the copy's progress between this sample and the next, so that the throttle rate can be adapted. The
-     * copy stands still if bytes remain and their number has not decreased.
+     * copy is stalled if bytes remain to be copied and their number has not decreased.
      *
-     * @param otherReplicasLag whether replicas that are not being moved are out of sync, which takes precedence
+     * @param otherReplicasLag whether replicas that are not being moved are out of sync; if so, the result is {@code
+     *     OTHERS_LAG} regardless of the copy's progress
      */
     CopyCondition assess(ReplicaLagSample nextSample, boolean otherReplicasLag) {
         if (otherReplicasLag) {

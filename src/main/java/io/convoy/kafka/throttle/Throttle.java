@@ -35,7 +35,8 @@ record Throttle(
     Throttle {
         TreeMap<ThrottleSetting, List<String>> sortedEntries = new TreeMap<>(entries);
         sortedEntries.replaceAll((listSetting, ownEntries) -> List.copyOf(ownEntries));
-        // A sorted map is copied in linear time, without comparing its keys.
+        // The map is exposed as a SortedMap, so that a later TreeMap copy of it can be built in linear time, without
+        // comparing keys.
         entries = Collections.unmodifiableSortedMap(sortedEntries);
         originalRates = Collections.unmodifiableMap(new TreeMap<>(originalRates));
     }
@@ -43,8 +44,8 @@ record Throttle(
     /**
      * Creates the throttle for the replicas and brokers in {@code lists}.
      *
-     * @param externalSettings the cluster's throttle settings without Convoy's own changes; a broker that is missing
-     *     from them is down and is left unchanged
+     * @param externalSettings the cluster's throttle settings without Convoy's own changes. They omit brokers that are
+     *     down, and the throttle leaves those brokers unchanged.
      */
     static Throttle of(RunId run, long bytesPerSecond, ThrottleLists lists, ThrottleSettings externalSettings) {
         Map<ThrottleSetting, List<String>> entries = new TreeMap<>();
@@ -85,8 +86,9 @@ record Throttle(
     }
 
     /**
-     * Returns the settings that result from adding this throttle's replica entries and rate to the given settings,
-     * which Convoy did not make.
+     * Returns the given settings with this throttle's replica entries and rate added.
+     *
+     * @param externalSettings the cluster's throttle settings without Convoy's own changes
      */
     ThrottleSettings applyTo(ThrottleSettings externalSettings) {
         Map<ThrottleSetting, Optional<String>> merged = new TreeMap<>(externalSettings.values());
@@ -103,8 +105,8 @@ record Throttle(
     }
 
     /**
-     * Returns the union of both throttles, at this throttle's rate. It covers everything that may be set while one
-     * replaces the other.
+     * Returns the union of both throttles' settings, with this throttle's rate. While one throttle replaces the other,
+     * the cluster may have settings of either, and the union covers them all.
      */
     Throttle merge(Throttle other) {
         Map<ThrottleSetting, List<String>> mergedEntries = new TreeMap<>(entries);

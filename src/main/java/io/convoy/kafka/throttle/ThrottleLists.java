@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 
 /**
  * The replicas and brokers to throttle while partitions are copied: the sending leaders and the new replicas, listed by
- * partition. The wildcard {@code *} is never used, so that other replication is not slowed down. Copies within the
- * destination are not included.
+ * partition. The wildcard {@code *} is never used, so that other replication is not slowed down. Copies from one
+ * destination broker to another are not throttled.
  *
  * @param leaders the entries of {@link ThrottleSetting#LEADER_REPLICAS} by topic
  * @param followers the entries of {@link ThrottleSetting#FOLLOWER_REPLICAS} by topic
@@ -56,7 +56,9 @@ public record ThrottleLists(
         return new ThrottleLists(formatEntries(leaders), formatEntries(followers), rates);
     }
 
-    /** Returns the throttled replicas and brokers of this and the other instance together, without duplicates. */
+    /**
+     * Returns the throttled replicas and brokers of these lists and of {@code otherLists} together, without duplicates.
+     */
     ThrottleLists merge(ThrottleLists otherLists) {
         Set<ThrottleSetting> mergedRates = new TreeSet<>(rates);
         mergedRates.addAll(otherLists.rates);
@@ -74,7 +76,7 @@ public record ThrottleLists(
         return merged;
     }
 
-    /** Returns whether no replica is copied. */
+    /** Returns whether the lists name no follower replica, which means that there is no copy to throttle. */
     public boolean isEmpty() {
         return followers.isEmpty();
     }

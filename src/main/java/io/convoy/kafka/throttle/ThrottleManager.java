@@ -61,9 +61,9 @@ public class ThrottleManager {
     }
 
     /**
-     * Adds replicas to the existing throttle without removing any. The entries of finished copies stay in Convoy's
-     * stored record: brokers still report an entry for a while after its removal, so Convoy could otherwise mistake its
-     * own entry for one that an operator made.
+     * Adds replicas to the existing throttle without removing any. Convoy's stored record of the throttle keeps even
+     * the replicas whose copy has finished. Brokers still report a throttled replica for a while after its removal, and
+     * without the record Convoy could mistake it for one that an operator had throttled.
      */
     private ThrottleRate extendThrottle(
             ThrottleContext throttleContext, RunId run, ThrottleLists lists, Throttle existing, ThrottleRate rate) {
@@ -84,8 +84,8 @@ public class ThrottleManager {
     }
 
     /**
-     * Works like {@link #adjustOrRemove}, but keeps the throttle even if none of its replica copies is running, because
-     * more copies will follow.
+     * Works like {@link #adjustOrRemove}, but leaves the throttle in place when all throttled copies have finished. Use
+     * it when more copies will follow.
      */
     public Optional<ThrottleStatus> adjustWithoutRemoving(
             ThrottleContext throttleContext,
@@ -184,9 +184,9 @@ public class ThrottleManager {
     }
 
     /**
-     * Sets the throttle for {@code lists} on the cluster, and removes Convoy's entries from topics that no longer need
-     * them. The union of the old and the new throttle is stored before the cluster is changed, so that a crash leaves
-     * no setting unrecorded.
+     * Throttles the replicas and brokers in {@code lists}, and removes Convoy's throttled-replica entries from topics
+     * that no longer need them. The union of the old and the new throttle is stored before the cluster is changed, so
+     * that Convoy knows all its settings even after a crash.
      */
     private ThrottleRate applyThrottle(
             ThrottleContext throttleContext, RunId run, ThrottleLists lists, ThrottleRate rate) {
@@ -203,8 +203,8 @@ public class ThrottleManager {
         Set<ThrottleSetting> requiredSettings = lists.settings();
         Throttle obsolete = recorded.orElse(requested)
                 .filter(setting -> setting.isTopicSetting() && !requiredSettings.contains(setting));
-        // Entries that are removed from the cluster stay in Convoy's stored record until a later poll confirms that the
-        // brokers no longer report them.
+        // Keep the throttle entries that are being removed in Convoy's stored record, until a later poll confirms that
+        // the brokers no longer report them.
         Throttle finalRecord = recorded.map(
                         existing -> requested.merge(existing.filter(setting -> !actualSettings.contains(setting))))
                 .orElse(requested)
@@ -246,8 +246,8 @@ public class ThrottleManager {
     }
 
     /**
-     * Removes the recorded settings and reads them back. Once they are gone, the database record is deleted, or reduced
-     * to the settings of brokers that are down.
+     * Removes the throttle settings that Convoy has recorded, and reads them again to verify the removal. Once they are
+     * gone, the database record is deleted. If some brokers are down, the record is kept with only their settings.
      */
     private ThrottleRemoval removeAndVerify(ThrottleContext throttleContext, Throttle recorded) {
         ThrottleConfigAdmin configAdmin = throttleContext.liveCluster().withAdmin(ThrottleConfigAdmin::new);

@@ -30,8 +30,9 @@ record ThrottleRate(long planned, long current) {
     }
 
     /**
-     * The condition of a throttled copy between two lag samples: partitions that are not being moved lag, the copy has
-     * made no progress, or neither.
+     * The state of a throttled replica copy, judged from two consecutive lag samples. {@code OTHERS_LAG} means that
+     * partitions which are not being moved lag behind. {@code COPY_STANDS_STILL} means that the copy has made no
+     * progress. {@code ALL_IS_WELL} means neither.
      */
     enum CopyCondition {
         OTHERS_LAG,
@@ -40,8 +41,8 @@ record ThrottleRate(long planned, long current) {
     }
 
     /**
-     * Returns the throttle rate with which the next replica copy starts. A rate below the planned rate is kept, but a
-     * rate above it returns to the planned rate.
+     * Returns the throttle rate with which the next replica copy starts, which is the lower of the current and the
+     * planned rate.
      */
     ThrottleRate forNextCopy() {
         return new ThrottleRate(planned, Math.min(planned, current));

@@ -64,9 +64,10 @@ class AwaitTargetConsumersHandler implements StatelessHandler<ReadThere> {
     }
 
     /**
-     * Returns, by group name, why each consumer group has not fully switched to the destination cluster. There a group
-     * must read all topics that it was seen reading in the source or, if it was never seen reading, all topics for
-     * which it has offsets in the source.
+     * Returns, by group name, why each consumer group has not fully switched to the destination cluster. A group has
+     * switched when it has no members in the source and reads all of its topics in the destination. Its topics are
+     * those that it was seen reading in the source. If it was never seen reading, they are those for which it has
+     * offsets in the source.
      */
     static Map<String, String> findGroupProblems(
             ReadThere step,
@@ -106,8 +107,8 @@ class AwaitTargetConsumersHandler implements StatelessHandler<ReadThere> {
     }
 
     /**
-     * The topics that each group was seen reading in the source. Committed offsets are not enough, because a group
-     * keeps stale offsets for topics that it has left.
+     * The topics that each consumer group was seen reading in the source cluster. They cannot be derived from committed
+     * offsets, because a group keeps stale offsets for topics that it no longer reads.
      */
     record Subscriptions(Map<String, Set<String>> topicsByGroup) {
 

@@ -12,9 +12,9 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 
 /**
- * Waits until records arrive in the Kafka cluster in the step's datacenter, or until the operator confirms that
- * producers have nothing to send. It detects records by comparing the topics' end offsets with those of the previous
- * poll, which {@code WriteQuiescence} keeps.
+ * Waits until records arrive in the Kafka cluster of the step's datacenter, or until the operator confirms that
+ * producers have nothing to send. It detects new records by comparing the topics' end offsets with those of the
+ * previous poll. {@code WriteQuiescence} stores the offsets between polls.
  */
 @Singleton
 class AwaitWritesHandler implements StepHandler<AwaitWrites, WriteQuiescence> {

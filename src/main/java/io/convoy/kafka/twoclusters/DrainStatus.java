@@ -67,7 +67,7 @@ public record DrainStatus(ConsumptionSnapshot consumption, Map<String, Map<Parti
         return drainedTopics;
     }
 
-    /** Describes the lag of each group that has one. */
+    /** Describes the lag of each consumer group that is lagging. */
     public Map<String, String> describeLags() {
         return consumption.groups().stream()
                 .filter(group -> lagByGroup.containsKey(group.name()))

@@ -40,7 +40,8 @@ class DropTopicsHandler implements StatelessHandler<DropTopics> {
         Set<String> topicsToDelete = destination.listTopics().stream()
                 .map(TopicDefinition::name)
                 .collect(Collectors.toCollection(TreeSet::new));
-        // Topics that exist only in the destination are deleted together with its brokers.
+        // Delete only the topics that also exist in the source. Any other topic disappears when the destination's
+        // brokers are deleted.
         Set<String> sourceTopics =
                 connections.getTopicAdminForSide(context.cluster(), step.source()).listTopics().stream()
                         .map(TopicDefinition::name)

@@ -18,9 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Records since when each topic of one cluster has not grown. It is stored with the run, so that later steps continue
- * from the offsets that earlier steps read. End offsets only grow, so no write between two polls is missed, however far
- * apart they are.
+ * Records, for each topic of one cluster, the time since which its end offsets have been unchanged. It is stored with
+ * the run, so that later steps continue from the offsets that earlier steps read. End offsets only grow, so no write
+ * between two polls is missed, however far apart they are.
  *
  * @param firstRead the time when the run first read this cluster's end offsets
  */
@@ -41,8 +41,8 @@ public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
     }
 
     /**
-     * Compares the partitions' current end offsets with those that are stored for the run, and stores and returns the
-     * updated record. A topic that was not stored before counts as changed now.
+     * Updates the end offsets that the run has stored, along with the time at which each topic last changed, and
+     * returns the result. A topic that is seen for the first time counts as having changed now.
      */
     public static EndOffsets observe(
             String datacenter, Map<PartitionId, LogSpan> logs, Set<String> drainedTopics, StepContext context) {

@@ -10,12 +10,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Compares the consumer groups of two clusters, to see whether those of the source also read the destination.
+ * The result of checking whether the source cluster's consumer groups also read the destination cluster.
  *
- * <p>In the descriptions, "here" is the source cluster and "there" is the destination cluster.
+ * <p>In the descriptions, "here" is the source and "there" is the destination.
  *
  * @param covered descriptions of the groups that read both clusters
- * @param problemsByGroup the groups that do not, each with what it lacks
+ * @param problemsByGroup by group name, what an active group lacks in the destination: live members or some of its
+ *     topics
  * @param idle the groups that have no members in the source
  */
 record GroupCoverage(List<String> covered, Map<String, String> problemsByGroup, List<String> idle) {

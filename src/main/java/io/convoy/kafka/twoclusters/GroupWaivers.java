@@ -18,7 +18,10 @@ import java.util.stream.Stream;
  */
 public final class GroupWaivers {
 
-    /** The type of these objections. A group's waiver is looked up under the key {@code group:NAME}. */
+    /**
+     * The type prefix in the name {@code group:NAME}, by which a step reports a consumer group and an operator exempts
+     * it from the check.
+     */
     private static final String TYPE = "group";
 
     private GroupWaivers() {}
@@ -60,8 +63,8 @@ public final class GroupWaivers {
     }
 
     /**
-     * Returns the outcome that completes a step. Its evidence also names the consumer groups that the step would still
-     * wait for if the operator had not exempted (waived) them.
+     * Returns the outcome that completes a step, with the given lines of evidence for the run's report. A further line
+     * names the consumer groups that the operator has exempted (waived) from the step's wait, if there are any.
      */
     static Outcome completeStep(List<String> evidence, Map<String, String> waivedGroups) {
         return new Outcome.Done(

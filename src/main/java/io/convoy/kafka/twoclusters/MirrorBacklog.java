@@ -27,7 +27,8 @@ public final class MirrorBacklog {
         logs.forEach((partition, log) -> {
             long fromOffset =
                     Math.max(log.start(), copiedOffsets.apply(partition).orElse(0L));
-            // MirrorMaker does not copy the transaction markers at the end, and never records their offsets.
+            // Transaction markers at the end of a partition are not backlog: MirrorMaker does not copy them, and never
+            // records their offsets.
             if (log.lagFrom(fromOffset) > tolerance
                     && (log.lagFrom(fromOffset) > DrainStatus.MAX_MARKER_OFFSETS
                             || !source.hasNoRecordsBetween(partition, fromOffset, log.end()))) {

@@ -45,8 +45,9 @@ public class MirrorMakerReconciler {
     private final Duration backoff;
 
     /**
-     * Multiplies the time between restarts if the reported failure is older than the last restart. With many topics
-     * MirrorMaker starts slowly, and the old failure stays in its status topic until it has started.
+     * The factor by which the time between restarts is multiplied if the reported failure is older than the last
+     * restart. With many topics MirrorMaker starts slowly, and the old failure stays in its status topic until it has
+     * started.
      */
     private static final int STALE_FAILURE_BACKOFF_FACTOR = 5;
 
@@ -126,8 +127,8 @@ public class MirrorMakerReconciler {
                     .apply(cluster)
                     .map(failure -> restartIfDue(failure, cluster, findFailedWorkers(failure, workers), now));
         }
-        // A worker is no longer running, so any pending instruction to stop it is discarded. Otherwise the operator
-        // would be asked again.
+        // A worker has stopped, so discard any pending instruction for the operator to stop a worker. Otherwise the
+        // operator would be asked to stop it again.
         lastRestarts.computeIfPresent(
                 cluster.name(), (name, lastRestart) -> new LastRestart(lastRestart.at(), List.of()));
         String detail = stoppedWorkers.entrySet().stream()

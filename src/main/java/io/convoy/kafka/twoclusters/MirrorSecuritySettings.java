@@ -30,10 +30,11 @@ record MirrorSecuritySettings(KafkaConnection connection) {
     private record ConfigVariable(String text, String source) {
 
         /**
-         * Creates the variable for a secret reference.
+         * Creates the variable in MirrorMaker's configuration that stands for a secret.
          *
-         * @param suffix the text that is appended to the reference's name; MirrorMaker reads the user and the password
-         *     separately, whereas Convoy reads both from one secret
+         * @param suffix the text to append to the name of the secret's file or environment variable. It is needed
+         *     because MirrorMaker reads the user and the password separately, whereas Convoy reads both from one
+         *     secret.
          */
         static ConfigVariable of(SecretReference reference, String suffix) {
             Optional<KubernetesSecretName> secret = KubernetesSecretName.of(reference);

@@ -37,8 +37,9 @@ public record MirrorSettings(TwoClusterMigration migration) {
             String.valueOf(Long.MAX_VALUE));
 
     /**
-     * The topic settings that MirrorMaker must not synchronise: its default exclusions, and every timestamp setting,
-     * because it would otherwise restore the timestamp limits while it copies.
+     * The topic settings that MirrorMaker must not synchronise: its default exclusions and every timestamp setting.
+     * Convoy lifts the destination's timestamp limits so that it accepts old records, and synchronising them would
+     * restore the limits during the copy.
      */
     private static final String UNSYNCED_SETTINGS =
             ".*replication.throttled.replicas, message.timestamp.*, unclean.leader.election.enable,"
@@ -54,8 +55,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
     private static final String MATCH_NOTHING = "^$";
 
     /**
-     * Returns the workers, each on the machine of a destination broker, so that they consume remotely and produce
-     * locally.
+     * Returns the MirrorMaker workers. Each runs on the machine of a destination broker, so that it consumes remotely
+     * and produces locally.
      */
     public List<PlannedNode> workers() {
         int workerCount = Math.min(
@@ -126,8 +127,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
         properties.put(
                 "replication.policy.class",
                 POLICY_PACKAGE + (hasPrefix() ? "DefaultReplicationPolicy" : "IdentityReplicationPolicy"));
-        // This key needs the cluster prefix. At the top level it would be ignored, and offsets would be written only
-        // once a minute.
+        // This key must be prefixed with the target cluster's alias. Without the prefix it would be ignored, and
+        // offsets would be written only once a minute.
         properties.put(targetAlias + ".offset.flush.interval.ms", "2000");
         putWorkerCoordination(properties);
         putOffsetCompaction(properties);
@@ -137,7 +138,10 @@ public record MirrorSettings(TwoClusterMigration migration) {
         return properties;
     }
 
-    /** Lets the workers share tasks. They find each other through the destination and forward work over HTTP. */
+    /**
+     * Adds the settings that let MirrorMaker's workers share tasks. The workers find each other through the destination
+     * cluster and forward work over HTTP.
+     */
     private void putWorkerCoordination(Map<String, String> properties) {
         properties.put("listeners", "http://" + NodeOrder.ADDRESS_PLACEHOLDER + ":" + PORT);
         properties.put("dedicated.mode.enable.internal.rest", "true");
@@ -174,7 +178,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
     private void putCopySettings(Map<String, String> properties, String flowPrefix) {
         String consumerPrefix = migration.source() + ".consumer.";
         String producerPrefix = migration.destination() + ".producer.";
-        // Otherwise the records of aborted transactions would become visible as copies.
+        // Copy only committed records. Records of aborted transactions would be visible to consumers in the destination
+        // if they were copied.
         properties.put(consumerPrefix + "isolation.level", "read_committed");
         // Let the operating system size the buffer. The default of 64 KiB allows only 1.3 MB/s at a round trip of 50
         // ms.
@@ -184,8 +189,9 @@ public record MirrorSettings(TwoClusterMigration migration) {
         // its own record size limit.
         properties.put(producerPrefix + "max.request.size", MEBIBYTE * 96 + "");
         properties.put(producerPrefix + "buffer.memory", MEBIBYTE * 128 + "");
-        // Records and their source offsets are written in one transaction, so a worker that dies commits nothing twice.
-        // With one transaction per fetch, the offset records would soon outnumber the data.
+        // Records and their source offsets are written in one transaction, so a worker's crash causes no duplicates.
+        // Transactions are committed at an interval, because with one per fetch the offset records would soon outnumber
+        // the data records.
         properties.put(migration.destination() + ".exactly.once.source.support", "enabled");
         properties.put(flowPrefix + "transaction.boundary", "interval");
         properties.put(flowPrefix + "transaction.boundary.interval.ms", "2000");
@@ -207,8 +213,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
         properties.put("emit.checkpoints.interval.seconds", seconds);
         properties.put("refresh.groups.interval.seconds", seconds);
         properties.put("refresh.topics.interval.seconds", "10");
-        // A group resumes at the last synchronised offset. With the default of 100, it would read up to that many
-        // records twice.
+        // A consumer group resumes in the destination at the last synchronised offset, so it may read up to
+        // offset.lag.max records twice. The default is 100.
         properties.put("offset.lag.max", "10");
         // The next settings keep MirrorMaker from writing anything to the source cluster.
         properties.put("offset-syncs.topic.location", "target");

@@ -45,7 +45,7 @@ record MissingAccess(
                 source.unsupported());
     }
 
-    /** Returns whether Convoy can add any of the missing rules itself. */
+    /** Returns whether Convoy itself can add any of the ACLs or quotas that the destination cluster lacks. */
     boolean hasAutomaticChanges() {
         return !quotas.isEmpty() || (!acls.isEmpty() && !needsAuthorizer);
     }

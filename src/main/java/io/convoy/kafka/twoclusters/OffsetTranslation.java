@@ -15,9 +15,9 @@ import java.util.TreeMap;
 /**
  * The state of MirrorMaker's offset translation for the source's consumer groups.
  *
- * @param translatedGroups descriptions of the groups that have an offset in every partition, with the number of records
- *     that they will read again
- * @param missingByGroup the groups that lack offsets, each with the number of partitions
+ * @param translatedGroups descriptions of the groups that have a translated offset in every partition, with the number
+ *     of records that they will read again
+ * @param missingByGroup for each group that lacks translated offsets, a text that says in how many partitions
  * @param digest a value that changes whenever a translated offset changes
  */
 record OffsetTranslation(List<String> translatedGroups, Map<String, String> missingByGroup, String digest) {
@@ -60,8 +60,8 @@ record OffsetTranslation(List<String> translatedGroups, Map<String, String> miss
     }
 
     /**
-     * Lists the partitions that need a translated offset. A partition of which the group has read nothing needs none,
-     * because the group starts at its beginning.
+     * Lists the partitions for which the group needs a translated offset. It needs none for a partition from which it
+     * has read nothing, because it starts at that partition's beginning.
      */
     private static List<PartitionId> listPartitionsToTranslate(ConsumptionSnapshot source, GroupState group) {
         return group.committed().entrySet().stream()

@@ -58,8 +58,8 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
 
     @Override
     public Outcome advance(TranslateGroups step, StepContext context, StepMemory<OffsetStability> memory) {
-        // The step completes when the translated offsets stop changing. They also stand still while MirrorMaker is
-        // down, so its health is checked first.
+        // The step completes when the translated offsets stop changing. They also stop changing while MirrorMaker is
+        // down, so check its health first.
         Optional<MirrorMakerReconciler.MirrorProblem> problem = reconciler.reconcile(context.cluster(), context.now());
         if (problem.isPresent()) {
             memory.clear();

@@ -44,7 +44,7 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         VOTES,
         /** The server runs but does not serve requests. */
         LOOKS,
-        /** The server serves requests standalone, or with members other than the new servers. */
+        /** The server serves requests, but runs standalone or in an ensemble whose members are not the new servers. */
         MISCONFIGURED
     }
 
@@ -62,8 +62,8 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         record Stop(PlannedServer server) implements ForkAction {}
 
         /**
-         * Lets the anchor, the last new server that still serves the brokers, catch up with the old ensemble and then
-         * stops it. It must be started again at once, because the brokers have no ZooKeeper meanwhile.
+         * Lets the anchor catch up with the old ensemble and then stops it. The anchor is the last new server that
+         * still serves the brokers. It must be started again at once, because the brokers have no ZooKeeper meanwhile.
          */
         record StopAnchor(PlannedServer server) implements ForkAction {}
 
@@ -79,15 +79,19 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         /** Waits for these running servers to elect a leader. */
         record AwaitLeader(List<PlannedServer> servers) implements ForkAction {}
 
-        /** Takes no action, because the servers cannot be split off safely in their current state. */
+        /**
+         * Takes no action, because in their current state the new servers cannot safely be split off into a separate
+         * ensemble.
+         */
         record Refuse(String reason) implements ForkAction {}
 
         record Forked() implements ForkAction {}
     }
 
     /**
-     * Returns whether the anchor, the new server that serves the brokers while the other new servers restart, still
-     * observes the old ensemble. While it does, the brokers have ZooKeeper, so it is safe to pause the split.
+     * Returns whether the anchor is still an observer of the old ensemble. The anchor is the new server that serves the
+     * brokers while the other new servers restart. As long as it is an observer, the brokers can use ZooKeeper, so it
+     * is safe to pause the separation of the ensembles.
      */
     boolean isAnchorObserving() {
         return anchor().hasState(ForkState.OBSERVES);
@@ -127,14 +131,19 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         return stopped.isEmpty() ? awaitLeader() : new ForkAction.Start(stopped.get(0));
     }
 
-    /** Decides the next action while the new ensemble has no leader, following steps 1 to 3 of the class comment. */
+    /**
+     * Decides the next action while the new ensemble has no leader. First all new servers stop except one, the anchor,
+     * which keeps serving the brokers. Then one server fewer than a majority starts with the new configuration. Finally
+     * the anchor restarts with that configuration and completes the quorum.
+     */
     private ForkAction formFirstQuorum() {
         ForkServer anchor = anchor();
         List<PlannedServer> notYetStopped = selectServers(
                 member -> !member.equals(anchor) && !member.hasState(ForkState.STOPPED) && !isRestarted(member));
         if (!notYetStopped.isEmpty()) {
-            // The other servers may stop only if the anchor (the server that is restarted last) has the latest data. It
-            // has if it still observes the old ensemble, or if it was restarted, because it caught up before that.
+            // The anchor is the new server that serves the brokers while the other new servers stop, so it must have
+            // the latest data. An anchor that still observes the old ensemble has that data. So does a restarted
+            // anchor, because it caught up before its restart.
             return anchor.hasState(ForkState.OBSERVES) || isRestarted(anchor)
                     ? new ForkAction.Stop(notYetStopped.get(notYetStopped.size() - 1))
                     : new ForkAction.Refuse("Server " + anchor.server().endpoint()

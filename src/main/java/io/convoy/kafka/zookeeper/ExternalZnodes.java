@@ -37,9 +37,9 @@ public final class ExternalZnodes {
     private ExternalZnodes() {}
 
     /**
-     * Returns, for each path that the step would delete from the new ensemble, whether the old ensemble ({@code
-     * step.others()}) still has the original. The new ensemble started as a copy of the old one. Convoy's own temporary
-     * test znodes are skipped.
+     * Returns, for each path that the step would delete from the new ensemble, whether it still exists in the old
+     * ensemble ({@code step.others()}), from which the new one was copied. Convoy's own temporary test znodes are
+     * skipped.
      */
     public static Map<String, Boolean> findOriginals(CleanMetadata step) {
         List<String> externalPaths;
@@ -60,7 +60,10 @@ public final class ExternalZnodes {
         return existsInOldEnsemble;
     }
 
-    /** Returns the topmost paths that contain nothing of the cluster, searching from the root down to its chroot. */
+    /**
+     * Returns the topmost znodes that belong neither to this Kafka cluster nor to ZooKeeper itself. It examines each
+     * level from the root down to the cluster's chroot.
+     */
     static List<String> findPaths(ZnodeClient znodes, String chroot) {
         List<String> externalPaths = new ArrayList<>();
         String parent = "/";

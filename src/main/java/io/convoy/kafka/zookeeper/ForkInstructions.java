@@ -37,9 +37,9 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
     }
 
     /**
-     * Asks the operator to restart the last new ZooKeeper server that still serves the brokers (the anchor). Stop and
-     * start are one instruction, because waiting for Convoy in between would prolong the time in which the brokers have
-     * no ZooKeeper.
+     * Asks the operator to restart the anchor, which is the last new ZooKeeper server that still serves the brokers.
+     * The brokers have no ZooKeeper while it is down. Stop and start are therefore one instruction, so that the
+     * operator does not wait for Convoy in between.
      */
     Outcome askToRestartAnchor(PlannedServer server) {
         return askOperator(

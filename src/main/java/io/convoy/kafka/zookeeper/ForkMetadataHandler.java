@@ -53,8 +53,8 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
      * The state that is stored between polls while the new ZooKeeper servers are restarted as a separate ensemble.
      *
      * @param servers the ids of the servers whose start with the new configuration has been requested
-     * @param restarting the id of the last server that still serves the brokers, once the operator has been asked to
-     *     restart it; it is stored because the whole restart may happen between two polls
+     * @param restarting the id of the last server that still serves the brokers, set when the operator is asked to
+     *     restart it. It is stored because the whole restart may happen unobserved between two polls.
      * @param electingSince the time since which the running servers have had no leader
      */
     record ForkProgress(Set<Integer> servers, Optional<Integer> restarting, Optional<Instant> electingSince) {
@@ -202,7 +202,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
 
     /**
      * Determines a new ZooKeeper server's state. A server whose start was requested counts as stopped until it answers.
-     * Otherwise the last server that still serves the brokers could be restarted before enough servers are ready to
+     * This delays the restart of the last server that still serves the brokers until enough other servers are ready to
      * form a quorum with it.
      */
     private static ForkState readForkState(
@@ -220,9 +220,9 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
     }
 
     /**
-     * Returns whether the server reports ensemble members other than the new servers. Returns false if it does not
-     * answer the {@code conf} command. That is safe, because the following step, which deletes other clusters' data,
-     * refuses to run without that answer.
+     * Returns whether the server reports an ensemble whose members are not exactly the new servers. The result is false
+     * if the server does not answer the {@code conf} command. This is safe, because the next step deletes other
+     * clusters' data only after the server has answered that command.
      */
     private static boolean hasOtherMembers(ForkMetadata step, PlannedServer server) {
         Set<Integer> members = FourLetterCommands.readMembership(server.parsedEndpoint())

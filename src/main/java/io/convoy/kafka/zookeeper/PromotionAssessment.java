@@ -82,8 +82,8 @@ public record PromotionAssessment(List<PlannedServer> oldVoters, List<MigrationB
     }
 
     /**
-     * Assesses whether the votes can move to the new ZooKeeper servers, from the configuration and the data that the
-     * old servers report.
+     * Assesses whether the new ZooKeeper servers can replace the old ones as the ensemble's voters, based on the
+     * configuration and the data that the old servers report.
      */
     static PromotionAssessment fromMembership(EnsembleMembership membership) {
         List<MigrationBlocker> blockers = new ArrayList<>();

@@ -20,8 +20,9 @@ final class PromotionAssessor {
     private PromotionAssessor() {}
 
     /**
-     * Assesses whether the ensemble's votes can move to the new servers by dynamic reconfiguration. No server is
-     * contacted if the inventory already rules that out, or if a server is not voting, which blocks the plan anyway.
+     * Assesses whether the new ZooKeeper servers can replace the old ones as voters by dynamic reconfiguration. No
+     * server is contacted if the inventory already rules that out. Nor is one contacted if a server is not voting,
+     * because that blocks the plan anyway.
      */
     static PromotionAssessment assess(KafkaMetadata source, EnsembleView view) {
         PromotionAssessment inventoryAssessment = PromotionAssessment.fromInventory(source);

@@ -17,9 +17,11 @@ record SeparationProbe(List<PlannedServer> newServers, List<Endpoint> oldServers
     static final String PROBE_PREFIX = "/convoy-probe-";
 
     /**
-     * Runs the test in both directions and reads the new ensemble's state. The labels {@code own} (written to the new
-     * servers) and {@code other} (written to the old ones) and the migration's run id only make the test znodes' names
-     * unique.
+     * Checks whether a test znode written to the new servers appears on the old ones, and vice versa. It also reads the
+     * new ensemble's state.
+     *
+     * <p>The labels {@code own} (written to the new servers) and {@code other} (written to the old ones) serve only to
+     * make the znodes' names unique, together with the run id.
      */
     SeparationEvidence collectEvidence() {
         List<Endpoint> servers =

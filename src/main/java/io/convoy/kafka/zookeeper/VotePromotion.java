@@ -64,7 +64,7 @@ record VotePromotion(
     sealed interface PromotionAction {
 
         /**
-         * Reconfigure the ensemble, provided that its configuration still has this version.
+         * The action that reconfigures the ensemble, provided that its configuration still has this version.
          *
          * @param joining the {@code server.N} entry of the server to add
          * @param leaving the id of the server to remove

@@ -84,8 +84,8 @@ public record ZooKeeperMigration(
     }
 
     /**
-     * Returns the id of the first new server. It lies above all existing ids, in the block that this cluster gets by
-     * its position among the sorted names of the clusters that share the ensemble.
+     * Returns the id of the first new ZooKeeper server. Each cluster that shares the old ensemble gets its own block of
+     * ids above the highest existing id. The blocks are assigned in the order of the clusters' names.
      */
     private int firstId() {
         TreeSet<ClusterName> sharingClusters = new TreeSet<>(source.sharedWith());

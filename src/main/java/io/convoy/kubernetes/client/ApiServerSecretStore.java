@@ -89,7 +89,7 @@ public final class ApiServerSecretStore implements KubernetesSecretStore {
                             .withConnectionTimeout(TIMEOUT_MILLIS)
                             .withRequestTimeout(TIMEOUT_MILLIS)
                             .withRequestRetryBackoffLimit(1)
-                            // HTTP/2 is disabled because, over it, an API server that rejects the token closes the
+                            // HTTP/2 is disabled. If an API server rejects the token over HTTP/2, it closes the
                             // connection before it has sent its 401.
                             .withHttp2Disable(true)
                             .build())

@@ -61,8 +61,8 @@ final class CachingKubernetesClients implements KubernetesClients {
                     .withConnectionTimeout(TIMEOUT_MILLIS)
                     .withRequestTimeout(TIMEOUT_MILLIS)
                     .withRequestRetryBackoffLimit(RETRIES)
-                    // Over HTTP/2, an API server that rejects a login closes the connection before it has sent the
-                    // reason.
+                    // Disable HTTP/2. With it, an API server that rejects a login closes the connection before it has
+                    // sent the reason.
                     .withHttp2Disable(true)
                     .build();
             return new Fabric8KubernetesApi(

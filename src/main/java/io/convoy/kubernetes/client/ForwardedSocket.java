@@ -26,9 +26,10 @@ final class ForwardedSocket extends Socket {
     private ForwardedSocket() {}
 
     /**
-     * Opens a forwarded socket.
+     * Opens a socket whose traffic is forwarded to a pod's port. The socket is one end of a loopback connection.
      *
-     * @param forwarder starts relaying the other end, and returns the handle that stops it
+     * @param forwarder starts relaying between the connection's other end and the pod, and returns the handle that
+     *     stops the relay
      */
     static Socket open(Function<SocketChannel, Closeable> forwarder) {
         ForwardedSocket socket = new ForwardedSocket();

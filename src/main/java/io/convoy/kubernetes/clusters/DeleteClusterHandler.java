@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Deletes the new K8ssandraCluster and waits until its operators have removed it and its datacenters.
+ * Deletes the new K8ssandraCluster and waits until its Kubernetes operators have removed it and its datacenters.
  *
- * <p>The handler records in the run's notes that the deletion has begun ({@code BegunDeletion}), so that the checks
- * against data loss, which run at every poll, accept that the nodes are down.
+ * <p>The handler stores a {@code BegunDeletion} marker with the run. The checks against data loss run at every poll,
+ * and the marker tells them that the nodes are expected to be down.
  */
 @Singleton
 final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {

@@ -17,8 +17,8 @@ import java.util.Optional;
 
 /**
  * Requests the deletion of the old K8ssandraCluster, provided that all its nodes have left the ring. An earlier step
- * scaled its Kubernetes operators to zero, so when they are started again they see the deletion first and do not
- * recreate the nodes.
+ * has scaled the Kubernetes operators that manage it to zero. When these start again, they see the deletion first and
+ * do not recreate the nodes.
  */
 @Singleton
 final class RetireClusterHandler implements StatelessHandler<RetireCluster> {

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Discovers the clusters that K8ssandra and Strimzi run in one Kubernetes cluster. Each K8ssandra cluster gets the
- * access settings under which it was found.
+ * Discovers the clusters that K8ssandra and Strimzi run in one Kubernetes cluster. The inventory entry of each
+ * K8ssandra cluster records the kubeconfig, context and namespace with which it was found.
  */
 @Singleton
 final class KubernetesDiscovery implements PlatformDiscovery {
@@ -60,9 +60,10 @@ final class KubernetesDiscovery implements PlatformDiscovery {
     }
 
     /**
-     * Lists the clusters in the requested namespace, or in all namespaces, as an inventory (a fleet). The namespace
-     * {@code default} and the name {@code any} are placeholders, because only the kubeconfig and the context select the
-     * API client.
+     * Lists the clusters in the requested namespace, or in all namespaces, as an inventory (a fleet).
+     *
+     * <p>Only the kubeconfig and the context determine the API client. The namespace {@code default} and the resource
+     * name {@code any}, which are passed to obtain it, are placeholders.
      */
     private Fleet readFleet(Map<String, String> accessOptions) {
         String namespace = accessOptions.getOrDefault("namespace", KubernetesApi.ALL_NAMESPACES);

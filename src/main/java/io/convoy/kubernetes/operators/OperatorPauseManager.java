@@ -128,7 +128,7 @@ public class OperatorPauseManager {
         return new ScalingStatus(true, operator + " has " + originalReplicas + " replicas again");
     }
 
-    /** Lists the clusters for whose migrations operators are paused. */
+    /** Lists the clusters whose migration has paused a Kubernetes operator. */
     public List<String> clustersWithPauses() {
         return ledger.listAllPauses().stream()
                 .map(pause -> pause.cluster().value())

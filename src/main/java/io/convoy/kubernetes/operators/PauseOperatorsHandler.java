@@ -10,7 +10,7 @@ import io.convoy.plan.model.KubernetesStep.PauseOperators;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** Scales the operators in the old Kubernetes cluster to zero. */
+/** Pauses the step's Kubernetes operators in the old Kubernetes cluster by scaling their Deployments to zero. */
 @Singleton
 final class PauseOperatorsHandler implements StatelessHandler<PauseOperators> {
 

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Restores the original replica counts of the operators in the old Kubernetes cluster. */
+/** Resumes the paused Kubernetes operators in the old Kubernetes cluster by restoring their original replica counts. */
 @Singleton
 final class ResumeOperatorsHandler implements StatelessHandler<ResumeOperators> {
 

@@ -14,7 +14,10 @@ final class PlainTextSecretFinder {
 
     private PlainTextSecretFinder() {}
 
-    /** Returns the dotted paths of the secrets, never their values. */
+    /**
+     * Returns the dotted paths of the resource's fields that hold a plain-text secret. The secret values are never
+     * returned.
+     */
     static List<String> findPaths(Resource resource) {
         List<String> paths = new ArrayList<>();
         collectPaths("", resource, paths);

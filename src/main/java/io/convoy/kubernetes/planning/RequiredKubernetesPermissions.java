@@ -38,12 +38,18 @@ final class RequiredKubernetesPermissions {
                 .toList();
     }
 
-    /** Returns the additional permissions on the target if its operator may be asked to rebuild a datacenter. */
+    /**
+     * Returns the additional permissions that Convoy needs on the target Kubernetes cluster if k8ssandra-operator may
+     * be asked to rebuild a datacenter there.
+     */
     static List<RbacPermission> forRebuild(String namespace) {
         return of(ResourceKind.CASSANDRA_TASK, namespace, "get", "delete").toList();
     }
 
-    /** Returns the additional permissions on the target if the cluster may use Medusa. */
+    /**
+     * Returns the permissions for Medusa backups. They are needed in the target Kubernetes cluster if the Cassandra
+     * cluster may use Medusa.
+     */
     static List<RbacPermission> forBackup(String namespace) {
         return Stream.concat(
                         of(ResourceKind.MEDUSA_BACKUP_JOB, namespace, "get", "create", "patch"),

@@ -24,8 +24,9 @@ record StandardRebuild(KubernetesMigration migration) implements PlatformPhases.
     private static final Duration SHORT_STEP_DURATION = Duration.ofSeconds(10);
 
     /**
-     * Returns the steps that rebuild one new datacenter. Its sibling is another new datacenter that already has the
-     * data; without one, this datacenter is the first.
+     * Returns the steps that rebuild one new datacenter. If another new datacenter (its sibling) already has the data,
+     * k8ssandra-operator rebuilds from that one. Otherwise Convoy rebuilds from the source datacenter through the
+     * Management API.
      */
     @Override
     public List<StepDraft> planRebuild(DatacenterRebuildInput input) {

@@ -87,8 +87,9 @@ final class ZooKeeperStepDescriptions {
     }
 
     /**
-     * Describes how to split the new servers off into a separate ensemble (a fork) by hand. The first server keeps
-     * serving the brokers while the others are stopped, and its restart completes the new majority.
+     * Describes how to split the new ZooKeeper servers off into a separate ensemble (a fork) by hand. The first server
+     * keeps serving the brokers while all others are stopped. Enough of those are then started for the first server's
+     * restart to complete a majority of the new ensemble.
      */
     private static String describeManualFork(ForkMetadata step) {
         List<String> names = step.servers().stream().map(PlannedServer::node).toList();

@@ -90,7 +90,10 @@ public sealed interface CassandraStep extends Step {
      */
     record RestrictRoles(String source, String datacenter) implements CassandraStep {}
 
-    /** Checks that every node has a seed that is still in the ring. An operator can accept nodes without one. */
+    /**
+     * Checks that every node has a seed that is still in the ring. If a node has no such seed, an operator can confirm
+     * the step anyway.
+     */
     record CheckSeeds() implements CassandraStep {
         @Override
         public boolean acceptsConfirmation() {
@@ -148,8 +151,8 @@ public sealed interface CassandraStep extends Step {
     }
 
     /**
-     * Repairs the keyspace's materialized views. A view and its base table are on different nodes and are streamed at
-     * different times, so a row that changes in between can leave a stale entry in the view's copy.
+     * Repairs the keyspace's materialized views. A view row and its base row are on different nodes and are streamed at
+     * different times. A base row that changes between those times can leave a stale row in the streamed view.
      */
     record RepairViews(String keyspace, List<String> datacenters) implements CassandraStep {
         public RepairViews {
@@ -164,8 +167,8 @@ public sealed interface CassandraStep extends Step {
      * @param percent the percentage to compare, for each keyspace that is only sampled
      * @param again whether this repeats an earlier comparison, and so covers only the ranges in which a replica may
      *     have missed a write since then
-     * @param standstill whether clients are stopped during the comparison; counter tables and materialized views, which
-     *     lightweight transactions never read, are then left to a later comparison
+     * @param standstill whether clients are stopped during the comparison. If so, counter tables and materialized views
+     *     are left to a later comparison. Lightweight transactions never read them.
      */
     record VerifyDatacenter(
             String datacenter,
@@ -190,7 +193,7 @@ public sealed interface CassandraStep extends Step {
             this(datacenter, source, keyspaces, percent, again, Optional.empty());
         }
 
-        /** Creates a comparison of all data. */
+        /** Creates a step that compares all data. */
         public VerifyDatacenter(String datacenter, String source, List<String> keyspaces) {
             this(datacenter, source, keyspaces, Optional.empty(), Optional.empty());
         }
@@ -233,13 +236,14 @@ public sealed interface CassandraStep extends Step {
      * Checks that no client uses a consistency level that counts replicas in several datacenters.
      *
      * @param datacenter the clients' local datacenter
-     * @param allAtOnce whether all clients switch together; otherwise none may use lightweight transactions
+     * @param allAtOnce whether all clients switch to the new datacenter together; if they do not, the step also checks
+     *     that no client uses lightweight transactions
      */
     record CheckConsistency(String datacenter, boolean allAtOnce) implements CassandraStep {}
 
     /**
-     * Completes all unfinished lightweight transactions in these keyspaces, because replicas in other datacenters do
-     * not have their Paxos state. Clients must be stopped first.
+     * Completes all unfinished lightweight transactions in these keyspaces. This is necessary because only the
+     * datacenter that ran a transaction has its Paxos state. Clients must be stopped first.
      */
     record FinishTransactions(List<String> datacenters, List<String> keyspaces) implements CassandraStep {
         public FinishTransactions {

@@ -20,15 +20,15 @@ public sealed interface GeneralStep extends Step {
     }
 
     /**
-     * Calls the user's own automation with a signed POST, and repeats the call until it gets a 2xx response that does
-     * not report the work as still unfinished.
+     * Calls the user's own automation with a signed POST, and repeats the call until the work is done. Any 2xx response
+     * counts as done, unless it reports that the work is still in progress.
      *
      * @param url a reference to the URL, which is secret because it may contain a token
      * @param secret a reference to the signing keys, or empty to use the Convoy server's own
      */
     record Webhook(SecretReference url, Optional<SecretReference> secret, String purpose) implements GeneralStep {}
 
-    /** Waits until an operator confirms that the run can no longer be rolled back after this step. */
+    /** Waits until an operator agrees to continue. After this step, the run can no longer be rolled back. */
     record PointOfNoReturn(String statement) implements GeneralStep {
         @Override
         public boolean waitsForOperator() {

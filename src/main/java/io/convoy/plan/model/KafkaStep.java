@@ -99,10 +99,10 @@ public sealed interface KafkaStep extends Step {
     record NameClients(boolean named) implements KafkaStep {}
 
     /**
-     * Waits until the clients have left these brokers. No client may be seen at the brokers. In addition, for the
-     * duration {@code quiet}, no client may be active that has not been restarted since the step began, because it may
-     * still be configured with the old addresses. An operator can exempt individual clients, or confirm the step
-     * although clients remain.
+     * Waits until the clients have left these brokers. No client may be seen at the brokers. In addition, clients that
+     * have run without a restart since the step began may still be configured with the old addresses, so all of them
+     * must have been inactive for the duration {@code quiet}. An operator can exempt individual clients, or confirm the
+     * step although clients remain.
      */
     record LeaveClients(String datacenter, List<PlannedBroker> brokers, Duration quiet) implements KafkaStep {
         public LeaveClients {
@@ -244,7 +244,9 @@ public sealed interface KafkaStep extends Step {
             apart = apart.map(List::copyOf);
         }
 
-        /** Creates a step for controllers that are also brokers. */
+        /**
+         * Creates the step for a quorum without new dedicated controllers, in which the new voters are also brokers.
+         */
         public MoveControllers(List<Integer> voters) {
             this(voters, Optional.empty());
         }

@@ -47,7 +47,7 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** The Deployment of an operator in the old Kubernetes cluster. */
+    /** Identifies the Deployment of a Kubernetes operator in the Kubernetes cluster that is being migrated from. */
     record Operator(String namespace, String deployment) {
         @Override
         public String toString() {
@@ -71,7 +71,7 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Deletes those of these secrets that Convoy has copied to the new namespace. */
+    /** Deletes the listed secrets from the new namespace, but only those that Convoy copied there. */
     record DeleteSecrets(List<String> secrets) implements KubernetesStep {
         public DeleteSecrets {
             secrets = List.copyOf(secrets);
@@ -148,7 +148,7 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Has Medusa back up a new datacenter, and waits until the backup appears in its storage. */
+    /** Backs up a new datacenter with Medusa, and waits until the backup appears in Medusa's storage. */
     record BackUpDatacenter(String datacenter) implements KubernetesStep {}
 
     /** Waits until the Reaper of the new K8ssandraCluster is running. */

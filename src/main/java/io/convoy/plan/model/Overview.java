@@ -24,8 +24,8 @@ import java.util.stream.Stream;
 public record Overview(List<Site> before, List<Site> after, List<Share> data) {
 
     /**
-     * Keyspaces or topics that hold at most 1/100 of the data are combined into one entry. Small ones are created and
-     * deleted all the time, and listing them would change the plan whenever it is made again.
+     * Keyspaces or topics that each hold at most 1/100 of the data are combined into one entry. Small ones are created
+     * and deleted all the time, so a plan that listed them would differ each time it is generated.
      */
     private static final int MIN_SHARE_DIVISOR = 100;
 

@@ -19,8 +19,8 @@ public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoC
     }
 
     /**
-     * Returns whether an operator's confirmation completes this step, either as its only condition or by ending its
-     * wait early.
+     * Returns whether an operator's confirmation can complete this step. The step may either wait only for the
+     * confirmation, or accept it in place of the condition that it waits for.
      */
     default boolean waitsForOperator() {
         return false;

@@ -56,7 +56,8 @@ class ApprovalStore implements PanacheRepositoryBase<ApprovalRow, Long> {
         activeRow.ifPresent(row -> {
             row.withdrawnBy = actor.name();
             row.withdrawnAt = time.truncatedTo(ChronoUnit.MICROS);
-            // Flush now, because the unique index on active approvals would reject a following insert.
+            // Flush the withdrawal now. Otherwise the unique index on active approvals would reject a new approval that
+            // is inserted later in this transaction.
             flush();
         });
         return activeRow.map(ApprovalRow::toApproval);

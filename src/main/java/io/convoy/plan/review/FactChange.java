@@ -18,8 +18,8 @@ import java.util.Optional;
 public record FactChange(String name, Optional<String> oldValue, Optional<String> newValue, Fact.Weight weight) {
 
     /**
-     * Returns the differences between two lists of facts. Facts of the earlier list come first, in their original
-     * order.
+     * Returns the differences between two lists of facts, which are the cluster properties that a plan records. The
+     * differences follow the order of the earlier list, and added facts come last.
      */
     static List<FactChange> between(List<Fact> earlierFacts, List<Fact> laterFacts) {
         Map<String, Fact> before = indexByName(earlierFacts);

@@ -5,7 +5,10 @@ import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Finding;
 import java.util.List;
 
-/** Checks every new plan against information that planners lack, such as the server's configuration. */
+/**
+ * A check that runs on every new plan and uses information that the planner lacks, such as the Convoy server's
+ * configuration.
+ */
 public interface PlanCheck {
 
     /** Returns the notes, warnings and blockers to add to the plan before it is stored. */

@@ -39,7 +39,7 @@ public class PlanCommentService {
         return store.findByCluster(cluster);
     }
 
-    /** Returns the open comments of all clusters, oldest first. */
+    /** Returns the unresolved comments on the plans of all clusters, oldest first. */
     public List<PlanComment> findAllOpen() {
         return store.findAllOpen();
     }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * Everything that a reviewer needs to assess one plan revision.
  *
  * @param approval the cluster's active approval, which may be for another revision
- * @param difference the changes since the approved revision, or empty if this revision is approved or none is
+ * @param difference the changes since the approved revision; present only if another revision is approved
  * @param comments the comments on all revisions, oldest first
  */
 public record PlanReview(

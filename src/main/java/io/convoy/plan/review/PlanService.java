@@ -143,9 +143,14 @@ public class PlanService {
     }
 
     /**
-     * Approves a plan revision and withdraws the approval of any other. The request is rejected with a conflict if
-     * {@code digest} is not the digest of that revision's content, the plan has blocking findings, or the cluster has
-     * changed since planning. In the last case, the error lists the changes.
+     * Approves a plan revision and withdraws the approval of any other revision. The request is rejected with a
+     * conflict if:
+     *
+     * <ul>
+     * <li>{@code digest} does not match the revision's content;
+     * <li>the plan has blocking findings; or
+     * <li>the cluster has changed since planning. The error then lists the changes.
+     * </ul>
      */
     @Transactional(TxType.NOT_SUPPORTED)
     public Approval approvePlan(ClusterName name, int revision, Digest digest, String comment, Actor actor) {

@@ -13,7 +13,7 @@ final class ReadablePlanTracker {
     private final Set<Long> readableIds = new HashSet<>();
 
     /**
-     * Returns the next batch of plan row ids to check, namely ids whose plans have not been parsed successfully yet.
+     * Returns the next batch of plan row ids to check. Plans that have already been parsed successfully are skipped.
      */
     synchronized List<Long> selectNextBatch(List<Long> ids) {
         return ids.stream()

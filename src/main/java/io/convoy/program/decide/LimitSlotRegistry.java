@@ -26,8 +26,9 @@ final class LimitSlotRegistry {
     }
 
     /**
-     * Returns how much a cluster ({@code subject}) uses of each limit that applies to it, registering slots that are
-     * new. A cluster in two regions gets a share of each region's slot.
+     * Returns how much a cluster ({@code subject}) uses of each concurrency limit that applies to it. Usage is counted
+     * per slot, which is one limit for one group of clusters, such as a region. New slots are registered here. A
+     * cluster in two regions uses the slots of both.
      */
     List<ProgramMember.LimitShare> sharesOf(SchedulingSubject subject) {
         List<ProgramMember.LimitShare> shares = new ArrayList<>();

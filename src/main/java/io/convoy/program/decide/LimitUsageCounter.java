@@ -19,11 +19,14 @@ final class LimitUsageCounter {
 
     private final ProgramRoster roster;
     private final ProgramSituation situation;
-    /** The amount in use, indexed like {@code roster.slots()}. */
+    /**
+     * How much of each concurrency limit is in use, indexed like {@code roster.slots()}. A slot is one limit applied to
+     * one group of clusters.
+     */
     private final long[] used;
     /**
-     * For each slot, when the first observation period ends and frees capacity, or null if no cluster of that slot is
-     * under observation.
+     * For each slot (one limit for one group of clusters), the earliest time at which a migrated cluster's observation
+     * period ends and frees capacity. It is null if none of the slot's clusters is under observation.
      */
     private final @Nullable Instant[] earliestSoakEnd;
 

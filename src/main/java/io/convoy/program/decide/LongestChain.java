@@ -37,7 +37,8 @@ final class LongestChain {
         if (cachedLength != null) {
             return cachedLength;
         }
-        // This provisional value ends the recursion in a dependency cycle, which is reported elsewhere.
+        // This provisional value keeps a dependency cycle from causing endless recursion. Cycles are reported
+        // elsewhere.
         chainLengths.put(subject, subject.expected());
         Duration longestTail = Duration.ZERO;
         for (SchedulingSubject dependent : dependencies.isEmpty() ? List.<SchedulingSubject>of() : subjects) {

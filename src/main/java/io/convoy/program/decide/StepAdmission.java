@@ -41,8 +41,8 @@ public final class StepAdmission {
      */
     public static Optional<WithholdReason> checkPointOfNoReturnLimits(
             ProgramRoster roster, ProgramSituation situation, ProgramMember member) {
-        // A cluster that has already started its point-of-no-return step counts towards the limit itself, so it must
-        // not be checked again.
+        // A cluster that has started its point-of-no-return step already counts towards the limit. Checking it again
+        // would count it twice.
         return situation.progressOf(member).pastPointOfNoReturn()
                 ? Optional.empty()
                 : LimitUsageCounter.of(roster, situation).checkPointOfNoReturnLimits(member);

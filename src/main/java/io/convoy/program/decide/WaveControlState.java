@@ -5,11 +5,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The state that operators have set for a wave.
+ * The state that operators have set for a wave, which is a group of clusters that are started together.
  *
  * @param acknowledgedFailures the number of failed clusters that an operator accepted when resuming the wave
- * @param members the clusters that the wave contained when it was started, which alone may start; if empty, clusters
- *     that are added later may start too
+ * @param members if present, only these clusters may start: those that the wave contained when it was started. If
+ *     absent, clusters that are added later may start too.
  */
 public record WaveControlState(WaveState state, int acknowledgedFailures, Optional<Set<ClusterName>> members) {
 

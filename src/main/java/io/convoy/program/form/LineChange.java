@@ -24,14 +24,14 @@ public record LineChange(Kind kind, String text) {
         ADDED
     }
 
-    /** Returns the lines of both texts, with as few changes as possible unless the texts are very long. */
+    /** Returns a line-by-line diff of two texts. The diff is minimal unless the texts are very long. */
     public static List<LineChange> between(String before, String after) {
         return between(before.lines().toList(), after.lines().toList(), MAX_COMPARED_LINES);
     }
 
     /**
-     * Returns the lines of both lists with their changes. If more than {@code maxLines} lines lie between the first and
-     * the last difference, all of them count as changed.
+     * Returns a line-by-line diff of the two lists. If more than {@code maxLines} lines lie between the first and the
+     * last difference, all of those lines count as changed.
      */
     public static List<LineChange> between(List<String> oldLines, List<String> newLines, int maxLines) {
         int minLength = Math.min(oldLines.size(), newLines.size());

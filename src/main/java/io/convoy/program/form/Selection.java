@@ -74,8 +74,9 @@ public record Selection(String pointer, String select, long clusters) {
     }
 
     /**
-     * Lists the selectors, limits and cluster names that match no cluster, except those that the previous version of
-     * the program already had. An entry that has only moved to another position in its list does not count as new.
+     * Lists the selectors, limits and cluster names in a migration schedule ({@code program}) that match no cluster.
+     * Those that were equally unmatched in the schedule's previous version are left out, even if their position in a
+     * list has changed.
      */
     public static List<Problem> listNewlyEmpty(
             Program program, Program previousProgram, List<SchedulingSubject> fleet) {

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 
-/** Resolves the time zone names that calendars use, both IANA and Windows names. */
+/** Resolves the IANA and Windows time zone names that occur in calendar files. */
 final class ZoneNames {
 
     private static final Properties WINDOWS_ZONES = loadWindowsZones();

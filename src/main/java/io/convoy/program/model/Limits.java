@@ -34,7 +34,10 @@ public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<L
         return new Limits(Optional.of(max), Optional.empty(), List.of());
     }
 
-    /** Returns all bounds, without duplicates. */
+    /**
+     * Returns all numeric bounds on concurrent migrations, without duplicates: the fleet's, the on-call team's and
+     * those of the individual rules.
+     */
     public List<LimitBound> bounds() {
         return Stream.of(
                         findFleetBound().stream(),

@@ -12,7 +12,7 @@ final class SelectorTokenizer {
 
     private static final String LABEL = "label:";
     private static final String QUOTE = "\"";
-    /** The characters after which a value may start, and so a quote may open. */
+    /** The characters that can precede a value. A quotation mark after one of them opens a quoted value. */
     private static final String BEFORE_VALUES = "=<>,";
 
     private SelectorTokenizer() {}

@@ -29,9 +29,9 @@ final class CronOpenings {
     private static final LocalDate ANY_DAY = LocalDate.EPOCH;
 
     private final ExecutionTime schedule;
-    /** Fires at midnight on each date that the cron expression matches. */
+    /** A schedule that fires at midnight on each date that the cron expression matches. */
     private final ExecutionTime daySchedule;
-    /** Fires at the cron expression's times of day, on every date. */
+    /** A schedule with only the cron expression's minute and hour fields, so that it fires at those times every day. */
     private final ExecutionTime timeOfDaySchedule;
     private final List<MergedOpening> dailyOpenings;
     private final Duration length;
@@ -75,8 +75,8 @@ final class CronOpenings {
     List<Span> openingsBetween(Instant since, Instant until) {
         List<Span> openings = new ArrayList<>();
         LocalDate lastDay = LocalDate.ofInstant(until, zone);
-        // Find the matching dates in UTC. They are the same in every zone, but a daylight saving change can skip a
-        // local midnight, at which daySchedule fires.
+        // daySchedule fires at midnight, which a daylight saving change can skip in the local zone. Evaluate it in UTC
+        // instead: the matching dates are the same in every zone.
         Optional<ZonedDateTime> day = daySchedule.nextExecution(
                 LocalDate.ofInstant(since, zone).atStartOfDay(ZoneOffset.UTC).minusNanos(1));
         while (day.isPresent() && !day.get().toLocalDate().isAfter(lastDay)) {

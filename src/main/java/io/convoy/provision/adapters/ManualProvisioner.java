@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
  * <p>A closed port shows only that a node is not serving. The node may still have its data, so this provisioner never
  * reports it as deleted.
  *
- * <p>A {@code NodeOrder} describes one node. Its configuration files are written by the CLI command {@code convoy
- * orders}. The boolean of each {@code ActionRequired} says whether the operator must confirm the result, which is
- * needed only for a deletion.
+ * <p>A {@code NodeOrder} describes one node, whose configuration files the CLI command {@code convoy orders} writes.
+ * Instructions are returned as {@code ActionRequired}. Its second argument says whether the operator must confirm the
+ * result, which is needed only for a deletion.
  */
 final class ManualProvisioner implements Provisioner {
 

@@ -22,8 +22,8 @@ final class ProgramEnvironment {
             Pattern.compile("QUARKUS_.*|CONVOY_JAVA_OPTS|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
 
     /**
-     * The environment variables that are always passed on to the provisioning program. They never count as secrets,
-     * even if {@code convoy.secrets.environment} allows any variable to be used as one.
+     * The environment variables that are never withheld from the provisioning program as secrets. This holds even if
+     * {@code convoy.secrets.environment} allows secret references to name any variable.
      */
     private static final Set<String> BASIC_VARIABLES = Set.of("PATH", "HOME", "USER", "LANG", "TZ", "TMPDIR");
 

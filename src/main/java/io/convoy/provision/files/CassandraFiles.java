@@ -150,8 +150,8 @@ final class CassandraFiles {
             if (path.length == 1) {
                 child.value = text;
             } else if (path[0].equals(PARAMETERS)) {
-                // Do not split the rest of the key into further levels, because the name of a parameter may contain
-                // dots.
+                // Below "parameters", the rest of the key is one name. Do not split it, because a parameter's name may
+                // contain dots.
                 child.children.computeIfAbsent(path[1], unused -> new YamlNode()).value = text;
             } else {
                 child.put(path[1], text);

@@ -50,9 +50,9 @@ final class EarlierOrders {
     }
 
     /**
-     * Returns a Kafka node's settings, adding its rack and plain-text listeners if the plan specifies no listeners. If
-     * the brokers use a secured protocol, no listeners are added, because the plan has none of the necessary security
-     * settings.
+     * Returns a Kafka node's settings, completed for a plan that specifies no listeners. Such a node gets its rack and
+     * plain-text listeners. It gets no listeners if the brokers use a secured protocol, because the plan lacks the
+     * security settings that they would need.
      */
     static Map<String, String> completeKafkaSettings(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());

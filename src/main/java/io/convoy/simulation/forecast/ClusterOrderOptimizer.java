@@ -29,7 +29,10 @@ import java.util.stream.Collectors;
  */
 public final class ClusterOrderOptimizer {
 
-    /** The number of attempts to improve the best order by moving one cluster forward. */
+    /**
+     * The number of attempts to improve the best order found so far. Each attempt moves one late-finishing cluster to a
+     * random earlier position.
+     */
     private static final int RANDOM_TRIES = 24;
     /** The number of last-finishing clusters from which each attempt picks one at random. */
     private static final int LATE_CLUSTER_COUNT = 12;
@@ -107,7 +110,8 @@ public final class ClusterOrderOptimizer {
     }
 
     /**
-     * Simulates a schedule with expected durations and no failures, so the fixed seed has no effect on the end times.
+     * Simulates a schedule with expected durations and no failures. The random seed, here 1, therefore has no effect on
+     * the end times.
      */
     private SimulationResult simulate(Program candidate) {
         return Simulator.simulate(

@@ -56,7 +56,10 @@ final class CriticalChain {
 
     private record DelayCause(ProgramMember member, String description) {}
 
-    /** Searches a cluster's delays, latest first, for one that ended because another cluster finished. */
+    /**
+     * Searches the periods in which a cluster waited to start, latest first, for one that ended because another cluster
+     * finished.
+     */
     private Optional<DelayCause> findCause(ProgramMember member, Instant start) {
         List<DelayRecorder.Delay> delays = delayRecorder.delaysOf(member).stream()
                 .filter(delay -> delay.since().isBefore(start))
@@ -93,8 +96,8 @@ final class CriticalChain {
     }
 
     /**
-     * Returns whether a cluster that ended at {@code end} stops delaying others exactly at {@code at}: either
-     * immediately, or after the observation period (soak) of the cluster or of its wave.
+     * Returns whether {@code at} is a time at which clusters that waited for this cluster may start. That is either
+     * {@code end}, when its migration ended, or the end of the observation period (soak) of the cluster or of its wave.
      */
     private static boolean releasesAt(ProgramMember member, Instant end, Instant at) {
         Duration clusterSoak = member.wave().clusterSoakDuration();

@@ -20,8 +20,8 @@ import java.util.function.Function;
 public record LimitCost(String what, Duration sooner) {
 
     /**
-     * A number of concurrent clusters that no fleet reaches. It replaces a removed limit, because a schedule without
-     * any limit migrates one cluster at a time.
+     * A limit on concurrent clusters that is too high for any fleet to reach. It stands in for a removed limit, because
+     * a schedule that sets no limit at all defaults to migrating one cluster at a time.
      */
     private static final int NO_LIMIT = 1_000_000;
 

@@ -20,8 +20,8 @@ import java.util.Map;
 record PriorityRule(double shareExponent, double demandExponent, double windowFactor) {
 
     /**
-     * Returns the 15 parameter combinations that the optimiser tries. A window factor of 1 ignores time restrictions,
-     * and 1000 in effect puts all restricted clusters first.
+     * Returns the 15 parameter combinations that the optimiser tries. A {@code windowFactor} of 1 ignores maintenance
+     * windows and change freezes, and 1000 in effect puts all clusters that have them first.
      */
     static List<PriorityRule> all() {
         List<PriorityRule> rules = new ArrayList<>();

@@ -32,8 +32,8 @@ public final class ProgramProposer {
     private ProgramProposer() {}
 
     /**
-     * Clusters that must be in the same wave because they share a ZooKeeper ensemble, or a single cluster that shares
-     * none. The group's total number of nodes serves as its measure of risk.
+     * A group of clusters that must be in the same wave because they share a ZooKeeper ensemble. A cluster that shares
+     * no ensemble forms a group of its own. The group's risk is measured by its total number of nodes.
      */
     private record ClusterGroup(List<SchedulingSubject> clusters) {
         boolean isImportant() {
@@ -76,7 +76,7 @@ public final class ProgramProposer {
 
     /**
      * Chooses the clusters for the trial wave and removes them from {@code groups}. They are the first few Kafka and
-     * the first few Cassandra clusters that are alone in their group.
+     * the first few Cassandra clusters that share no ZooKeeper ensemble with another cluster.
      */
     private static List<SchedulingSubject> takePilots(List<ClusterGroup> groups) {
         List<SchedulingSubject> pilots = new ArrayList<>();
@@ -112,8 +112,8 @@ public final class ProgramProposer {
     }
 
     /**
-     * Proposes to migrate 5 % of the fleet at once, but between 1 and 10 clusters. Of these, at most half (but at least
-     * one) may be in one region, one on a ZooKeeper ensemble and two in one team.
+     * Proposes to migrate 5 % of the fleet at once, but between 1 and 10 clusters. The limit per region is half of that
+     * number, but at least one. The limit per ZooKeeper ensemble is one cluster, and the limit per team is two.
      */
     private static Limits proposeLimits(int clusterCount) {
         int maxConcurrent = Math.max(1, Math.min(10, clusterCount / 20));

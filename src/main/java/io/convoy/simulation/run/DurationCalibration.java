@@ -32,8 +32,8 @@ public record DurationCalibration(double median, double p90, double atomicStepP9
     }
 
     /**
-     * Estimates the calibration from finished steps. The median is the geometric mean of the ratios, and the P90
-     * reflects the standard error of that mean.
+     * Estimates the calibration from finished steps. The median ratio is estimated as the geometric mean of the ratios.
+     * Its 90th percentile is derived from the standard error of that mean.
      *
      * @param ratios each step's actual duration divided by its expected duration
      * @param atomicRatios the ratios of the uninterruptible steps among them
@@ -53,8 +53,8 @@ public record DurationCalibration(double median, double p90, double atomicStepP9
     }
 
     /**
-     * Returns the 90th percentile by the nearest-rank method, but at least 1. With too few samples it returns the
-     * default.
+     * Returns the 90th percentile (nearest rank) of the ratios of actual to expected duration, but at least 1. With too
+     * few samples it returns {@code DEFAULT_ATOMIC_STEP_P90}.
      */
     private static double p90Ratio(List<Double> ratios) {
         if (ratios.size() < MIN_SAMPLES_FOR_P90) {

@@ -147,8 +147,9 @@ public final class SimulatedRunDriver {
     }
 
     /**
-     * Draws the current attempt's duration and result, and schedules its end. Run number 0 means that the run started
-     * before the simulation, so the time already spent in its current step is deducted.
+     * Randomly draws the duration and result of the current step's attempt, and schedules its end. A run whose {@code
+     * runNumber} is 0 started before the simulation, so the time that it has already spent in its current step is
+     * deducted.
      */
     private void scheduleStepEnd(SimulatedRun run) {
         SimulatedStep simulatedStep = run.currentStep();

@@ -12,11 +12,11 @@ import java.util.UUID;
 final class SimulationRandom {
 
     /**
-     * The base of the stream numbers for operators' decisions. It lies far above the step indexes, which number the
-     * streams for step durations.
+     * The offset of the numbers that select the random generators for operators' decisions. It lies far above the step
+     * indexes, which select the generators for step durations.
      */
     private static final int REACTION_STREAM = 1_000_000;
-    /** The stream number from which run ids are drawn. */
+    /** The number of the random stream from which run ids are drawn. Each purpose has its own stream. */
     private static final int RUN_ID_STREAM = 2_000_000;
     private static final int MAX_REDRAWS = 64;
 

@@ -55,16 +55,16 @@ final class SimulationState {
     }
 
     /**
-     * Marks a cluster as migrating. This leaves the {@code changed} flag unset, because starting one cluster cannot
-     * allow a waiting cluster to start, so no new scheduling pass is needed.
+     * Marks a cluster as migrating. It does not set the {@code changed} flag, which requests a new scheduling pass,
+     * because starting one cluster never allows a waiting cluster to start.
      */
     void markStarted(ProgramMember member, Instant now) {
         progressByIndex[member.place()] = ClusterProgress.of(Phase.MOVING, now);
     }
 
     /**
-     * Marks a cluster as past its point of no return. This leaves the {@code changed} flag unset, because it cannot
-     * allow a waiting cluster to start, so no new scheduling pass is needed.
+     * Marks a cluster as past its point of no return. That never lets a waiting cluster start, so this method does not
+     * set the {@code changed} flag, which triggers a new scheduling pass.
      */
     void markPastPointOfNoReturn(ProgramMember member) {
         ClusterProgress progress = progressOf(member);

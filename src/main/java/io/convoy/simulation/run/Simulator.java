@@ -66,8 +66,9 @@ public final class Simulator {
     private long nextAdmissionSecond = EventQueue.NEVER;
     private long lastEventSecond;
     /**
-     * The number of times that waves were paused for failures. It keys the random reaction time, together with the
-     * index -1, which belongs to no cluster.
+     * The number of times that waves were paused for failures. It is part of the key from which the operator's random
+     * reaction time is drawn, so each pause gets its own draw. The key's cluster index is -1, because a pause belongs
+     * to no cluster.
      */
     private int pauseCount;
 

@@ -16,7 +16,10 @@ public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration
 
     /** The assumed 90th percentile of a step's duration, as a multiple of its median. */
     private static final double DEFAULT_P90_FACTOR = 1.6;
-    /** The same multiple for the preflight check, which is assumed to vary less. */
+    /**
+     * The assumed 90th percentile of the preflight check's duration, as a multiple of its median. This step is assumed
+     * to vary less than the other steps.
+     */
     private static final double LOW_P90_FACTOR = 1.2;
     /**
      * The upper bound on the expected duration of a default step that cannot be interrupted, so that it fits into a

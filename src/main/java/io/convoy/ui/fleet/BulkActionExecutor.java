@@ -34,8 +34,8 @@ class BulkActionExecutor {
 
     /**
      * Applies the chosen action ({@code preview.order()}) to the eligible clusters. A hold pauses a cluster's migration
-     * and is set without an expiry. A move to another wave is one update for all clusters, so its empty per-cluster
-     * action only records each success.
+     * and is set without an expiry. A move to another wave updates all clusters at once; the no-op that then runs for
+     * each cluster only records its success in the result.
      */
     BulkResult execute(BulkPreview preview, String reason, Actor actor) {
         List<ClusterName> clusters = preview.eligibleClusters();

@@ -63,8 +63,8 @@ class BulkPreviewBuilder {
     }
 
     /**
-     * Returns the state of the wave to which the clusters are to move. Other actions get {@code PLANNED} as an unused
-     * placeholder.
+     * Returns the state of the wave to which the bulk action moves the clusters. For any other kind of action it
+     * returns {@code PLANNED} as an unused placeholder.
      */
     private static WaveState targetWaveState(BulkOrder order, List<WaveReport> waves) {
         if (order.action() != BulkAction.WAVE) {

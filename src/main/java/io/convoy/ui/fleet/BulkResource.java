@@ -49,13 +49,13 @@ class BulkResource {
     }
 
     /**
-     * The template of the preview.
+     * The template of the page that previews an action on several clusters.
      *
      * @param given the submitted selection
      * @param form the URL that executes the action
      * @param back the URL of the cluster list
-     * @param changes what has changed since an earlier preview that the user confirmed, in which case the action was
-     *     not executed; empty for a first preview
+     * @param changes what has changed since the preview that the user confirmed; empty for a first preview. After such
+     *     a change, the action is previewed again instead of being executed.
      */
     @CheckedTemplate(basePath = "fleet", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record BulkPage(PageView page, BulkPreview preview, BulkForm given, String form, String back, List<String> changes)

@@ -49,7 +49,10 @@ enum Facet {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns each value with its number of clusters, ordered by name. */
+    /**
+     * Returns the values that the clusters have for this filter, in alphabetical order, each with its number of
+     * clusters.
+     */
     List<FacetValue> values(List<ClusterSummary> clusters, String selectedValue) {
         return clusters.stream()
                 .flatMap(cluster -> valuesOf.apply(cluster).stream())

@@ -37,7 +37,7 @@ record FleetView(
      */
     record ListLink(String title, String word, String address, String order, boolean number) {}
 
-    /** A filter with all its possible values. */
+    /** One filter of the cluster list, with all the values that the user can choose. */
     record FacetFilter(Facet facet, List<Facet.FacetValue> values) {}
 
     /** An optional column, and whether it is currently shown. */
@@ -74,7 +74,10 @@ record FleetView(
         return List.of(Facet.values());
     }
 
-    /** Returns a link to each group, with the group's size. */
+    /**
+     * Returns a link for each value of the property by which the list is grouped, with the number of clusters that have
+     * that value.
+     */
     public List<ListLink> groups() {
         return grouping.stream()
                 .flatMap(facet -> facet.values(found, "").stream()

@@ -18,7 +18,7 @@ record Verdict(boolean possible, String words) {
         return new Verdict(false, description);
     }
 
-    /** Returns a digest that changes whenever the verdict does. */
+    /** Returns a short digest of {@code possible} and {@code words}, which changes whenever either does. */
     String digest() {
         return Digest.of(possible + words).brief();
     }

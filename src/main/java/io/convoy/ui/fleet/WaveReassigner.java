@@ -23,8 +23,8 @@ class WaveReassigner {
     }
 
     /**
-     * Returns the clusters that cannot be moved to the wave, each with the reason, because moving them along with the
-     * rest of the list would make the migration schedule invalid. Nothing is stored.
+     * Returns the listed clusters whose move to the wave would make the migration schedule invalid, each with the
+     * reason. The moves are evaluated together, and nothing is stored.
      */
     Map<ClusterName, String> findObjections(List<ClusterName> clusters, String wave) {
         Map<ClusterName, String> objections = new HashMap<>();

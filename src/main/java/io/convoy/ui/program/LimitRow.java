@@ -45,8 +45,8 @@ record LimitRow(LimitUse use, String bars, long fullHours) {
     }
 
     /**
-     * Returns the SVG path of one hour's vertical bar. Its height is the usage as a fraction of the limit's maximum
-     * ({@code most()}), capped at the full height.
+     * Returns the SVG path of one hour's vertical bar. The bar has full height if the usage reaches or exceeds the
+     * limit ({@code most()}), and is proportionally shorter otherwise.
      */
     private static String barPath(LimitSample sample, Instant now) {
         long x =

@@ -37,7 +37,9 @@ record TrialView(Trial trial) {
             return shift.then().likely().orElse(null);
         }
 
-        /** Describes how the end shifts, for example {@code 2 d sooner}. */
+        /**
+         * Describes how the proposed change to the schedule shifts the expected end, for example {@code 2 d sooner}.
+         */
         public String later() {
             return shift.later()
                     .map(EndShiftRow::describeShift)
@@ -91,7 +93,10 @@ record TrialView(Trial trial) {
         return trial.sooner();
     }
 
-    /** Returns the number of affected clusters that would not finish sooner. */
+    /**
+     * Returns the number of clusters that would finish later under the proposed change, or whose end is known only with
+     * the change or only without it.
+     */
     public long later() {
         return trial.later();
     }

@@ -48,8 +48,8 @@ class WaveResource {
     record WavePage(PageView page, WaveTableRow wave, List<WaveActionButton> actions) implements TemplateInstance {}
 
     /**
-     * Shows a wave with its clusters expanded. The timeline is loaded for a range of only one second, because the range
-     * just selects maintenance windows, which this page does not show.
+     * Shows a wave with its clusters expanded. The timeline is loaded for just one second: its time range only
+     * determines which maintenance windows are included, and this page shows none.
      */
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)

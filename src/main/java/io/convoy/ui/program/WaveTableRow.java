@@ -84,7 +84,7 @@ record WaveTableRow(Wave wave, boolean open) {
         return wave.end().latest().orElse(null);
     }
 
-    /** Returns whether the list of clusters is truncated. */
+    /** Returns whether the wave's row is expanded and the wave has more clusters than the row lists. */
     public boolean isTruncated() {
         return open && all() > MAX_CLUSTERS_LISTED;
     }

@@ -56,7 +56,7 @@ class AuditResource {
     record AuditPage(PageView page, Map<String, String> search, List<AuditTableRow> entries, String older)
             implements TemplateInstance {}
 
-    /** The template that shows one entry and the entries that resulted from it. */
+    /** The template that shows one audit log entry and the entries that resulted from it. */
     @CheckedTemplate(basePath = "proof", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ConsequencesPage(PageView page, AuditTableRow first, List<AuditTableRow> entries)
             implements TemplateInstance {}

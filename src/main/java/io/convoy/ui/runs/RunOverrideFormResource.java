@@ -36,9 +36,9 @@ class RunOverrideFormResource {
     }
 
     /**
-     * Overrides the step that blocks the run.
+     * Overrides the step that blocks the run, by marking it as done by hand.
      *
-     * @param lose the names of the items that the override would lose, each of which the operator must accept
+     * @param lose the names of the data losses that the override may cause; the operator must accept each one
      *     explicitly
      */
     @POST

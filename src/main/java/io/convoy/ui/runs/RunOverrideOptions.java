@@ -12,12 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The options that the run page offers for a stuck run. An operator can override the step that blocks the run, or waive
- * individual objections that the step has raised.
+ * individual objections (named reasons not to continue) that the step has raised.
  *
  * @param isOpen whether the run has not ended
  * @param step the id of the step that can be overridden; null if there is none
  * @param losses what would be lost by overriding the step; the operator must accept each item by name
- * @param liftsGuard whether the override only accepts these losses, so that Convoy still executes the step
+ * @param liftsGuard whether Convoy still executes the step after the override, which then only accepts these losses
  * @param waivable the step's objections that do not involve a loss and can be waived
  * @param leftovers what an abandoned run has left behind
  */

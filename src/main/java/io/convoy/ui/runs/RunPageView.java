@@ -75,8 +75,9 @@ record RunPageView(
     }
 
     /**
-     * Returns the question that the current step asks an operator, if any. A step that requests a confirmation without
-     * being a question itself is waiting for nodes to be deleted by hand, so it gets a fixed text.
+     * Returns the question that the current step asks an operator, if any. Normally only a step that was planned as a
+     * question requests a confirmation. Any other step that does so is waiting for nodes to be deleted by hand, so a
+     * fixed question about that deletion is returned.
      */
     private static Optional<GateQuestion> findQuestion(Run run, StepReport currentStep) {
         if (currentStep

@@ -14,7 +14,7 @@ import java.net.URI;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Ends a session. */
+/** Signs the user out of the web console by ending the session. */
 @Path("/ui/sign-out")
 @Blocking
 class SignOutResource {

@@ -17,8 +17,10 @@ import java.util.Optional;
 record ForecastShift(Instant since, Duration later) {
 
     /**
-     * Compares the current forecast with the median end ({@code likely()}) of the oldest sample, which comes first in
-     * {@code samples}. The result is empty if there are no samples.
+     * Returns how far the forecast end has moved since the oldest sample, or empty if there are no samples. It compares
+     * {@code currentEnd} with that sample's median end, {@code likely()}.
+     *
+     * @param samples the earlier forecasts, oldest first
      */
     static Optional<ForecastShift> of(Instant currentEnd, List<TrendStore.EndSample> samples) {
         return samples.stream()

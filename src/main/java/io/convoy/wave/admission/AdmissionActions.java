@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * Carries out the scheduler's decisions by starting runs and pausing waves. Its methods join the caller's transaction.
  *
  * <p>Admission is the decision that a cluster's migration (its run) may start. A wave is a group of clusters that are
- * started together, and a {@code ProgramMember} is one cluster in that schedule.
+ * started together, and a {@code ProgramMember} is one cluster in the fleet's migration schedule.
  */
 @ApplicationScoped
 class AdmissionActions {

@@ -130,9 +130,9 @@ class AdmissionCycle {
     }
 
     /**
-     * Returns whether the cluster's plan is up to date, and whether some operator has the permission for each step that
-     * needs an operator's answer. If not, the cluster is neither checked nor logged again until the retry delay has
-     * passed.
+     * Returns whether the cluster's plan can be started. The plan must be up to date, and each step that needs an
+     * answer must have an operator who is permitted to give it. Otherwise a warning is logged, and the cluster is not
+     * checked again until the retry delay has passed.
      */
     private boolean checkPlanIsUsable(ClusterName cluster) {
         Optional<String> objection = plans.findStaleness(cluster).or(() -> plans.findMissingOperators(cluster));

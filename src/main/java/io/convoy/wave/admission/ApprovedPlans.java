@@ -54,8 +54,8 @@ public class ApprovedPlans {
     }
 
     /**
-     * Describes a part of the cluster's plan that needs an operator but for which no operator has the required
-     * permission. The result is empty if there is no such part.
+     * Describes an action that the cluster's plan needs but that no operator is permitted to perform: approving the
+     * plan or answering a manual step. Returns empty if there is none.
      */
     public Optional<String> findMissingOperators(ClusterName cluster) {
         return operatorCoverage.findMissingOperators(cluster);

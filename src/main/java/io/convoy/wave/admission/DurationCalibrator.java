@@ -71,8 +71,8 @@ public class DurationCalibrator {
     }
 
     /**
-     * Returns a run's steps, or none if its stored plan cannot be parsed, so that one damaged run does not prevent
-     * other migrations from starting or continuing.
+     * Returns a run's steps, or none if its stored plan cannot be parsed. The error is not propagated, because one
+     * damaged run must not prevent other migrations from starting or continuing.
      */
     private Stream<StepReport> readSteps(Run run) {
         try {

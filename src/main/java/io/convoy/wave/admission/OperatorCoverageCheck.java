@@ -10,8 +10,8 @@ import java.util.Optional;
 public interface OperatorCoverageCheck {
 
     /**
-     * Describes a part of the cluster's plan for which no operator has the required permission, and how to fix that.
-     * The result is empty if there is no such part.
+     * Checks that each operator action in the cluster's plan can be performed by at least one operator with the
+     * required permission. Returns a description of a missing permission with the remedy, or empty if none is missing.
      */
     Optional<String> findMissingOperators(ClusterName cluster);
 }

@@ -57,8 +57,9 @@ public class RosterCache {
     private synchronized CachedRoster refresh(long programVersion, long inventoryVersion) {
         if (!cached.matchesVersions(programVersion, inventoryVersion)) {
             ProgramStore.StoredProgramVersion stored = store.readVersioned();
-            // inventoryVersion was read before the inventory itself. If the inventory changed in between, the cache
-            // gets the older version number and is merely rebuilt once more, so it is never stale.
+            // inventoryVersion was read before the inventory itself. If the inventory changed in between, the new
+            // content is cached under the older version number. That only causes one extra rebuild; the cache is never
+            // stale.
             cached = new CachedRoster(stored.version(), inventoryVersion, buildRoster(stored.program()));
         }
         return cached;
@@ -75,8 +76,8 @@ public class RosterCache {
     }
 
     /**
-     * Returns the scheduling properties of every cluster in the inventory. Their durations are estimated with the copy
-     * rate and the other figures in the stored migration schedule.
+     * Returns the scheduling properties of every cluster in the inventory. Each migration's duration is estimated with
+     * the stored schedule's duration model, which includes the assumed copy rate.
      */
     public List<SchedulingSubject> listFleet() {
         return toSubjects(

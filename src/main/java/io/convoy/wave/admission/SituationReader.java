@@ -99,7 +99,7 @@ class SituationReader {
 
     /**
      * Returns whether a cluster may migrate again after its run has ended, because an operator has since requested a
-     * retry or approved a plan. A {@code SkipDecision} that does not skip is such a retry.
+     * retry or approved a plan. A retry is stored as a {@code SkipDecision} whose {@code isSkipped()} is false.
      */
     private static boolean isRestartAuthorized(Run endedRun, Optional<SkipDecision> skipDecision, StoredFacts facts) {
         boolean wasRetried = skipDecision

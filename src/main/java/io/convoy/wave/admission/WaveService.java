@@ -92,8 +92,8 @@ public class WaveService {
     }
 
     /**
-     * Stores the wave as started. This acknowledges the failures so far and records the wave's current clusters, so
-     * that clusters added later wait for another start.
+     * Stores the wave as started, with its current clusters and its number of failed clusters. Only further failures
+     * count towards the wave's failure limit. Clusters that are added later wait until the wave is started again.
      */
     private void markStarted(String name, Actor actor) {
         Wave wave = requireWave(name);

@@ -34,8 +34,8 @@ import java.util.Set;
 public class ClusterExplainer {
 
     /**
-     * The kinds of reason for waiting that end without an operator's action. A waiting cluster's start time is forecast
-     * only if its reason is one of these or has a known end time.
+     * The reasons for waiting that end without an operator's action. A waiting cluster's start time is forecast only if
+     * its reason is one of these or has a known end time.
      */
     private static final Set<String> SELF_RESOLVING_KINDS =
             Set.of("WAVE_BEGINS", "WAVE_AFTER", "SOAKING", "PILOTS", "AFTER", "CLOSED", "AT_LIMIT");
@@ -63,8 +63,9 @@ public class ClusterExplainer {
     }
 
     /**
-     * Explains a cluster that is in no wave, is skipped or has a run. Returns empty if the cluster is waiting to start.
-     * A cluster in no wave is treated as {@code MOVING}, so that its latest run, if any, is explained.
+     * Explains the migration status of a cluster that is in no wave, is skipped or has a run. Returns empty if the
+     * cluster is waiting to start. A cluster in no wave has no phase; it is treated as {@code MOVING}, so that its
+     * latest run, if any, is explained.
      */
     private Optional<Explanation> explainUnlessWaitingToStart(ClusterName cluster) {
         ProgramRoster roster = reports.currentRoster();

@@ -31,8 +31,8 @@ public class ForecastService {
     private static final int SIMULATION_COUNT = 200;
     static final long SEED = 1;
     /**
-     * The largest fleet that is simulated within a request for a cluster's expected start or the waves' expected ends.
-     * With more clusters, a single simulation takes seconds, which is too slow.
+     * The maximum number of clusters for which a request runs a simulation to find a cluster's expected start or the
+     * waves' expected ends. With more clusters, one simulation takes seconds, which is too slow for a request.
      */
     private static final int MAX_CLUSTERS_FOR_INLINE_FORECAST = 2_000;
 

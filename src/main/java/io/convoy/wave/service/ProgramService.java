@@ -146,8 +146,8 @@ public class ProgramService {
         if (!request.allowEmpty()) {
             request.selector().ifPresent(this::requireMatchingCluster);
         }
-        // Skip the check for selectors that match no cluster. The calendar's own selector was handled above, and the
-        // rest of the schedule was accepted earlier.
+        // Store the schedule without checking that each selector matches a cluster. The calendar's own selector was
+        // handled above, and the rest of the schedule was accepted earlier.
         return replaceProgram(ProgramChange.unconditional(after), actor);
     }
 
@@ -174,8 +174,8 @@ public class ProgramService {
         if (listCalendars().stream().noneMatch(calendar -> calendar.name().equals(name))) {
             throw Refusal.notFound("There is no calendar '" + name + "': ./convoy calendar list shows them");
         }
-        // Skip the check for selectors that match no cluster, because everything that remains in the schedule was
-        // accepted earlier.
+        // Skip the check for selectors that match no cluster. Removing a calendar adds no selector, and the remaining
+        // ones were accepted when they were stored.
         replaceProgram(ProgramChange.unconditional(store.readProgram().withoutCalendar(name)), actor);
     }
 

@@ -15,10 +15,12 @@ import java.util.Optional;
 /**
  * Explains why a cluster's run is or is not progressing: what it is doing, or what it is waiting for.
  *
- * <p>A run is one execution of a cluster's migration plan. It is driven ({@code isDriven()}) while Convoy polls it
- * without an operator's command. The boolean of an {@code Explanation} says whether the run is making progress. The
- * upper-case string is the API's code for the kind of wait, such as {@code ASKS} for a step that awaits an operator's
- * answer and {@code WAITS} for one that has not begun.
+ * <p>A run is one execution of a cluster's migration plan. {@code isDriven()} is true while Convoy keeps polling the
+ * run by itself.
+ *
+ * <p>Each {@code Explanation} has a boolean that says whether the run is making progress, and may have an API code for
+ * the kind of wait. For example, {@code ASKS} means that a step awaits an operator's answer, and {@code WAITS} that a
+ * step is waiting to begin.
  */
 final class RunExplainer {
 

@@ -44,7 +44,7 @@ public class HoldStore implements PanacheRepositoryBase<HoldRow, String>, Unread
         getEntityManager().merge(new HoldRow(hold));
     }
 
-    /** Removes the hold on a scope, and returns whether there was one. */
+    /** Removes the hold that pauses the migrations in a scope, and returns whether there was one. */
     public boolean remove(HoldScope scope) {
         admissionLocks.lockRulesForWrite();
         notifier.notifyAdmissionDue();

@@ -43,8 +43,8 @@ class TrendMonitor {
             delayed = "10m",
             concurrentExecution = ConcurrentExecution.SKIP)
     void recordSample() {
-        // Record nothing while no cluster is scheduled. The forecast end would be the present, so the first real
-        // forecast would look like a delay of months.
+        // Record nothing while no cluster is scheduled. An empty schedule is forecast to end now, so the first forecast
+        // with clusters would then look like a delay of months.
         if (QuarkusTransaction.requiringNew().call(reports::currentRoster).size() > 0) {
             trendStore.recordSample(
                     clock.instant(), timelines.forecastEnd(FORECAST_TIMEOUT).likely(), progress.listLimitUsage());

@@ -31,12 +31,15 @@ public record Trial(
 
     /**
      * The forecast end of the whole migration, a wave or a cluster, before ({@code now}) and after ({@code then}) a
-     * proposed change to the schedule. An end is unknown if it never comes, or if that version of the schedule lacks
-     * the wave or cluster.
+     * proposed change to the schedule. An end is unknown if the migration would never finish, or if the wave or cluster
+     * is not part of that version of the schedule.
      */
     public record Shift(String name, Outcome now, Outcome then) {
 
-        /** Returns how much later the end becomes, negative if earlier, or empty if either end is unknown. */
+        /**
+         * Returns by how much the proposed change delays the forecast end. The result is negative if the end becomes
+         * earlier, and empty if the end before or after the change is unknown.
+         */
         public Optional<Duration> later() {
             return now.likely().flatMap(before -> then.likely().map(after -> Duration.between(before, after)));
         }
@@ -100,8 +103,8 @@ public record Trial(
     }
 
     /**
-     * Returns the number of affected clusters that do not finish sooner under the proposed change. They finish later,
-     * or have a known end only before or only after the change.
+     * Returns the number of clusters that finish later under the proposed change. It includes the clusters whose end is
+     * known only with the change or only without it.
      */
     public long later() {
         return clusters.size() - sooner();

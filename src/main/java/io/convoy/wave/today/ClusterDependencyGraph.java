@@ -107,7 +107,8 @@ final class ClusterDependencyGraph {
         }
         Duration ownDuration =
                 isWaiting(node) ? roster.members().get(node).subject().expected() : Duration.ZERO;
-        // Store a provisional value, so that the recursion ends in a dependency cycle. Cycles are reported elsewhere.
+        // Store a provisional value, so that a dependency cycle cannot cause endless recursion. Cycles are reported
+        // elsewhere.
         longestChains.put(node, ownDuration);
         Duration longestSuccessorChain = successors.get(node).stream()
                 .map(this::longestChainFrom)

@@ -23,8 +23,9 @@ import java.util.stream.Stream;
 final class ProgramActionItems {
 
     /**
-     * The action item templates, keyed by the kind of reason for which a cluster waits or, if its wave is not running,
-     * by the wave's state. Reasons that end by themselves or that other classes report have no template.
+     * The templates of the tasks that are shown to operators for waiting clusters. The key is the kind of reason for
+     * waiting, or the wave's state if the wave is not running. A reason has no template if it ends by itself or if
+     * another class reports it.
      */
     private static final Map<String, ItemTemplate> TEMPLATES = Map.of(
             "HELD", new ItemTemplate(Kind.HOLD, "Release the hold, or give it an end", "get holds"),
