@@ -118,14 +118,20 @@ public final class LabAccounts {
      * written while {@code system_auth} had one replica, so some nodes would otherwise not find it.
      */
     private static boolean tryReadRolesFromAllReplicas(CqlSession session) {
+        // A coordinator that still has the old replication reads only one replica, so each node coordinates once.
+        // One failure does not skip the other nodes: their read repair may be what lets the failed node log in.
+        List<Boolean> results = session.getMetadata().getNodes().values().stream()
+                .filter(node -> node.getDistance() != NodeDistance.IGNORED)
+                .map(node -> tryReadRolesThrough(node, session))
+                .toList();
+        return !results.contains(false);
+    }
+
+    private static boolean tryReadRolesThrough(Node coordinator, CqlSession session) {
         try {
-            // Send the query through every node, because a coordinator that still has the old replication reads only
-            // one replica.
-for (Node node : session.getMetadata().getNodes().values()) {
-  if (node.getDistance() != NodeDistance.IGNORED) {
-    session.execute(SimpleStatement.newInstance("SELECT * FROM system_auth.roles").setConsistencyLevel(DefaultConsistencyLevel.ALL).setNode(node));
-  }
-}
+            session.execute(SimpleStatement.newInstance("SELECT * FROM system_auth.roles")
+                    .setConsistencyLevel(DefaultConsistencyLevel.ALL)
+                    .setNode(coordinator));
             return true;
         } catch (DriverException e) {
             // The query fails while a node is still starting and cannot coordinate requests yet.
