@@ -44,7 +44,8 @@ public record Trial(
             return now.likely().flatMap(before -> then.likely().map(after -> Duration.between(before, after)));
         }
 
-        boolean isSignificant() {
+        /** Returns whether the shift is large enough to report. The OpenAPI document lists this name, so it must not change. */
+        boolean isNoticed() {
             return later().map(shift -> shift.abs().compareTo(MIN_SIGNIFICANT_SHIFT) >= 0)
                     .orElse(now.likely().isPresent() != then.likely().isPresent());
         }
@@ -70,7 +71,7 @@ public record Trial(
                         TimelineBuilder.toOutcome(proposed.forecast().end())),
                 compareEnds(current.forecast().waves(), proposed.forecast().waves()),
                 compareEnds(current.forecast().ends(), proposed.forecast().ends()).stream()
-                        .filter(Shift::isSignificant)
+                        .filter(Shift::isNoticed)
                         .sorted(Comparator.comparing(Shift::magnitude)
                                 .reversed()
                                 .thenComparing(Shift::name))
