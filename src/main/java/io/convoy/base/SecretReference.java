@@ -151,6 +151,7 @@ public record SecretReference(@JsonValue String value) {
         /** The environment variables that users may reference if {@code convoy.secrets.environment} is not set. */
         private static final List<String> DEFAULT_VARIABLE_PATTERNS =
                 List.of("*_CQL", "*_JMX", "*_KAFKA", "*_ZOOKEEPER", "*_TRUST", "*_KEYS", "*_HOOK", "*_HOOK_KEY");
+
         private static final List<String> DEFAULT_DIRECTORIES = List.of("/etc/convoy");
 
         SecretAccessRules {

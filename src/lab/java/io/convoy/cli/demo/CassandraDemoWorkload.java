@@ -39,6 +39,7 @@ final class CassandraDemoWorkload implements DemoWorkload {
      * row still exists.
      */
     private final CassandraWitness witness;
+
     private final TableDropper dropper;
     private final CqlClientConfig sourceConfig;
     private final Supplier<CqlClientConfig> targetConfig;

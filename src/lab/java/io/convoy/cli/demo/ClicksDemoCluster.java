@@ -29,6 +29,7 @@ public final class ClicksDemoCluster implements DemoCluster {
      * and checks that none is lost.
      */
     private static final int WITNESS_PARTITIONS = 6;
+
     private static final ZooKeeperLayout ENSEMBLE =
             new ZooKeeperLayout(new ClusterName("shared"), "zk_old", "127.31.9", 1);
     private static final KafkaLayout SOURCE_LAYOUT = KafkaLayout.newCluster(

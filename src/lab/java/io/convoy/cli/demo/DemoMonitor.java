@@ -28,6 +28,7 @@ final class DemoMonitor {
      * the clusters that run on local servers, as opposed to the simulated ones.
      */
     private final DemoProgram program;
+
     private volatile String status = INITIAL_STATUS;
 
     DemoMonitor(Narrator narrator, DemoHold hold, DemoProgram program) {

@@ -27,6 +27,7 @@ public final class PaymentsDemoCluster implements DemoCluster {
      * none is lost.
      */
     private static final int WITNESS_PARTITIONS = 2;
+
     private static final Map<String, String> TWO_REPLICA_SETTINGS = Map.of(
             "default.replication.factor", "2",
             "min.insync.replicas", "1",

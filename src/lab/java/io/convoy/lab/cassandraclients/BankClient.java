@@ -23,6 +23,7 @@ public final class BankClient {
      * initial insert was lost.
      */
     private static final String CLAIM = "INSERT INTO bank.claims (id, owner) VALUES (?, ?) IF NOT EXISTS";
+
     private static final long PAUSE_MILLIS = 300;
 
     private final AcknowledgedRows claims = new AcknowledgedRows();

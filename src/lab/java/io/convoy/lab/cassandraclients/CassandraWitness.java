@@ -36,6 +36,7 @@ public final class CassandraWitness implements AutoCloseable {
     private final ErrorTally errors = new ErrorTally();
     /** The number of reads during the migration that did not find an acknowledged row intact. */
     private final AtomicLong missedReads = new AtomicLong();
+
     private final WitnessPhases phases = new WitnessPhases();
     private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
     private final Thread worker = new Thread(this::runUntilStopped, "witness");

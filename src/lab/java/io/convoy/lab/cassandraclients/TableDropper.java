@@ -41,6 +41,7 @@ public final class TableDropper implements AutoCloseable {
     private final AtomicLong deferred = new AtomicLong();
     /** The drops that Cassandra rejected because of a guardrail or a missing permission. */
     private final ErrorTally refusals = new ErrorTally();
+
     private final ErrorTally errors = new ErrorTally();
     private final CountDownLatch stopSignal = new CountDownLatch(1);
     private int nextTableNumber;

@@ -34,6 +34,7 @@ public final class TransactionWitness implements AutoCloseable {
     private final ErrorTally errors = new ErrorTally();
     /** The numbers of the committed records, indexed by partition. */
     private final List<AcknowledgedRows> acknowledged;
+
     private final Duration pause;
     private final Thread worker = new Thread(this::runUntilStopped, "transaction-witness");
     private LabKafkaClientFactory clientFactory;
@@ -43,6 +44,7 @@ public final class TransactionWitness implements AutoCloseable {
      * the same records.
      */
     private long sent;
+
     private long committed;
     private long aborted;
     private volatile boolean stopped;

@@ -12,6 +12,7 @@ public final class PhaseLatencies {
     private final String name;
     /** The latencies in microseconds, with a precision of three significant digits. */
     private final ConcurrentHistogram histogram = new ConcurrentHistogram(MAX_LATENCY_MICROS, 3);
+
     private final AtomicLong errors = new AtomicLong();
 
     public PhaseLatencies(String name) {

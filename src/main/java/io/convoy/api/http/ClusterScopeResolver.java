@@ -32,7 +32,7 @@ public class ClusterScopeResolver {
         this.programs = programs;
     }
 
-    /** Returns the scopes of a cluster, or empty if the cluster is not in the inventory. */
+    /** Returns the tenant, environment and wave for which a role on this cluster can be granted; empty for an unknown cluster. */
     public Optional<FleetLocation> findScopes(ClusterName name) {
         return inventory.find(name).map(cluster -> toScopes(cluster, loadWaveNames()));
     }

@@ -5,7 +5,7 @@ package io.convoy.cassandra.model;
  * one after each sample with normal client latency and is halved when the latency is high. It is always at least one,
  * so that the work finishes.
  *
- * @param concurrency the number of concurrent tasks
+ * @param concurrency the allowed load, from 1 to 8: that many eighths of the tasks may run, but at least that many tasks
  * @param isLatencyHigh whether client latency was unusually high in the last sample
  */
 public record AdaptiveConcurrencyLimit(int concurrency, boolean isLatencyHigh) {

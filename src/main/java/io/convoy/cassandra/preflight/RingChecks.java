@@ -37,6 +37,7 @@ public final class RingChecks {
      * version, this is also the key for such nodes.
      */
     private static final String UNREACHABLE = "UNREACHABLE";
+
     private static final Set<String> STABLE_MODES = Set.of("NORMAL");
     private static final Set<String> CONFLICTING_ACTIVITIES = Set.of(
             "repair",

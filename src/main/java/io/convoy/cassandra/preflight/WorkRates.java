@@ -39,6 +39,7 @@ public record WorkRates(
     private static final Duration MAX_GRADUAL_REBUILD = Duration.ofHours(8);
     /** The lowest estimate for one batch of concurrent rebuilds, and for a check of the SSTables. */
     private static final Duration MIN_REBUILD_DURATION = Duration.ofSeconds(10);
+
     private static final Duration MIN_COMPARISON_DURATION = Duration.ofSeconds(30);
 
     /** Estimates the time to rebuild all new nodes with the concurrency from {@link #chooseRebuildConcurrency}. */

@@ -45,6 +45,7 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
 
     /** The time for which one poll starts and awaits checks before it returns. */
     private static final Duration POLL_BUDGET = Duration.ofSeconds(3);
+
     private static final Duration ACTIVE_POLL_INTERVAL = Duration.ofMillis(300);
     private static final Duration IDLE_POLL_INTERVAL = Duration.ofSeconds(5);
 

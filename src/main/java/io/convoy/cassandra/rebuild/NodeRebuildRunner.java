@@ -31,6 +31,7 @@ final class NodeRebuildRunner {
     private final StorageService jmx;
     /** Reads the new node's own system tables and virtual tables over CQL. */
     private final NodeLocalTables views;
+
     private final String sourceDatacenter;
     private final RebuildCallTracker callTracker;
     private final List<RebuildCall> completedCalls = new ArrayList<>();

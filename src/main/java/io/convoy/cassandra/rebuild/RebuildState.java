@@ -25,6 +25,7 @@ final class RebuildState {
 
     /** The token ranges that each new node has finished streaming. */
     private final StreamedRanges ledger;
+
     private final Map<String, String> hostIds;
     private final Map<String, OpenRebuildCall> openCallsByNode = new TreeMap<>();
     private final Map<String, NodeBackoff> failuresByNode;

@@ -34,6 +34,7 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
      */
     private static final Pattern TLS_FLAG_KEY =
             Pattern.compile(".*\\.(enabled|internode_encryption|optional|require_.*)");
+
     private static final Pattern KEYSTORE_KEY = Pattern.compile(".*\\.(keystore|truststore|outbound_keystore)");
     private static final Pattern MAP_VALUED_KEY =
             Pattern.compile(".*\\.parameters|memtable\\.configurations|sstable\\.format|startup_checks");

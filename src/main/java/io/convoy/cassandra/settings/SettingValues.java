@@ -26,6 +26,7 @@ public final class SettingValues {
      * {@code /s}.
      */
     private static final Pattern QUANTITY = Pattern.compile("(-?\\d{1,20}(?:\\.\\d{1,20})?)(\\p{L}*)(/s)?");
+
     private static final Pattern CASSANDRA_PACKAGE =
             Pattern.compile("^org\\.apache\\.cassandra\\.(auth|dht|locator)\\.");
     private static final Pattern MEMTABLE = Pattern.compile("(?s)(?:([^+{]+)\\+)?([^{]*)(\\{.*})?");

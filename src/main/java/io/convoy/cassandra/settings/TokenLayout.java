@@ -34,6 +34,7 @@ public final class TokenLayout {
      * slots.
      */
     private final Map<String, BigInteger> slotByNode;
+
     private final BigInteger slotsPerSegment;
     private final double largestShare;
 

@@ -61,11 +61,13 @@ final class DatacenterComparison {
     private final Instant now;
     /** The progress of the Merkle tree comparison, by keyspace. */
     private final Map<String, KeyspaceRepairProgress> trees;
+
     private final Map<TablePart, SubrangeProgress> openParts;
     private final Map<String, ComparedRows> equalRows;
     private final Map<String, Instant> downSince;
     /** Says whether all data is compared, or only what may have diverged since an earlier comparison. */
     private final Optional<ComparisonScope> scope;
+
     private final List<String> failures = new ArrayList<>();
     private final Map<String, List<String>> counterTablesByKeyspace = new HashMap<>();
     private volatile boolean differenceLimitReached;

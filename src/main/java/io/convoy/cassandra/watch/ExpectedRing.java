@@ -40,6 +40,7 @@ final class ExpectedRing {
 
     /** Maps each node's address to its datacenter and rack at planning time. The two names are separated by a space. */
     private final Map<String, String> originalLocations;
+
     private final Set<String> leavingDatacenters;
     private final Set<String> decommissionedNodes;
     private final Set<String> changingDatacenters;

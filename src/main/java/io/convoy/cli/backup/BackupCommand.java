@@ -118,7 +118,8 @@ public final class BackupCommand implements Callable<Integer> {
         return added;
     }
 
-    @SuppressWarnings("try") // The warning is suppressed because the lock in try-with-resources is only held, never referenced.
+    @SuppressWarnings(
+            "try") // The warning is suppressed because the lock in try-with-resources is only held, never referenced.
     private static BackupManifest dumpDatabase(ServerFiles server, BackupWriter backup)
             throws IOException, SQLException {
         ConvoyHome home = server.home();

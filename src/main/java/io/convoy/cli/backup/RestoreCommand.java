@@ -94,7 +94,8 @@ public final class RestoreCommand implements Callable<Integer> {
         });
     }
 
-    @SuppressWarnings("try") // The warning is suppressed because the lock in try-with-resources is only held, never referenced.
+    @SuppressWarnings(
+            "try") // The warning is suppressed because the lock in try-with-resources is only held, never referenced.
     private void restore(BackupArchive backup, ServerFiles server) throws IOException, SQLException {
         ConvoyHome home = server.home();
         try (HomeLock lock = server.lock("A server is running in " + home.directory() + ": stop it, then restore")) {

@@ -30,6 +30,7 @@ final class SchemaReader {
             union all
             select nspname::text from pg_namespace where nspname !~ '^(pg_.*|public|information_schema)$'
             """;
+
     private static final String FUNCTIONS = """
             select pg_get_functiondef(oid) from pg_proc where pronamespace = 'public'::regnamespace order by proname, oid
             """;
@@ -72,6 +73,7 @@ final class SchemaReader {
             select format('alter table %s add constraint %I %s', conrelid::regclass, conname, pg_get_constraintdef(oid))
             from pg_constraint where connamespace = 'public'::regnamespace and contype in (KINDS) order by 1
             """;
+
     private static final String INDEXES = """
             select pg_get_indexdef(indexrelid) from pg_index join pg_class on pg_class.oid = indrelid
             where relnamespace = 'public'::regnamespace

@@ -24,6 +24,7 @@ public final class ProgressBoard {
     private final boolean interactive = Terminal.isInteractive();
     /** Identifies the permanent lines that have been printed, so that each appears only once. */
     private final Set<String> printedKeys = new HashSet<>();
+
     private int drawnLineCount;
 
     public ProgressBoard(PrintWriter out) {

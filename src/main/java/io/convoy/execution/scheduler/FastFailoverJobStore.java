@@ -14,7 +14,9 @@ import org.slf4j.LoggerFactory;
  * A Quartz job store that recovers the jobs of a failed instance 1.5 seconds after a missed check-in, instead of the built-in 7.5
  * seconds. {@code application.properties} refers to this class by name.
  */
-@SuppressWarnings("unchecked") // The warning is suppressed because the superclass JobStoreCMT overrides a generic method without its type parameter.
+@SuppressWarnings(
+        "unchecked") // The warning is suppressed because the superclass JobStoreCMT overrides a generic method without
+// its type parameter.
 public class FastFailoverJobStore extends JobStoreCMT {
 
     /**
@@ -25,6 +27,7 @@ public class FastFailoverJobStore extends JobStoreCMT {
 
     /** The grace period that Quartz hard-codes in {@code calcFailedIfAfter}. */
     private static final long BUILT_IN_GRACE_MILLIS = 7_500;
+
     private static final long MAX_CLOCK_LEAD_MILLIS = 10_000;
 
     private final long graceMillis;

@@ -34,6 +34,7 @@ class LegacyQueue {
             insert into run_turn (run, due_at, nudged, turn) values (?, now(), false, 0)
             on conflict (run) do update set due_at = least(run_turn.due_at, now()), nudged = true
             """;
+
     private static final String SCHEDULED_RUNS = "select run from run_turn where due_at is not null order by due_at";
     private static final String TAKE_ENTRY =
             "delete from run_turn where run = ? and due_at is not null returning due_at";

@@ -31,6 +31,7 @@ class QuartzRunTriggers implements RunTriggers {
      * last poll started.
      */
     private static final String LOCK_RUN = "select wake_up from run where id = ? for no key update";
+
     private static final String SET_WAKE_UP = "update run set wake_up = ? where id = ?";
     /**
      * The SQL that tests whether this instance may poll a run. The trigger's firing must still be recorded, which shows
@@ -40,6 +41,7 @@ class QuartzRunTriggers implements RunTriggers {
     private static final String MAY_CLAIM = """
             select exists (select from qrtz_fired_triggers where sched_name = 'runs' and entry_id = ?) and not
             """ + LegacyQueue.HAS_LIVE_INSTANCE;
+
     private static final String MOVE_TRIGGER = """
             update qrtz_triggers set next_fire_time = ?, start_time = ?
             where sched_name = 'runs' and trigger_name = ? and trigger_group = 'DEFAULT'
@@ -55,6 +57,7 @@ class QuartzRunTriggers implements RunTriggers {
     private final RunScheduler scheduler;
     /** The queue from which older Convoy releases poll runs during a rolling upgrade. */
     private final LegacyQueue legacyQueue;
+
     private final InstanceNotifier notifier;
     private final AuditLog audit;
     private final TransactionSynchronizationRegistry transactions;

@@ -19,7 +19,9 @@ import org.quartz.spi.OperableTrigger;
  * <p>A <em>firing</em> is a row of {@code qrtz_fired_triggers}, which records that an instance is executing a trigger.
  * The trigger stays blocked until that row is deleted.
  */
-@SuppressWarnings("unchecked") // The warning is suppressed because the superclass JobStoreCMT overrides a generic method without its type parameter.
+@SuppressWarnings(
+        "unchecked") // The warning is suppressed because the superclass JobStoreCMT overrides a generic method without
+// its type parameter.
 final class RunJobStore extends FastFailoverJobStore {
 
     /**

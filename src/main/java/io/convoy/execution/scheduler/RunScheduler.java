@@ -71,6 +71,7 @@ class RunScheduler {
      * the settings call {@code lease}.
      */
     private final RunJobStore store;
+
     private final Scheduler quartz;
 
     @Inject

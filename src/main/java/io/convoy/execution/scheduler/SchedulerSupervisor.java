@@ -34,6 +34,7 @@ class SchedulerSupervisor {
      * runs from their own queue, so this instance then stays in standby.
      */
     private static final String STATUS = "select clock_timestamp(), " + LegacyQueue.HAS_LIVE_INSTANCE;
+
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final int CYCLES_PER_REPAIR = 2;
     private static final int CYCLES_PER_SCAN_OF_RUNS = 20;

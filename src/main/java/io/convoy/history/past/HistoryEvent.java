@@ -17,6 +17,7 @@ public record HistoryEvent(long sequence, Instant at, String action, String subj
 
     /** The action that records that the scheduler allowed a cluster's migration run to start. */
     public static final String RUN_ADMITTED = "run.admitted";
+
     public static final String STEP_BEGUN = "step.begun";
     /** The suffix of a step's action, as in {@code step.done.last}, if that step also ended the run. */
     public static final String LAST_SUFFIX = ".last";

@@ -21,6 +21,7 @@ public final class ReplayedCluster {
      * retries the cluster.
      */
     private Optional<HistoryEvent> skipEvent = Optional.empty();
+
     private Optional<String> wave = Optional.empty();
     private boolean retryRequested;
     private long lastAdmissionSequence;

@@ -18,6 +18,7 @@ public final class ReplayedRun {
     private Optional<String> stoppedBy = Optional.empty();
     /** A description of the audit entry that started the rollback; empty if there is no rollback. */
     private Optional<String> rollbackStartedBy = Optional.empty();
+
     private boolean pastPointOfNoReturn;
 
     /**

@@ -18,6 +18,7 @@ class EventMonitor {
     private final EventSender sender;
     /** Warns about subscribers whose URL or signing key is a secret that the server is not allowed to read. */
     private final ForbiddenSubscribers forbiddenSubscribers;
+
     private final KeyedTasks<SecretReference> tasks;
 
     EventMonitor(

@@ -24,6 +24,7 @@ public final class TokenText {
      * hexadecimal.
      */
     private static final Pattern SYNTAX = Pattern.compile(PREFIX + "([0-9a-f]{10})_[0-9a-f]{56}");
+
     private static final int CHECKSUM_LENGTH = 8;
     private static final SecureRandom RANDOM = new SecureRandom();
 

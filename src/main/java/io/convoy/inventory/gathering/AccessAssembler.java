@@ -28,6 +28,7 @@ final class AccessAssembler {
      * are reported under the cluster's name, which is the constructor's {@code subject}.
      */
     private final MergedFacts metadata;
+
     private final Map<String, SourceItem> contactPoints = new LinkedHashMap<>();
     private final Map<String, SourceItem> zooKeeperServers = new LinkedHashMap<>();
 

@@ -23,6 +23,7 @@ final class ClusterAssembler {
     /** The table column that each YAML key comes from, so that an error message can name an empty column. */
     private static final Map<String, String> COLUMN_BY_KEY =
             Map.of("name", "cluster", "kind", "kind", "version", "version");
+
     private static final List<Column> CLUSTER_COLUMNS =
             List.of(Column.KIND, Column.VERSION, Column.ENVIRONMENT, Column.TIER);
     private static final List<Column> OWNER_COLUMNS = List.of(Column.TEAM, Column.CONTACT);
@@ -38,6 +39,7 @@ final class ClusterAssembler {
     private final DatacenterAssembler datacenters;
     /** Whether all of the cluster's rows so far come from tables rather than from a tool's output. */
     private boolean fromTable = true;
+
     private boolean explicitEnvironment = true;
 
     /**

@@ -18,6 +18,7 @@ final class DataSizeAssembler {
 
     /** Holds the size stated for the whole cluster, and reports rows that state conflicting sizes. */
     private final MergedFacts clusterFacts;
+
     private final ProblemCollector problems;
     private final List<Scalar> hostSizes = new ArrayList<>();
     private final Set<String> countedHosts = new HashSet<>();

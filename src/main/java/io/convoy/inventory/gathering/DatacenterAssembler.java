@@ -33,6 +33,7 @@ final class DatacenterAssembler {
      */
     private static final Map<String, String> COLUMN_BY_KEY =
             Map.of("name", "datacenter", "provider", "provider", "region", "region");
+
     private static final Map<String, String> RACK_COLUMNS = Map.of("name", "rack", "nodes", "nodes");
     private static final Map<String, String> NODE_COLUMNS = Map.of("name", "host", "rack", "rack");
 
@@ -46,6 +47,7 @@ final class DatacenterAssembler {
     private final String subject;
     /** The operator's mapping file, which supplies defaults for missing values. */
     private final SourceMapping mapping;
+
     private final ProblemCollector problems;
     private final ValueNormalizer normalizer;
     private final NodeAssembler nodes;

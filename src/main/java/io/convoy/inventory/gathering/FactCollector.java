@@ -34,6 +34,7 @@ public final class FactCollector {
     private final List<FactRow> rows = new ArrayList<>();
     /** The Ansible variables of each host or group, by its name. */
     private final Map<String, Map<Column, Scalar>> variablesByOwner = new HashMap<>();
+
     private final Set<String> clustersWithEnvironment = new HashSet<>();
 
     public FactCollector(SourceMapping mapping, ProblemCollector problems) {

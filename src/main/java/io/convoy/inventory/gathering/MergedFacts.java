@@ -18,6 +18,7 @@ final class MergedFacts {
 
     /** How error messages name the cluster or node that these values describe, such as {@code Cluster 'orders'}. */
     private final String subject;
+
     private final ProblemCollector problems;
     private final Map<String, Scalar> facts = new LinkedHashMap<>();
     private final Set<String> droppedKeys = new HashSet<>();

@@ -30,6 +30,7 @@ final class CellFormats implements XmlFile.ElementHandler {
     private static final Pattern UNIT = Pattern.compile("[0#]\\s*\"([^\"]*)\"\\s*$");
     /** The 15 significant digits that spreadsheets display. */
     private static final MathContext DISPLAY_PRECISION = new MathContext(15);
+
     private static final int MAX_LENGTH = 32;
     /** The serial number of 31 December 9999, the last date that spreadsheets support. */
     private static final BigDecimal MAX_DAY_NUMBER = BigDecimal.valueOf(2_958_465);
@@ -41,6 +42,7 @@ final class CellFormats implements XmlFile.ElementHandler {
      */
     private final Map<String, String> formatCodesById =
             new HashMap<>(Map.of("2", "0.00", "4", "#,##0.00", "10", "0.00%", "9", "0%"));
+
     private final List<String> formatIdsByStyle = new ArrayList<>();
     private final LocalDate epoch;
     private boolean inCellStyles;

@@ -27,6 +27,7 @@ final class ComposeFileReader implements DocumentFormatReader {
 
     /** Matches an image reference. Group 1 is the name without its registry and path, and group 2 is the tag. */
     private static final Pattern IMAGE = Pattern.compile("(?:.*/)?([^/:@]+)(?::([^@]+))?(?:@.*)?");
+
     private static final Pattern NUMERIC_SUFFIX = Pattern.compile("[-_]?\\d+$");
     private static final Pattern VARIABLE_WITH_DEFAULT = Pattern.compile("\\$\\{[^}:]*:?-?([^}]*)}");
 

@@ -27,6 +27,7 @@ final class NodetoolOutputReader implements TextFormatReader {
      */
     private static final Pattern NODE =
             Pattern.compile("([UD?][NLJMS?])\\s+(\\S+)\\s+(\\?|[\\d.,]+)\\s*([KMGTP]?i?B|bytes)?\\s.*?(\\S+)\\s*");
+
     private static final Pattern NAME = Pattern.compile("\\s*Name: (.+)");
     private static final String VERSION_NUMBER = "(\\d+(?:\\.\\d+){1,3}(?:-\\w+)?)";
     private static final Pattern VERSION =
@@ -34,6 +35,7 @@ final class NodetoolOutputReader implements TextFormatReader {
     private static final Pattern SNITCH = Pattern.compile("\\s*Snitch: .*?(Ec2|GoogleCloud|Azure)\\w*Snitch\\s*");
     /** The start of a line by which the output of {@code nodetool info} is recognised. */
     private static final String INFO_MARKER = "Gossip active ";
+
     private static final int MAX_LINE_LENGTH = 4096;
 
     @Override

@@ -38,6 +38,7 @@ final class ExpectedBrokers {
     private final Optional<String> clusterId;
     /** The expected rack of each broker that may be alive, by broker id. */
     private final Map<Integer, String> racks;
+
     private final Set<Integer> unregistered;
     /**
      * The sorted ids of the expected KRaft voters. It is empty, and voters are not checked, until a step has set the

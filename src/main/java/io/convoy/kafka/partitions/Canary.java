@@ -32,6 +32,7 @@ final class Canary implements AutoCloseable {
     private static final Duration SEND_INTERVAL = Duration.ofMillis(50);
     /** The value of {@code loginRejectedAtNanos} while the brokers have not rejected the credentials. */
     private static final long NEVER = 0;
+
     private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
     /**
      * The delay before a new producer is started after the brokers have rejected the credentials. Retries are spaced
@@ -47,6 +48,7 @@ final class Canary implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(Canary::newDaemonThread);
     /** The {@code System.nanoTime()} at which each partition's unacknowledged record was sent, by partition number. */
     private final Map<Integer, Long> waitingSinceNanos = new ConcurrentHashMap<>();
+
     private final AtomicLong maxWaitNanos = new AtomicLong();
     private final AtomicLong lastReadAtNanos = new AtomicLong(System.nanoTime());
     /**

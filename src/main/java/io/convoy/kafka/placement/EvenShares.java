@@ -31,6 +31,7 @@ final class EvenShares {
      * The capacity of each broker relative to the smallest; all 1 if the capacities are nearly equal or not all known.
      */
     private final List<Double> weights;
+
     private final double totalBytes;
 
     EvenShares(BrokerIndex brokerIndex, List<PartitionDemand> partitions) {

@@ -31,6 +31,7 @@ final class LeaderSelector {
 
     /** For each partition, the brokers that are eligible to lead it. */
     private final int[][] candidates;
+
     private final int[] leaders;
     private final List<NavigableSet<Integer>> partitionsByLeader;
     private final TopicSpread topicSpread;

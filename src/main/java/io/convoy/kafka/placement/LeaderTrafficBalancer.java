@@ -22,6 +22,7 @@ final class LeaderTrafficBalancer {
 
     /** For each partition, the brokers that are eligible to lead it. */
     private final int[][] candidates;
+
     private final int[] leaders;
     private final TrafficLoad inbound;
     private final TrafficLoad outbound;

@@ -21,6 +21,7 @@ final class WorkingPlacement {
     private final int[][] holders;
     /** The total size of the replicas assigned to each broker. */
     private final long[] bytes;
+
     private final int[] replicaCounts;
     private final long[] capacities;
     private final List<NavigableSet<Integer>> movableByBroker;

@@ -85,7 +85,7 @@ public sealed interface ReassignmentOperation {
     }
 
     /**
-     * Reassigns partitions to their final replicas. Any replica that is still missing copies from the leader, which is
+     * Reassigns partitions to their final replicas. Replicas that do not exist yet fetch from the leader, which is
      * already a destination broker. Then the replicas on the source brokers are dropped. The operation is complete when
      * the reassignment has ended, and is never throttled.
      */

@@ -26,6 +26,7 @@ record LinkThroughput(SharedClusterMigration migration) {
     private static final long MAX_FETCH_BYTES = ByteSize.parse("16MiB").bytes();
     /** The shortest round-trip time at which socket buffers are assumed to limit the throughput. */
     private static final Duration LONG_ROUND_TRIP = Duration.ofMillis(5);
+
     private static final String SEND_BUFFER_KEY = "socket.send.buffer.bytes";
     private static final String DEFAULT_SEND_BUFFER = "102400";
     private static final String OS_DEFAULT = "-1";

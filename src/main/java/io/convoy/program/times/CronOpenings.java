@@ -33,6 +33,7 @@ final class CronOpenings {
     private final ExecutionTime daySchedule;
     /** A schedule with only the cron expression's minute and hour fields, so that it fires at those times every day. */
     private final ExecutionTime timeOfDaySchedule;
+
     private final List<MergedOpening> dailyOpenings;
     private final Duration length;
     private final ZoneId zone;

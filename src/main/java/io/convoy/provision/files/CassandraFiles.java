@@ -29,6 +29,7 @@ final class CassandraFiles {
     private static final Pattern PLAIN = Pattern.compile("(?!(?i)null$)-?[A-Za-z0-9][A-Za-z0-9._/+-]*");
     /** Matches a value that is already an inline YAML mapping or list. */
     private static final Pattern FLOW_COLLECTION = Pattern.compile("\\{\\P{Cntrl}*}|\\[\\P{Cntrl}*]");
+
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}\\u2028\\u2029]");
 
     private CassandraFiles() {}

@@ -20,6 +20,7 @@ public final class SimulatedRun {
 
     /** The cluster that the run migrates. */
     public final ProgramMember member;
+
     final StepSchedule schedule;
     final int runNumber;
     public final UUID id;

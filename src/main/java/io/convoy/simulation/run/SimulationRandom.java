@@ -18,6 +18,7 @@ final class SimulationRandom {
     private static final int REACTION_STREAM = 1_000_000;
     /** The number of the random stream from which run ids are drawn. Each purpose has its own stream. */
     private static final int RUN_ID_STREAM = 2_000_000;
+
     private static final int MAX_REDRAWS = 64;
 
     private final long seed;

@@ -47,6 +47,7 @@ public final class Simulator {
      * The scheduled clusters (members) in order. A member's {@code place()} is its index here and in the arrays below.
      */
     private final ProgramRoster roster;
+
     private final SimulationRandom simulationRandom;
     private final SimulationListener listener;
     private final EventQueue eventQueue;
@@ -64,6 +65,7 @@ public final class Simulator {
      * which clusters may start.
      */
     private long nextAdmissionSecond = EventQueue.NEVER;
+
     private long lastEventSecond;
     /**
      * The number of times that waves were paused for failures. It is part of the key from which the operator's random

@@ -28,6 +28,7 @@ public class ForecastCache {
     private static final String TASK_KEY = "the program";
     /** The limit on the number of simulations times the number of clusters, which bounds the cost of one forecast. */
     private static final int SIMULATED_CLUSTER_BUDGET = 40_000;
+
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
     /**
      * The maximum age of the cached forecast if the audit log has no new entry since it was made. This is long, because
