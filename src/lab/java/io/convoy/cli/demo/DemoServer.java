@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
 /** A Convoy server that runs in a separate process, as an operator would run it. */
 final class DemoServer implements AutoCloseable {
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+    /** A start takes seconds, but minutes on a machine that is starting clusters. A server that exits is noticed at once. */
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(8);
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
 
     private final Process process;
