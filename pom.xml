@@ -714,7 +714,6 @@
                 <convoy.covers>100000</convoy.covers>
                 <convoy.calendars>100000</convoy.calendars>
                 <convoy.attacks>100</convoy.attacks>
-                <convoy.scale>true</convoy.scale>
               </systemPropertyVariables>
             </configuration>
           </plugin>
@@ -724,6 +723,7 @@
             <configuration>
               <systemPropertyVariables>
                 <convoy.kills>all</convoy.kills>
+                <convoy.scale>true</convoy.scale>
                 <!-- Seconds for which datacenters are compared while a client writes. -->
                 <convoy.writing>600</convoy.writing>
               </systemPropertyVariables>
