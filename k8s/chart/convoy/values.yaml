@@ -1,4 +1,4 @@
-# What each value means and which Secrets are needed: docs/kubernetes.md. A value that does not exist is refused.
+# docs/kubernetes.md describes the installation and the Secrets. An unknown value is refused.
 
 # Instances that share one PostgreSQL. With database.own there is always one.
 replicas: 2
@@ -7,7 +7,7 @@ image:
   repository: convoy
   # The chart's appVersion if empty.
   tag: ""
-  # sha256:…; counts instead of the tag.
+  # sha256:…; takes precedence over the tag.
   digest: ""
   pullPolicy: IfNotPresent
   # Names of Secrets.
@@ -16,7 +16,7 @@ image:
 database:
   # A Secret with the keys url (jdbc:postgresql://HOST:5432/convoy), username and password.
   secret: convoy-database
-  # Instead of that: a PostgreSQL inside the only instance, its data in a volume. To try Convoy out, and for small fleets.
+  # Runs a single instance with an embedded PostgreSQL on a volume instead. For trials and small fleets.
   own: false
   storage: 10Gi
   # The cluster's default if empty.
@@ -25,6 +25,10 @@ database:
 tokens:
   # A Secret whose key tokens is a tokens file: one "name:token role …" on each line.
   secret: convoy-tokens
+
+cassandra:
+  # A Secret whose key password becomes CONVOY_CASSANDRA_PASSWORD, the password of the superuser that Convoy creates for itself.
+  passwordSecret: ""
 
 # What inventories may name as "env:NAME" and "file:/etc/convoy/SECRET/KEY". Names of Secrets.
 clusterSecrets:
@@ -38,7 +42,7 @@ clusterSecrets:
 settings: {}
 
 audit:
-  # A PersistentVolumeClaim (ReadWriteMany) for the audit record's signed checkpoints. Without one they end with their pod.
+  # A PersistentVolumeClaim (ReadWriteMany) for the audit record's signed checkpoints. Without one they are lost with their pod.
   claim: ""
 
 resources:
@@ -53,15 +57,18 @@ monitoring:
   enabled: false
   # A Secret whose key token is a token with the role viewer for the whole fleet.
   tokenSecret: convoy-metrics
-  # By which your Prometheus selects them.
+  # The labels by which your Prometheus selects these objects.
   labels: {}
 
 networkPolicy:
   enabled: true
-  # Who may call Convoy besides pods of its own namespace: peers as NetworkPolicy has them.
+  # NetworkPolicy peers that may call Convoy, besides the pods of its namespace. Include the ingress controller. If this is empty and
+  # ingress.host is set, every caller is admitted.
   from: []
+  # Additional egress rules. Link-local addresses are blocked by default.
+  egress: []
 
-# Without a host there is none. Convoy speaks HTTP: set tlsSecret, or let the ingress controller add TLS by itself.
+# An Ingress is created only if host is set. Convoy speaks HTTP: set tlsSecret, or let the ingress controller add TLS by itself.
 ingress:
   host: ""
   className: ""
@@ -70,9 +77,18 @@ ingress:
 
 serviceAccount:
   annotations: {}
-  # Lets Convoy move K8ssandra clusters of this very Kubernetes cluster, with the roles of k8s/rbac.
+  # Mounts the token, so that Convoy can use the roles of k8s/rbac in the Kubernetes cluster where it runs.
   token: false
 
+# Additions to the pod, in Kubernetes' own format. k8s/chart/eks.yaml uses them to install a kubeconfig's login command.
+initContainers: []
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
+
 podAnnotations: {}
+podLabels: {}
+priorityClassName: ""
+affinity: {}
 nodeSelector: {}
 tolerations: []

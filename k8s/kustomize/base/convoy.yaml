@@ -26,7 +26,7 @@ spec:
           protocol: UDP
         - port: 53
           protocol: TCP
-    # The clusters that it moves may be anywhere, but never where clouds hand out a machine's credentials.
+    # The migrated clusters may be anywhere, except at the addresses of the cloud metadata services.
     - to:
         - namespaceSelector: {}
         - ipBlock:
@@ -107,7 +107,7 @@ metadata:
     app.kubernetes.io/version: "0.2.0"
 spec:
   replicas: 2
-  # An old version works beside a new one: the new one's database fits both.
+  # The old version keeps working with the new version's database schema.
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -128,13 +128,15 @@ spec:
       serviceAccountName: convoy
       automountServiceAccountToken: false
       enableServiceLinks: false
-      # Calls that are under way end, and the other instances are told.
+      # This leaves time to finish the polls in progress and to notify the other instances.
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
         runAsGroup: 10001
         fsGroup: 10001
+        # By default the kubelet makes every file group-writable at each mount, and Convoy refuses such a home directory.
+        fsGroupChangePolicy: OnRootMismatch
         seccompProfile:
           type: RuntimeDefault
       topologySpreadConstraints:
@@ -167,7 +169,7 @@ spec:
           env:
             - name: QUARKUS_HTTP_HOST
               value: 0.0.0.0
-            # A pod that is to end still answers until nobody is sent to it any more, and lets calls end.
+            # A terminating pod keeps answering until the Service has stopped sending requests to it.
             - name: QUARKUS_SHUTDOWN_DELAY
               value: 5s
             - name: QUARKUS_SHUTDOWN_TIMEOUT
@@ -191,7 +193,7 @@ spec:
                 secretKeyRef:
                   name: convoy-database
                   key: username
-          # Before it answers at all, Convoy upgrades its database, which may take minutes.
+          # Convoy migrates its database before it answers, which may take minutes.
           startupProbe:
             httpGet:
               path: /q/health/started
@@ -199,7 +201,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 300
-          # Asks neither the database nor anything else that a restart would not mend.
+          # Liveness does not depend on the database, because a restart would not repair it.
           livenessProbe:
             httpGet:
               path: /q/health/live
@@ -207,7 +209,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 10
             failureThreshold: 6
-          # Says why not: database away, runs at a standstill, disk full.
+          # Readiness fails if the database is unavailable, the scheduler has stalled or the disk is full.
           readinessProbe:
             httpGet:
               path: /q/health/ready

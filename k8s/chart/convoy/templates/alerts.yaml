@@ -18,16 +18,16 @@ spec:
             severity: critical
           annotations:
             summary: No instance of Convoy answers
-            description: Runs stand still, and schema freezes stay in place. The first lines of a pod's log say why it does not start.
+            description: Runs do not advance, and schema freezes stay in place. The first lines of a pod's log say why it does not start.
         - alert: ConvoyDatabaseAway
-          # Figures that Convoy cannot read are no numbers, and so differ from themselves.
+          # A metric that Convoy cannot read is NaN, which differs from itself.
           expr: max(convoy_holds{ {{- $of -}} }) != max(convoy_holds{ {{- $of -}} })
           for: 2m
           labels:
             severity: critical
           annotations:
             summary: Convoy cannot use its database
-            description: Runs stand still until PostgreSQL answers again, then they go on by themselves. See GET /q/health/ready.
+            description: Runs continue automatically when PostgreSQL answers again. See GET /q/health/ready.
         - alert: ConvoyNeedsAttention
           expr: max(convoy_runs{ {{- $of -}} ,state="needs_attention"}) > 0
           for: 1m
@@ -50,7 +50,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'Convoy has set aside {{ "{{ $value }}" }} things that it cannot read in its database'
+            summary: 'Convoy cannot read {{ "{{ $value }}" }} rows of its database'
             description: GET /api/v1/unreadable names them.
         - alert: ConvoyWebhooksFail
           expr: max(convoy_webhooks_failing{ {{- $of -}} }) > 0
@@ -58,6 +58,6 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ "{{ $value }}" }} subscribers do not take its events'
+            summary: '{{ "{{ $value }}" }} subscribers do not accept events'
             description: GET /api/v1/subscribers says what they answer.
 {{- end }}

@@ -5,12 +5,12 @@ metadata:
 spec:
   {{- if .Values.database.own }}
   replicas: 1
-  # Two of them cannot share one PostgreSQL's files.
+  # Two pods cannot share the files of one embedded PostgreSQL.
   strategy:
     type: Recreate
   {{- else }}
   replicas: {{ .Values.replicas }}
-  # An old version works beside a new one: the new one's database fits both.
+  # The old version keeps working with the new version's database schema.
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -23,6 +23,9 @@ spec:
   template:
     metadata:
       labels:
+        {{- with omit .Values.podLabels "app.kubernetes.io/name" "app.kubernetes.io/instance" }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
         {{- include "convoy.selector" . | nindent 8 }}
       annotations:
         convoy.io/settings: {{ toJson .Values.settings | sha256sum }}
@@ -33,7 +36,7 @@ spec:
       serviceAccountName: {{ include "convoy.name" . }}
       automountServiceAccountToken: {{ or .Values.serviceAccount.token (not (empty .Values.clusterSecrets.kubernetes)) }}
       enableServiceLinks: false
-      # Calls that are under way end, and the other instances are told.
+      # This leaves time to finish the polls in progress and to notify the other instances.
       terminationGracePeriodSeconds: 60
       securityContext:
         {{- include "convoy.pod-rights" . | nindent 8 }}
@@ -54,6 +57,13 @@ spec:
               {{- include "convoy.selector" $ | nindent 14 }}
         {{- end }}
       {{- end }}
+      {{- with .Values.initContainers }}
+      initContainers:
+        {{- range . }}
+        {{- $defaults := dict "securityContext" (include "convoy.container-rights" $ | fromYaml) }}
+        - {{ toYaml (mergeOverwrite $defaults .) | nindent 10 | trim }}
+        {{- end }}
+      {{- end }}
       containers:
         - name: convoy
           image: {{ include "convoy.image" . | quote }}
@@ -66,7 +76,7 @@ spec:
           env:
             - name: QUARKUS_HTTP_HOST
               value: 0.0.0.0
-            # A pod that is to end still answers until nobody is sent to it any more, and lets calls end.
+            # A terminating pod keeps answering until the Service has stopped sending requests to it.
             - name: QUARKUS_SHUTDOWN_DELAY
               value: 5s
             - name: QUARKUS_SHUTDOWN_TIMEOUT
@@ -88,6 +98,16 @@ spec:
                   key: {{ $key }}
             {{- end }}
             {{- end }}
+            {{- with .Values.cassandra.passwordSecret }}
+            - name: CONVOY_CASSANDRA_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: {{ . }}
+                  key: password
+            {{- end }}
+            {{- with .Values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
           {{- with .Values.clusterSecrets.environment }}
           envFrom:
             {{- range . }}
@@ -95,7 +115,7 @@ spec:
                 name: {{ . }}
             {{- end }}
           {{- end }}
-          # Before it answers at all, Convoy upgrades its database, which may take minutes.
+          # Convoy migrates its database before it answers, which may take minutes.
           startupProbe:
             httpGet:
               path: /q/health/started
@@ -103,7 +123,7 @@ spec:
             periodSeconds: 2
             timeoutSeconds: 5
             failureThreshold: 300
-          # Asks neither the database nor anything else that a restart would not mend.
+          # Liveness does not depend on the database, because a restart would not repair it.
           livenessProbe:
             httpGet:
               path: /q/health/live
@@ -111,7 +131,7 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 10
             failureThreshold: 6
-          # Says why not: database away, runs at a standstill, disk full.
+          # Readiness fails if the database is unavailable, the scheduler has stalled or the disk is full.
           readinessProbe:
             httpGet:
               path: /q/health/ready
@@ -136,6 +156,9 @@ spec:
             - name: secret-{{ . | replace "." "-" }}
               mountPath: /etc/convoy/{{ . }}
               readOnly: true
+            {{- end }}
+            {{- with .Values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
             {{- end }}
       volumes:
         - name: home
@@ -166,6 +189,16 @@ spec:
             secretName: {{ . }}
             defaultMode: 288 # 0440
         {{- end }}
+        {{- with .Values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- with .Values.priorityClassName }}
+      priorityClassName: {{ . }}
+      {{- end }}
+      {{- with .Values.affinity }}
+      affinity:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector:
         {{- toYaml . | nindent 8 }}

@@ -11,11 +11,14 @@ spec:
   ingress:
     - ports:
         - port: http
+      {{- /* An ingress controller may be in any namespace, or a load balancer outside the cluster. A rule without "from" admits both. */}}
+      {{- if or .Values.networkPolicy.from (not .Values.ingress.host) }}
       from:
         - podSelector: {}
         {{- with .Values.networkPolicy.from }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
+      {{- end }}
   egress:
     # DNS, which may have a link-local address.
     - ports:
@@ -23,7 +26,7 @@ spec:
           protocol: UDP
         - port: 53
           protocol: TCP
-    # The clusters that it moves may be anywhere, but never where clouds hand out a machine's credentials.
+    # The migrated clusters may be anywhere, except at the addresses of the cloud metadata services.
     - to:
         - namespaceSelector: {}
         - ipBlock:
@@ -32,4 +35,7 @@ spec:
         - ipBlock:
             cidr: "::/0"
             except: ["fe80::/10", "fd00:ec2::254/128"]
+    {{- with .Values.networkPolicy.egress }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
 {{- end }}

@@ -89,7 +89,7 @@ data:
        "id": 2,
        "type": "stat",
        "title": "Need a person",
-       "description": "Runs that go on only when somebody decides",
+       "description": "Runs that wait for a decision by an operator",
        "gridPos": {
         "x": 4,
         "y": 0,
@@ -293,7 +293,7 @@ data:
        "id": 8,
        "type": "timeseries",
        "title": "Attempts at steps",
-       "description": "Failed attempts are repeated; many of them deserve a look",
+       "description": "Failed attempts are retried; investigate if there are many",
        "gridPos": {
         "x": 12,
         "y": 4,
@@ -326,7 +326,7 @@ data:
        "id": 9,
        "type": "timeseries",
        "title": "Lateness",
-       "description": "For how long the run that waits longest has been due: above a few seconds the instances cannot keep up",
+       "description": "The delay of the most overdue poll. More than a few seconds means that the instances are overloaded",
        "gridPos": {
         "x": 0,
         "y": 12,
@@ -495,16 +495,16 @@ spec:
             severity: critical
           annotations:
             summary: No instance of Convoy answers
-            description: Runs stand still, and schema freezes stay in place. The first lines of a pod's log say why it does not start.
+            description: Runs do not advance, and schema freezes stay in place. The first lines of a pod's log say why it does not start.
         - alert: ConvoyDatabaseAway
-          # Figures that Convoy cannot read are no numbers, and so differ from themselves.
+          # A metric that Convoy cannot read is NaN, which differs from itself.
           expr: max(convoy_holds{namespace="convoy",service="convoy"}) != max(convoy_holds{namespace="convoy",service="convoy"})
           for: 2m
           labels:
             severity: critical
           annotations:
             summary: Convoy cannot use its database
-            description: Runs stand still until PostgreSQL answers again, then they go on by themselves. See GET /q/health/ready.
+            description: Runs continue automatically when PostgreSQL answers again. See GET /q/health/ready.
         - alert: ConvoyNeedsAttention
           expr: max(convoy_runs{namespace="convoy",service="convoy",state="needs_attention"}) > 0
           for: 1m
@@ -527,7 +527,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: 'Convoy has set aside {{ $value }} things that it cannot read in its database'
+            summary: 'Convoy cannot read {{ $value }} rows of its database'
             description: GET /api/v1/unreadable names them.
         - alert: ConvoyWebhooksFail
           expr: max(convoy_webhooks_failing{namespace="convoy",service="convoy"}) > 0
@@ -535,7 +535,7 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: '{{ $value }} subscribers do not take its events'
+            summary: '{{ $value }} subscribers do not accept events'
             description: GET /api/v1/subscribers says what they answer.
 ---
 apiVersion: monitoring.coreos.com/v1

@@ -5,7 +5,7 @@ metadata:
   namespace: convoy
 spec:
   replicas: 1
-  # Two of them cannot share one PostgreSQL's files.
+  # Two pods cannot share the files of one embedded PostgreSQL.
   strategy:
     type: Recreate
     rollingUpdate: null

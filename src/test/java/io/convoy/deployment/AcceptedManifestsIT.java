@@ -61,6 +61,13 @@ class AcceptedManifestsIT {
     }
 
     @Test
+    void theChartWithAdditionsToThePod() {
+        assertThat(HelmChart.renderManifests(ChartTest.POD_VALUES, HelmChart.EKS_VALUES))
+                .isNotEmpty()
+                .allMatch(AcceptedManifestsIT::isAccepted);
+    }
+
+    @Test
     void aMisspeltFieldWouldBeFound() {
         Manifest wrong = Manifest.parseAll("""
                 apiVersion: v1

@@ -32,6 +32,18 @@ class ChartTest {
                     "audit.claim",
                     "audit"));
 
+    static final Map<String, ?> POD_VALUES = Map.of(
+            "podLabels.team",
+            "data",
+            "podLabels.app\\.kubernetes\\.io/name",
+            "other",
+            "priorityClassName",
+            "critical",
+            "affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey",
+            "kubernetes.io/hostname",
+            "cassandra.passwordSecret",
+            "convoy-cassandra");
+
     static Stream<Map<String, ?>> combinations() {
         return IntStream.range(0, 1 << CHOICES.size()).mapToObj(ChartTest::combination);
     }
@@ -117,6 +129,69 @@ class ChartTest {
 
         assertThat(deployment.valueAt("spec", "replicas")).isEqualTo(1);
         assertThat(deployment.textAt("spec", "strategy", "type")).isEqualTo("Recreate");
+    }
+
+    @Test
+    void aSecondPodFindsThePermissionsThatTheFirstLeft() {
+        Manifest deployment = one(HelmChart.renderManifests(Map.of("database.own", true)), "Deployment");
+
+        assertThat(deployment.findAllValues("fsGroupChangePolicy")).containsExactly("OnRootMismatch");
+    }
+
+    @Test
+    void theTestPodIsKeptSoThatItsLogCanBeRead(@TempDir Path temporary) {
+        assertThat(HelmChart.renderTestPod(temporary).findAllValues("hook-delete-policy"))
+                .containsExactly("before-hook-creation");
+    }
+
+    @Test
+    void theNetworkPolicyAdmitsTheIngressController() {
+        String namespace = "networkPolicy.from[0].namespaceSelector.matchLabels.team";
+
+        assertThat(admittedPeers(Map.of())).containsExactly(List.of(Map.of("podSelector", Map.of())));
+        assertThat(admittedPeers(Map.of("ingress.host", "convoy.example.com")))
+                .as("a rule without peers admits every caller")
+                .isEmpty();
+        assertThat(admittedPeers(Map.of("ingress.host", "convoy.example.com", namespace, "edge")))
+                .containsExactly(List.of(
+                        Map.of("podSelector", Map.of()),
+                        Map.of("namespaceSelector", Map.of("matchLabels", Map.of("team", "edge")))));
+    }
+
+    private static Stream<Object> admittedPeers(Map<String, ?> values) {
+        Manifest policy = one(HelmChart.renderManifests(values), "NetworkPolicy");
+        assertThat(policy.valueAt("spec", "ingress", 0, "ports", 0, "port")).isEqualTo("http");
+        return policy.findAllValues("from");
+    }
+
+    @Test
+    void theEksValuesInstallTheLoginCommandAndOpenOnlyThePodIdentityAgent() {
+        List<Manifest> manifests = HelmChart.renderManifests(Map.of(), HelmChart.EKS_VALUES);
+
+        Manifest deployment = one(manifests, "Deployment");
+        assertThat(deployment.findAllValues("mountPath")).contains("/usr/local/bin", "/usr/local/aws-cli");
+        assertThat(deployment.findAllValues("volumes").flatMap(ChartTest::names))
+                .contains("login");
+        assertThat(deployment.findAllValues("allowPrivilegeEscalation"))
+                .as("of the init container too")
+                .containsExactly(false, false);
+        Manifest policy = one(manifests, "NetworkPolicy");
+        assertThat(policy.findAllValues("cidr")).containsExactly("0.0.0.0/0", "::/0", "169.254.170.23/32");
+        assertThat(policy.findAllValues("except")).contains(List.of("169.254.0.0/16"));
+    }
+
+    @Test
+    void podValuesReachThePodAndCannotChangeItsSelector() {
+        Manifest deployment = one(HelmChart.renderManifests(POD_VALUES), "Deployment");
+
+        assertThat(deployment.valueAt("spec", "template", "metadata", "labels"))
+                .isEqualTo(Map.of(
+                        "team", "data", "app.kubernetes.io/name", "convoy", "app.kubernetes.io/instance", "convoy"));
+        assertThat(deployment.findAllValues("priorityClassName")).containsExactly("critical");
+        assertThat(deployment.findAllValues("podAntiAffinity")).hasSize(1);
+        assertThat(deployment.findAllValues("secretKeyRef"))
+                .contains(Map.of("name", "convoy-cassandra", "key", "password"));
+        assertThat(deployment.findAllValues("name")).contains("CONVOY_CASSANDRA_PASSWORD");
     }
 
     @Test

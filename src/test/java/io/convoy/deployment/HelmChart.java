@@ -9,12 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.apache.commons.io.FileUtils;
 
 /** Lints and renders Convoy's Helm chart with Helm itself. */
 final class HelmChart {
 
     static final Path DIRECTORY = Path.of("k8s/chart/convoy");
+
+    static final Path EKS_VALUES = Path.of("k8s/chart/eks.yaml");
 
     private static final Helm HELM = new Helm(DIRECTORY);
 
@@ -25,8 +28,8 @@ final class HelmChart {
     }
 
     /** Renders the chart with the given values, whose keys are written as for {@code --set}. */
-    static List<Manifest> renderManifests(Map<String, ?> values) {
-        return Manifest.parseAll(renderYaml(values));
+    static List<Manifest> renderManifests(Map<String, ?> values, Path... valueFiles) {
+        return Manifest.parseAll(renderYaml(values, valueFiles));
     }
 
     /**
@@ -47,8 +50,9 @@ final class HelmChart {
         }
     }
 
-    static String renderYaml(Map<String, ?> values) {
+    static String renderYaml(Map<String, ?> values, Path... valueFiles) {
         TemplateCommand command = HELM.template().withName("convoy").withNamespace("convoy");
+        Stream.of(valueFiles).forEach(command::withValuesFile);
         values.forEach(command::set);
         return command.call().replaceAll("(?m)^# Source: .*\n", "");
     }

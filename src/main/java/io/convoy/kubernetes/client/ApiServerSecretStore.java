@@ -79,11 +79,9 @@ public final class ApiServerSecretStore implements KubernetesSecretStore {
             throw new IllegalStateException(prefix + "convoy.secrets.kubeconfig names no file that Convoy can read");
         }
         try {
-            Config config = kubeconfig.map(Config::fromKubeconfig).orElseGet(() -> Config.autoConfigure(null));
-            if (kubeconfig.isPresent() && config.getCurrentContext() == null) {
-                // Without a current context, the Kubernetes client would silently use its default API server address.
-                throw new IllegalArgumentException("The kubeconfig has no current context");
-            }
+            Config config = kubeconfig
+                    .map(file -> Kubeconfigs.load(file, Optional.empty()))
+                    .orElseGet(() -> Config.autoConfigure(null));
             return new KubernetesClientBuilder()
                     .withConfig(new ConfigBuilder(config)
                             .withConnectionTimeout(TIMEOUT_MILLIS)
@@ -94,8 +92,10 @@ public final class ApiServerSecretStore implements KubernetesSecretStore {
                             .withHttp2Disable(true)
                             .build())
                     .build();
+        } catch (KubernetesException e) {
+            throw new IllegalStateException(prefix + e.getMessage());
         } catch (RuntimeException e) {
-            throw new IllegalStateException(prefix + "the kubeconfig is not valid, or has no current context");
+            throw new IllegalStateException(prefix + "the kubeconfig is not valid");
         }
     }
 

@@ -75,13 +75,9 @@ final class CachingKubernetesClients implements KubernetesClients {
     }
 
     private static Config loadConfig(KubernetesAccess access) {
-        Optional<File> file = access.kubeconfig().map(CachingKubernetesClients::resolveKubeconfig);
-        if (file.isEmpty()) {
-            return Config.autoConfigure(null);
-        }
-        return access.context()
-                .map(context -> Config.fromKubeconfig(context, file.get()))
-                .orElseGet(() -> Config.fromKubeconfig(file.get()));
+        return access.kubeconfig()
+                .map(reference -> Kubeconfigs.load(resolveKubeconfig(reference), access.context()))
+                .orElseGet(() -> Config.autoConfigure(null));
     }
 
     private static File resolveKubeconfig(SecretReference reference) {
