@@ -61,12 +61,22 @@ public class PretendedFleet {
         List<ClusterName> clusters = IntStream.range(allClusters.size(), allClusters.size() + count)
                 .mapToObj(number -> new ClusterName(name + "-" + number))
                 .toList();
+        importEntries(clusters, duration);
+        allClusters.addAll(clusters);
+        return clusters;
+    }
+
+    /** Changes how long the cluster's migration takes and plans it again. */
+    public PlanRevision revisePlan(ClusterName cluster, Duration duration) {
+        importEntries(List.of(cluster), duration);
+        return createPlan(cluster);
+    }
+
+    private void importEntries(List<ClusterName> clusters, Duration duration) {
         StringBuilder file =
                 new StringBuilder("apiVersion: convoy/v1\nkind: Inventory\nfleet: " + name + "\nclusters:\n");
         clusters.forEach(cluster -> file.append(CLUSTER_TEMPLATE.formatted(cluster, duration, name)));
         imports.importFleet(ANN, ImportFormat.YAML, file.toString().getBytes(StandardCharsets.UTF_8), Optional.empty());
-        allClusters.addAll(clusters);
-        return clusters;
     }
 
     /** Imports more clusters and approves their plans, so that they may start. */

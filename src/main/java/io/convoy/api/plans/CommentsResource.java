@@ -69,7 +69,7 @@ class CommentsResource {
     @RequiresPermission(Permission.PLAN_COMMENT)
     @Operation(
             summary =
-                    "Comment on a plan or one of its steps. The plan cannot be approved until the comment is resolved")
+                    "Comment on a plan or one of its steps. Until it is resolved, the plan cannot be approved and the cluster does not start")
     public Response addComment(@PathParam("name") String name, @Nullable CommentOrder request) {
         if (request == null || request.text() == null) {
             throw Refusal.invalidAt("/text", "Send what you want to say: {\"text\": …, \"step\": …}");

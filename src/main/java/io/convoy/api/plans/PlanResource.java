@@ -150,6 +150,24 @@ class PlanResource {
                 caller.actor()));
     }
 
+    @PUT
+    @RequiresPermission(Permission.PLAN_APPROVE)
+    @Path("/{revision}/refusal")
+    @Operation(summary = "Decline the latest revision by its digest, so that the cluster starts with the approved one")
+    @APIResponse(responseCode = "200", description = "An ApprovalBody: the approval that is kept")
+    @APIResponse(
+            responseCode = "409",
+            description = "The revision has another digest or is not the latest, or no earlier revision is approved")
+    public ApprovalBody declineRevision(
+            @PathParam("name") String name, @PathParam("revision") String revision, @Nullable ApprovalRequest request) {
+        ApprovalRequest requestOrEmpty = request == null ? new ApprovalRequest(null, null) : request;
+        PlanRevision newer = plans.requireRevision(requireClusterName(name), revision);
+        PlanRevision approved = plans.requireEarlierApprovedRevision(newer);
+        fourEyes.checkApproval(approved);
+        return ApprovalBody.of(plans.keepApproval(
+                approved, newer, requestOrEmpty.parseDigest(), requestOrEmpty.commentOrEmpty(), caller.actor()));
+    }
+
     @DELETE
     @RequiresPermission(Permission.PLAN_APPROVE)
     @Path("/{revision}/approval")

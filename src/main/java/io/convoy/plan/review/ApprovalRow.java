@@ -54,6 +54,11 @@ class ApprovalRow {
     @Nullable
     Instant withdrawnAt;
 
+    /** The newest revision that a reviewer has declined in favour of this one, or null if there is none. */
+    @Column(name = "declined_revision")
+    @Nullable
+    Integer declinedRevision;
+
     @Version
     long version;
 

@@ -63,6 +63,40 @@ class ApprovalStore implements PanacheRepositoryBase<ApprovalRow, Long> {
         return activeRow.map(ApprovalRow::toApproval);
     }
 
+    /** Records that the active approval stands although the given newer revision exists. */
+    void declineRevision(ClusterName cluster, int revision) {
+        findActiveRow(cluster).orElseThrow().declinedRevision = revision;
+    }
+
+    /**
+     * Returns the objections to all active approvals. One statement reads them, so that they are consistent. A newer
+     * revision with the approved digest is the same plan, and is no objection.
+     */
+    Map<ClusterName, StartObjection> findObjections() {
+        List<?> rows = getEntityManager().createNativeQuery("""
+                        select * from (
+                            select a.cluster, a.revision,
+                                case when p.digest <> a.digest and p.revision > coalesce(a.declined_revision, 0)
+                                    then p.revision end as newer,
+                                (select count(*) from plan_comment c
+                                    where c.cluster = a.cluster and c.resolved_at is null) as comments
+                            from approval a, lateral (
+                                select revision, digest from plan where cluster = a.cluster
+                                order by revision desc limit 1) p
+                            where a.withdrawn_at is null) approved
+                        where newer is not null or comments > 0
+                        """).getResultList();
+        return rows.stream()
+                .map(Object[].class::cast)
+                .filter(row -> ClusterName.isValid((String) row[0]))
+                .map(row -> new StartObjection(
+                        new ClusterName((String) row[0]),
+                        (Integer) row[1],
+                        Optional.ofNullable((Integer) row[2]),
+                        ((Number) row[3]).intValue()))
+                .collect(Collectors.toMap(StartObjection::cluster, Function.identity()));
+    }
+
     private Optional<ApprovalRow> findActiveRow(ClusterName cluster) {
         return find("cluster = ?1 and withdrawnAt is null", cluster.value()).firstResultOptional();
     }

@@ -7,7 +7,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A reviewer's question or remark on a plan. While it is open, no revision of the cluster's plan can be approved.
+ * A reviewer's question or remark on a plan. While it is open, no revision of the cluster's plan can be approved, and
+ * the cluster does not start.
  *
  * @param revision the revision that the author read
  * @param step the step that the comment refers to, or empty for the whole plan

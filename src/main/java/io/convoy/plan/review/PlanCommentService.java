@@ -51,6 +51,7 @@ public class PlanCommentService {
                 .ifPresent(id -> {
                     throw Refusal.invalidAt("/step", "Revision " + plan.revision() + " of this plan has no step " + id);
                 });
+        plans.lockCluster(plan.cluster());
         CommentRow row = new CommentRow();
         row.cluster = plan.cluster().value();
         row.revision = plan.revision();
@@ -65,7 +66,7 @@ public class PlanCommentService {
 
     /** Marks a comment as resolved. A comment that is already resolved is rejected with a conflict. */
     public PlanComment resolveComment(ClusterName cluster, long id, String answer, Actor actor) {
-        plans.lockForWriting();
+        plans.lockForWriting(cluster);
         CommentRow row = requireRow(cluster, id);
         if (row.resolvedAt != null) {
             throw Refusal.conflict("Comment " + id + " was resolved by " + row.resolvedBy + " already");
@@ -79,7 +80,7 @@ public class PlanCommentService {
 
     /** Reopens a resolved comment. An open comment is left unchanged. */
     public PlanComment reopenComment(ClusterName cluster, long id, Actor actor) {
-        plans.lockForWriting();
+        plans.lockForWriting(cluster);
         CommentRow row = requireRow(cluster, id);
         if (row.resolvedAt != null) {
             row.resolvedBy = null;

@@ -38,7 +38,7 @@ class PlanLedger {
 
     /** Stores the plan as a new revision, unless it equals the cluster's latest revision. */
     PlanService.PlanningResult saveIfChanged(ChangePlan plan, Actor actor) {
-        store.lockForWriting();
+        store.lockForWriting(plan.cluster());
         int lastRevision = store.lastRevisionNumber(plan.cluster());
         Optional<PlanRevision> unchangedRevision = store.findIfEqual(plan, lastRevision);
         if (unchangedRevision.isPresent()) {
@@ -54,7 +54,7 @@ class PlanLedger {
      * a new approval, because running a plan a second time requires its own approval.
      */
     Approval recordApproval(PlanRevision plan, String comment, Actor actor) {
-        store.lockForWriting();
+        store.lockForWriting(plan.cluster());
         comments.requireNoOpenComments(plan.cluster());
         approvals.withdrawActive(plan.cluster(), actor, clock.instant());
         Approval approval = approvals.insertApproval(plan, comment, actor, clock.instant());
@@ -62,8 +62,53 @@ class PlanLedger {
         return approval;
     }
 
+    /**
+     * Approves a revision only if it is the latest. An existing approval of it is returned unchanged, because a new one
+     * would start a cluster again whose run has ended.
+     */
+    Approval recordApprovalOfLatest(PlanRevision plan, String comment, Actor actor) {
+        store.lockForWriting(plan.cluster());
+        requireLatest(plan);
+        return approvals
+                .findActive(plan.cluster())
+                .filter(approval -> approval.revision() == plan.revision())
+                .orElseGet(() -> recordApproval(plan, comment, actor));
+    }
+
+    /** Records that the approval of {@code approved} stands although {@code newer} exists. */
+    Approval declineRevision(PlanRevision newer, PlanRevision approved, String comment, Actor actor) {
+        store.lockForWriting(newer.cluster());
+        requireLatest(newer);
+        Approval approval = approvals
+                .findActive(newer.cluster())
+                .filter(active -> active.revision() == approved.revision())
+                .orElseThrow(() -> Refusal.conflict("Revision " + approved.revision() + " of the plan of cluster "
+                        + approved.cluster() + " is no longer approved"));
+        approvals.declineRevision(newer.cluster(), newer.revision());
+        writeAuditEntry(
+                actor,
+                "plan.kept",
+                approved,
+                Map.of(
+                        "comment",
+                        comment,
+                        "declinedRevision",
+                        newer.revision(),
+                        "declinedDigest",
+                        newer.digest().value()));
+        return approval;
+    }
+
+    private void requireLatest(PlanRevision plan) {
+        int latest = store.lastRevisionNumber(plan.cluster());
+        if (latest != plan.revision()) {
+            throw Refusal.conflict("Cluster " + plan.cluster() + " was planned again after revision " + plan.revision()
+                    + ": review revision " + latest);
+        }
+    }
+
     Optional<Approval> withdrawApproval(PlanRevision plan, Actor actor) {
-        store.lockForWriting();
+        store.lockForWriting(plan.cluster());
         boolean isApproved = approvals
                 .findActive(plan.cluster())
                 .filter(approval -> approval.revision() == plan.revision())

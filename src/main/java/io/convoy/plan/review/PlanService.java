@@ -154,11 +154,68 @@ public class PlanService {
      */
     @Transactional(TxType.NOT_SUPPORTED)
     public Approval approvePlan(ClusterName name, int revision, Digest digest, String comment, Actor actor) {
+        return ledger.recordApproval(requireApprovable(name, revision, digest), comment, actor);
+    }
+
+    /**
+     * Like {@link #approvePlan}, but rejects a revision that is not the latest, and changes nothing if the revision is
+     * already approved. It is therefore safe to repeat.
+     */
+    @Transactional(TxType.NOT_SUPPORTED)
+    public Approval approveLatestPlan(ClusterName name, int revision, Digest digest, String comment, Actor actor) {
+        return ledger.recordApprovalOfLatest(requireApprovable(name, revision, digest), comment, actor);
+    }
+
+    private PlanRevision requireApprovable(ClusterName name, int revision, Digest digest) {
         PlanRevision plan = ledger.requireRevision(name, revision);
         requireMatchingDigest(plan, digest);
         requireNoBlockers(plan);
         requireNotStale(plan);
-        return ledger.recordApproval(plan, comment, actor);
+        return plan;
+    }
+
+    /** Returns the approved revision that precedes the given one. The request is rejected if there is none. */
+    @Transactional(dontRollbackOn = Refusal.class)
+    public PlanRevision requireEarlierApprovedRevision(PlanRevision newer) {
+        return approvals
+                .findActive(newer.cluster())
+                .filter(approval -> approval.revision() < newer.revision())
+                .map(approval -> requireRevision(newer.cluster(), approval.revision()))
+                .orElseThrow(() -> Refusal.conflict("No revision of the plan of cluster " + newer.cluster() + " before "
+                        + newer.revision() + " is approved, so there is none to keep"));
+    }
+
+    /**
+     * Declines the latest revision, so that the cluster starts with the approved one. The approval itself is unchanged,
+     * and the approved plan is still compared with the cluster before it starts.
+     *
+     * @param digest the digest of {@code newer} as the reviewer saw it
+     */
+    public Approval keepApproval(
+            PlanRevision approved, PlanRevision newer, Digest digest, String comment, Actor actor) {
+        requireMatchingDigest(newer, digest);
+        return ledger.declineRevision(newer, approved, comment, actor);
+    }
+
+    /** Returns the objections of all clusters with an approved plan, including clusters that have already started. */
+    @Transactional
+    public Map<ClusterName, StartObjection> findStartObjections() {
+        return approvals.findObjections();
+    }
+
+    /**
+     * Waits for uncommitted revisions, approvals and comments of the cluster, and blocks new ones until the caller's
+     * transaction ends. Call this before any other lock.
+     */
+    @Transactional(TxType.MANDATORY)
+    public void lockPlans(ClusterName cluster) {
+        store.lockCluster(cluster);
+    }
+
+    /** Returns the header of each cluster's latest revision, without parsing any plan. */
+    @Transactional
+    public Map<ClusterName, PlanHeader> findLatestHeaders() {
+        return store.findLatestHeaders();
     }
 
     /** Withdraws the approval of a revision. The request is rejected if the revision is not approved. */

@@ -16,10 +16,12 @@ import jakarta.transaction.Transactional.TxType;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Stores plan revisions. Every method requires the caller's transaction. */
 @ApplicationScoped
@@ -29,8 +31,23 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
     private final ParsedPlanCache parsedPlans = new ParsedPlanCache();
     private final ReadablePlanTracker readablePlans = new ReadablePlanTracker();
 
-    /** Locks the table so that only one transaction numbers or approves plans at a time. Readers are not blocked. */
-    void lockForWriting() {
+    /**
+     * Serialises the changes to one cluster's plans, approvals and comments with the start of its run. Take this lock
+     * before any other.
+     */
+    void lockCluster(ClusterName cluster) {
+        getEntityManager()
+                .createNativeQuery("select cast(pg_advisory_xact_lock(hashtextextended(:key, 0)) as text)")
+                .setParameter("key", "plans of " + cluster)
+                .getSingleResult();
+    }
+
+    /**
+     * Locks the cluster, and also the table, which is the only lock that an instance of an older release takes. Readers
+     * are not blocked.
+     */
+    void lockForWriting(ClusterName cluster) {
+        lockCluster(cluster);
         getEntityManager()
                 .createNativeQuery("lock table plan in share row exclusive mode")
                 .executeUpdate();
@@ -44,7 +61,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
         return getEntityManager()
                 .createQuery(
                         "select id, digest, createdAt, createdBy from PlanRow where cluster = ?1 and revision = ?2",
-                        PlanHeader.class)
+                        RowHeader.class)
                 .setParameter(1, cluster.value())
                 .setParameter(2, revision)
                 .getResultList()
@@ -54,7 +71,30 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
     }
 
     /** The columns of a plan's row that can be read without loading its large YAML document. */
-    private record PlanHeader(Long id, String digest, Instant createdAt, String createdBy) {}
+    private record RowHeader(Long id, String digest, Instant createdAt, String createdBy) {}
+
+    /** Returns the header of each cluster's latest revision. Rows that cannot be read are left out. */
+    Map<ClusterName, PlanHeader> findLatestHeaders() {
+        Stream<HeaderColumns> rows = getEntityManager()
+                .createQuery(
+                        "select p.cluster, p.revision, p.digest, p.blocked, p.createdAt, p.createdBy from PlanRow p"
+                                + " where p.revision = (select max(q.revision) from PlanRow q where q.cluster = p.cluster)",
+                        HeaderColumns.class)
+                .getResultStream();
+        return PartialReadResult.readRows(
+                        "plan", rows, row -> row.cluster() + "/" + row.revision(), HeaderColumns::toHeader)
+                .values()
+                .stream()
+                .collect(Collectors.toMap(PlanHeader::cluster, header -> header));
+    }
+
+    private record HeaderColumns(
+            String cluster, Integer revision, String digest, Boolean blocked, Instant createdAt, String createdBy) {
+        PlanHeader toHeader() {
+            return new PlanHeader(
+                    new ClusterName(cluster), revision, new Digest(digest), blocked, createdAt, new Actor(createdBy));
+        }
+    }
 
     Optional<PlanRevision> findLatest(ClusterName cluster) {
         return find("cluster = ?1 order by revision desc", cluster.value())
@@ -132,7 +172,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
     }
 
     private PlanRevision toRevision(PlanRow row) {
-        PlanHeader header = new PlanHeader(row.id, row.digest, row.createdAt, row.createdBy);
+        RowHeader header = new RowHeader(row.id, row.digest, row.createdAt, row.createdBy);
         return toRevision(row.cluster, row.revision, header, () -> row.document);
     }
 
@@ -140,7 +180,7 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
      * Converts a row to a revision. If the row cannot be parsed, this throws a {@code Refusal}, which does not roll
      * back the caller's transaction.
      */
-    private PlanRevision toRevision(String cluster, int revision, PlanHeader header, Supplier<String> document) {
+    private PlanRevision toRevision(String cluster, int revision, RowHeader header, Supplier<String> document) {
         try {
             Digest digest = new Digest(header.digest());
             return new PlanRevision(

@@ -2,6 +2,7 @@ package io.convoy.wave.admission;
 
 import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.plan.review.Approval;
@@ -43,10 +44,11 @@ class AdmissionActions {
     }
 
     /**
-     * Prevents other transactions from starting runs, changing the migration schedule or putting clusters on hold until
-     * this transaction ends.
+     * Prevents other transactions from starting runs, changing the migration schedule, putting clusters on hold, or
+     * changing this cluster's plans, approval and comments until this transaction ends.
      */
-    void lockForAdmission() {
+    void lockForAdmission(ClusterName cluster) {
+        plans.lockPlans(cluster);
         store.lockForAdmission();
     }
 

@@ -121,7 +121,7 @@ class AdmissionCycle {
     }
 
     private void startIfStillAdmitted(ClusterName cluster) {
-        admissionActions.lockForAdmission();
+        admissionActions.lockForAdmission(cluster);
         ProgramRoster roster = rosterCache.current();
         admittedMembers(roster, situationReader.readSituation(roster))
                 .filter(member -> member.cluster().equals(cluster))

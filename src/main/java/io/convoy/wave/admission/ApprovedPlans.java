@@ -6,6 +6,7 @@ import io.convoy.execution.run.Run;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanService;
+import io.convoy.plan.review.StartObjection;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +28,20 @@ public class ApprovedPlans {
         return plans.findActiveApproval(cluster);
     }
 
+    /** Keeps the cluster's revisions, approval and comments unchanged until the caller's transaction ends. */
+    void lockPlans(ClusterName cluster) {
+        plans.lockPlans(cluster);
+    }
+
+    /** Returns why the cluster must wait for a reviewer although its plan is approved. */
+    public Optional<StartObjection> findObjection(ClusterName cluster) {
+        return Optional.ofNullable(plans.findStartObjections().get(cluster));
+    }
+
     /** Reads which clusters currently have a plan and an approval. */
     PlanStatusSnapshot snapshot() {
-        return new PlanStatusSnapshot(plans.findPlannedClusters(), plans.findActiveApprovals());
+        return new PlanStatusSnapshot(
+                plans.findPlannedClusters(), plans.findActiveApprovals(), plans.findStartObjections());
     }
 
     /** Reads the cluster and returns why its approved plan is stale, or empty if the plan is up to date. */
@@ -62,12 +74,15 @@ public class ApprovedPlans {
     }
 
     /** The clusters that have a plan, and their active approvals, at one point in time. */
-    record PlanStatusSnapshot(Set<ClusterName> plannedClusters, Map<ClusterName, Approval> approvals) {
+    record PlanStatusSnapshot(
+            Set<ClusterName> plannedClusters,
+            Map<ClusterName, Approval> approvals,
+            Map<ClusterName, StartObjection> objections) {
 
         /** Returns why the cluster has no plan that can be run, or empty if it has one. */
         Optional<String> findObstacle(ClusterName cluster) {
             if (approvals.containsKey(cluster)) {
-                return Optional.empty();
+                return Optional.ofNullable(objections.get(cluster)).map(StartObjection::describe);
             }
             return Optional.of(
                     plannedClusters.contains(cluster)

@@ -26,7 +26,8 @@ import java.util.Set;
  * Explains to an operator why a cluster is or is not migrating, based on the cluster's run or, if it has not started,
  * on the scheduling rules.
  *
- * <p>The result carries a code for the kind of reason. This class adds three codes to those of the scheduling rules:
+ * <p>The result carries a code for the kind of reason. This class adds four codes to those of the scheduling rules:
+ * {@code REVIEW} (the approved plan has a newer revision or an open comment),
  * {@code BLOCKED} (the plan has a blocking finding), {@code STALE} (the cluster has changed since planning) and {@code
  * NOBODY} (no operator has a permission that the plan needs). {@code Explanation.keptBy()} returns the code.
  */
@@ -129,15 +130,18 @@ public class ClusterExplainer {
     }
 
     /**
-     * Explains why the cluster's plan cannot be approved: it has a blocking finding, or no operator has a permission
-     * that it needs. This replaces the generic advice to get the plan approved. The result is empty if neither applies,
+     * Explains why the cluster's plan cannot be run: a reviewer must decide again, it has a blocking finding, or no operator has a permission
+     * that it needs. This replaces the generic advice to get the plan approved. The result is empty if none applies,
      * or if the cluster is not waiting for its plan.
      */
     private Optional<Explanation> explainUnapprovablePlan(ClusterName cluster, WithholdReason withholdReason) {
         return Optional.of(withholdReason)
                 .filter(WithholdReason.Unready.class::isInstance)
-                .flatMap(unready -> plans.findBlocker(cluster)
-                        .map(reason -> withheldExplanation(cluster, "Its plan is blocked: " + reason, "BLOCKED"))
+                .flatMap(unready -> plans.findObjection(cluster)
+                        .map(objection -> withheldExplanation(cluster, objection.describeWithCommands(), "REVIEW"))
+                        .or(() -> plans.findBlocker(cluster)
+                                .map(reason ->
+                                        withheldExplanation(cluster, "Its plan is blocked: " + reason, "BLOCKED")))
                         .or(() -> explainMissingOperators(cluster)));
     }
 
