@@ -21,16 +21,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the scripts of the documentation, as people copy them, against this server. */
+/** Runs the manual's example scripts against this server. */
 @QuarkusTest
 @QuarkusTestResource(PostgresForTests.class)
 class AutomationScriptsTest {
+
+    private static final Path EXAMPLES = Path.of("docs/examples/automation");
 
     @Inject
     FakeGuard guard;
@@ -88,8 +88,7 @@ class AutomationScriptsTest {
     @Test
     void theAuditRecordIsVerifiedWithoutConvoy() throws Exception {
         InstalledPrograms.require("python3", "openssl");
-        Path script = Files.writeString(
-                directory.resolve("verify_audit.py"), documented("verify_audit.py", "docs/security.md"));
+        Path script = EXAMPLES.resolve("verify_audit.py");
         String checkpoint = get("/api/v1/audit/checkpoint").asString();
         List<String> pages = new ArrayList<>();
         for (String after = "0"; after != null; ) {
@@ -120,7 +119,7 @@ class AutomationScriptsTest {
     }
 
     private void check(String name, String interpreter, List<String> words) throws Exception {
-        Path script = Files.writeString(directory.resolve(name), documented(name));
+        Path script = EXAMPLES.resolve(name);
 
         assertThat(run(interpreter, script, words)).as(output()).isZero();
         assertThat(seen).content().contains("drop old tables");
@@ -132,18 +131,6 @@ class AutomationScriptsTest {
         assertThat(run(interpreter, script, words)).as(output()).isNotZero();
         assertThat(seen).doesNotExist();
         assertThat(output()).contains("423");
-    }
-
-    private static String documented(String name) throws IOException {
-        return documented(name, "docs/automation.md");
-    }
-
-    private static String documented(String name, String page) throws IOException {
-        Matcher script = Pattern.compile(
-                        "```\\w+\\n((?:#![^\\n]*\\n)?(?:#|//) " + Pattern.quote(name) + ".*?)```", Pattern.DOTALL)
-                .matcher(Files.readString(Path.of(page)));
-        assertThat(script.find()).as(name).isTrue();
-        return script.group(1);
     }
 
     private int run(String interpreter, Path script, List<String> words) throws Exception {

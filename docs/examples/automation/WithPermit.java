@@ -1,0 +1,34 @@
+// WithPermit.java CLUSTER COMMAND...
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+class WithPermit {
+    public static void main(String... arguments) throws Exception {
+        String convoy = System.getenv().getOrDefault("CONVOY_URL", "http://127.0.0.1:8080");
+        HttpResponse<String> answer = send("POST", convoy + "/api/v1/clusters/" + arguments[0] + "/schema-permits",
+                "{\"ttl\": \"5m\", \"purpose\": \"drop old tables\"}");
+        if (answer.statusCode() != 201) {
+            System.err.println(answer.body());
+            System.exit(75);
+        }
+        Process command = new ProcessBuilder(List.of(arguments).subList(1, arguments.length)).inheritIO().start();
+        boolean ended = command.waitFor(290, TimeUnit.SECONDS);
+        command.destroy();
+        send("DELETE", answer.headers().firstValue("Location").orElseThrow(), "");
+        System.exit(ended ? command.exitValue() : 75);
+    }
+
+    static HttpResponse<String> send(String method, String url, String body) throws Exception {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url)).header("Content-Type", "application/json");
+        if (System.getenv("CONVOY_TOKEN") != null) {
+            request.header("Authorization", "Bearer " + System.getenv("CONVOY_TOKEN"));
+        }
+        return HttpClient.newHttpClient().send(
+                request.method(method, BodyPublishers.ofString(body)).build(), HttpResponse.BodyHandlers.ofString());
+    }
+}
