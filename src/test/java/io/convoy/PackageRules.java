@@ -56,9 +56,10 @@ final class PackageRules {
             simulation.forecast       run
             wave.store
             wave.admission            store
-            wave.service              store admission
-            wave.timeline             admission service
-            wave.today                admission
+            wave.state                store admission
+            wave.service              store admission state
+            wave.timeline             admission service state
+            wave.today                admission state
             provision.files
             provision.adapters        files
             provision.orders          files

@@ -20,13 +20,13 @@ public record ClusterBody(
         ClusterSummary summary,
         @JsonRawValue String cluster) {
 
-    static ClusterBody of(StoredCluster stored, ClusterProgress progress) {
+    static ClusterBody of(StoredCluster stored, ClusterSummary summary) {
         return new ClusterBody(
                 stored.cluster().name().value(),
                 stored.fleet(),
                 stored.digest().value(),
                 stored.importedAt(),
-                ClusterSummary.of(stored.cluster(), progress),
+                summary,
                 ClusterDocument.of(stored.cluster()).json());
     }
 }

@@ -8,6 +8,8 @@ import io.convoy.program.selection.Condition;
 import io.convoy.program.selection.DurationModel;
 import io.convoy.program.selection.SchedulingSubject;
 import io.convoy.program.selection.Selector;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.PlanState;
 import jakarta.ws.rs.QueryParam;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param kind {@code cassandra} or {@code kafka}
  * @param wave the name of the group of clusters that migrate together
  * @param state the state of the cluster's latest migration run
+ * @param migrationState the name of a {@link MigrationState}
+ * @param planState the name of a {@link PlanState}
  * @param select a selector such as {@code tier=gold; kind=kafka}
  * @param text a text to search in names, tiers, versions, owners, strategies and labels
  * @param sort a column name, with a leading minus for descending order
@@ -35,6 +39,8 @@ public record ClusterFilter(
         @QueryParam("version") @Nullable String version,
         @QueryParam("wave") @Nullable String wave,
         @QueryParam("state") @Nullable String state,
+        @QueryParam("migrationState") @Nullable String migrationState,
+        @QueryParam("planState") @Nullable String planState,
         @QueryParam("select") @Nullable String select,
         @QueryParam("q") @Nullable String text,
         @QueryParam("sort") @Nullable String sort) {
@@ -42,7 +48,7 @@ public record ClusterFilter(
     public static final String NONE = "-";
 
     public static final ClusterFilter ALL =
-            new ClusterFilter(null, null, null, null, null, null, null, null, null, null, null, null);
+            new ClusterFilter(null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
     ClusterQuery toQuery() {
         // The region may include its provider, as lists print it: region=aws/us-east-1.
@@ -89,14 +95,18 @@ public record ClusterFilter(
         }
     }
 
-    /** Returns the filter on environment, tier, team, version, wave and run state. */
+    /** Returns the filter on environment, tier, team, version, wave and the states. */
     Predicate<ClusterSummary> toSummaryPredicate() {
         String wantedState = nonBlank(state).map(RunStateNames::parse).orElse(null);
+        Optional<MigrationState> wantedMigrationState = RunStateNames.parse(migrationState, MigrationState.class);
+        Optional<PlanState> wantedPlanState = RunStateNames.parse(planState, PlanState.class);
         return cluster -> matchesFilter(environment, cluster.environment())
                 && matchesFilter(tier, cluster.tier())
                 && matchesFilter(team, cluster.owner().team())
                 && matchesFilter(version, cluster.version())
                 && matchesFilter(wave, cluster.wave())
+                && wantedMigrationState.map(cluster.migrationState()::equals).orElse(true)
+                && wantedPlanState.map(cluster.planState()::equals).orElse(true)
                 && (wantedState == null || wantedState.equals(cluster.state()));
     }
 

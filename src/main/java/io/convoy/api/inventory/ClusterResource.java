@@ -4,6 +4,7 @@ import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
+import io.convoy.inventory.store.StoredCluster;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
@@ -48,6 +49,7 @@ class ClusterResource {
     @Operation(summary = "One cluster, with its inventory entry")
     @APIResponse(responseCode = "404", description = "No such cluster")
     public ClusterBody getCluster(@PathParam("name") String name) {
-        return ClusterBody.of(clusters.requireCluster(name), visibleClusters.loadProgress());
+        StoredCluster stored = clusters.requireCluster(name);
+        return ClusterBody.of(stored, visibleClusters.summarizeCluster(stored.cluster()));
     }
 }

@@ -28,7 +28,9 @@ record ClusterSortOrder(SortKey key, boolean descending) {
         TEAM(Comparator.comparing(cluster -> String.valueOf(cluster.owner().team()))),
         STRATEGY(Comparator.comparing(cluster -> String.valueOf(cluster.strategy()))),
         WAVE(Comparator.comparing(cluster -> String.valueOf(cluster.wave()))),
-        STATE(Comparator.comparing(ClusterSummary::state));
+        STATE(Comparator.comparing(ClusterSummary::state)),
+        MIGRATION(Comparator.comparing(ClusterSummary::migrationState)),
+        PLAN(Comparator.comparing(ClusterSummary::planState));
 
         // The warning about a mutable enum field is suppressed, because the comparators are stateless.
         @SuppressWarnings("ImmutableEnumChecker")

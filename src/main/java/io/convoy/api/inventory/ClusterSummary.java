@@ -3,6 +3,10 @@ package io.convoy.api.inventory;
 import io.convoy.base.ByteSize;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.MigrationStatus;
+import io.convoy.wave.state.PlanState;
+import io.convoy.wave.state.RunPosition;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param strategy the migration strategy, or null if the cluster has no target
  * @param wave the cluster's wave, or null if it is in none
  * @param state the state of the latest run, or NOT_STARTED
+ * @param migrationState the state that the console and the command line show, which also reflects holds, gates and obstacles
+ * @param position how far the active run has come, or null if there is none
  */
 public record ClusterSummary(
         String name,
@@ -30,12 +36,15 @@ public record ClusterSummary(
         @Nullable Long dataSize,
         @Nullable String strategy,
         @Nullable String wave,
-        String state) {
+        String state,
+        MigrationState migrationState,
+        PlanState planState,
+        @Nullable RunPosition position) {
 
     /** The owner of a cluster. A field is null if the inventory does not state it. */
     public record Owner(@Nullable String team, @Nullable String contact) {}
 
-    static ClusterSummary of(Cluster cluster, ClusterProgress progress) {
+    static ClusterSummary of(Cluster cluster, MigrationStatus status) {
         return new ClusterSummary(
                 cluster.name().value(),
                 cluster.kind().word(),
@@ -53,7 +62,10 @@ public record ClusterSummary(
                 cluster.nodeCount(),
                 cluster.dataSize().map(ByteSize::bytes).orElse(null),
                 cluster.target().map(MigrationTarget::strategy).orElse(null),
-                progress.waveOf(cluster.name()).orElse(null),
-                progress.stateOf(cluster.name()));
+                status.wave().orElse(null),
+                status.run().map(run -> run.state().word()).orElse(RunStateNames.NOT_STARTED),
+                status.state(),
+                status.plan(),
+                status.position().orElse(null));
     }
 }

@@ -2,8 +2,10 @@ package io.convoy.api.inventory;
 
 import io.convoy.base.NearestWord;
 import io.convoy.base.Refusal;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,8 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunStateNames {
 
+    static final String NOT_STARTED = "NOT_STARTED";
+
     private static final List<String> ALL_NAMES = List.of(
-            ClusterProgress.NOT_STARTED,
+            NOT_STARTED,
             "PENDING",
             "RUNNING",
             "WAITING",
@@ -32,14 +36,24 @@ public final class RunStateNames {
 
     /** Returns the state name in upper case, or null if the text is null. The case of the text is ignored. */
     public static @Nullable String parse(@Nullable String text) {
-        if (text == null) {
-            return null;
-        }
+        return text == null ? null : requireOneOf(text, ALL_NAMES);
+    }
+
+    /** Parses the name of a migration state or a plan state, ignoring case. A missing or blank text gives empty. */
+    public static <S extends Enum<S>> Optional<S> parse(@Nullable String text, Class<S> type) {
+        List<String> names =
+                Arrays.stream(type.getEnumConstants()).map(Enum::name).toList();
+        return Optional.ofNullable(text)
+                .filter(name -> !name.isBlank())
+                .map(name -> Enum.valueOf(type, requireOneOf(name, names)));
+    }
+
+    private static String requireOneOf(String text, List<String> names) {
         String state = text.toUpperCase(Locale.ROOT);
-        if (!ALL_NAMES.contains(state)) {
-            String hint = NearestWord.find(state, ALL_NAMES)
+        if (!names.contains(state)) {
+            String hint = NearestWord.find(state, names)
                     .map(suggestion -> "did you mean " + suggestion + "?")
-                    .orElse("write one of " + String.join(", ", ALL_NAMES));
+                    .orElse("write one of " + String.join(", ", names));
             throw Refusal.invalidAt("", "'" + text + "' is not a state: " + hint);
         }
         return state;

@@ -1,10 +1,10 @@
 package io.convoy.api.inventory;
 
 import io.convoy.api.http.CallerPermissions;
-import io.convoy.execution.engine.RunService;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.wave.service.ProgramService;
+import io.convoy.wave.state.FleetStatus;
+import io.convoy.wave.state.MigrationStatusService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
@@ -13,8 +13,7 @@ import java.util.List;
 public class VisibleClusters {
 
     private final InventoryStore inventory;
-    private final ProgramService programs;
-    private final RunService runs;
+    private final MigrationStatusService statuses;
     private final CallerPermissions permissions;
 
     private volatile CachedInventory cache = new CachedInventory(-1, List.of());
@@ -25,10 +24,9 @@ public class VisibleClusters {
      */
     private record CachedInventory(long version, List<Cluster> clusters) {}
 
-    VisibleClusters(InventoryStore inventory, ProgramService programs, RunService runs, CallerPermissions permissions) {
+    VisibleClusters(InventoryStore inventory, MigrationStatusService statuses, CallerPermissions permissions) {
         this.inventory = inventory;
-        this.programs = programs;
-        this.runs = runs;
+        this.statuses = statuses;
         this.permissions = permissions;
     }
 
@@ -36,12 +34,12 @@ public class VisibleClusters {
         // The filter is parsed first, so that an invalid one is rejected even if there are no clusters.
         var summaryFilter = filter.toSummaryPredicate();
         var order = filter.sortOrder().comparator();
-        ClusterProgress progress = loadProgress();
+        FleetStatus fleet = statuses.readAll();
         return loadClusters().stream()
                 .filter(filter.toQuery())
                 .filter(filter.toSelectorPredicate())
                 .filter(cluster -> permissions.canSeeCluster(cluster.name()))
-                .map(cluster -> ClusterSummary.of(cluster, progress))
+                .map(cluster -> ClusterSummary.of(cluster, fleet.statusOf(cluster.name())))
                 .filter(summaryFilter)
                 .sorted(order)
                 .toList();
@@ -58,15 +56,6 @@ public class VisibleClusters {
     }
 
     public ClusterSummary summarizeCluster(Cluster cluster) {
-        return ClusterSummary.of(
-                cluster,
-                new ClusterProgress(
-                        programs.listMembers(),
-                        runs.findLatest(cluster.name()).stream().toList()));
-    }
-
-    ClusterProgress loadProgress() {
-        return new ClusterProgress(
-                programs.listMembers(), runs.latestByCluster().values());
+        return ClusterSummary.of(cluster, statuses.readCluster(cluster.name()));
     }
 }

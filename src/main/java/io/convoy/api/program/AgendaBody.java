@@ -2,19 +2,24 @@ package io.convoy.api.program;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
+import io.convoy.program.decide.HoldScope;
+import io.convoy.wave.state.MigrationState;
 import io.convoy.wave.today.ActionItem;
+import io.convoy.wave.today.Remedy;
 import io.convoy.wave.today.Standings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The tasks that currently wait for an operator, limited to those that the caller may see.
  *
- * @param standings the number of clusters in each migration state
+ * @param standings the number of clusters in each phase
+ * @param states the number of scheduled clusters in each migration state; states without clusters are omitted
  */
-public record AgendaBody(Standings standings, List<Item> items) {
+public record AgendaBody(Standings standings, Map<MigrationState, Long> states, List<Item> items) {
 
     private static final int MAX_LISTED_CLUSTERS = 10;
 
@@ -24,6 +29,7 @@ public record AgendaBody(Standings standings, List<Item> items) {
      * @param kind ANSWER (a step's question), ACT (on nodes), REPAIR (a failed or blocked run), RESUME (a paused run),
      *     REVIEW (a plan), PLAN (a cluster without one), WAVE (start or resume a group of clusters), HOLD (a pause
      *     without an end), PROGRAM (change the schedule) or WEBHOOK
+     * @param remedy what resolves the task, more precisely than {@code kind}
      * @param act what the operator has to do
      * @param why the reason in one sentence
      * @param instructions the full manual instructions
@@ -31,12 +37,14 @@ public record AgendaBody(Standings standings, List<Item> items) {
      * @param clusters the first ten clusters that the task concerns
      * @param count the total number of clusters that it concerns
      * @param run the id of the migration run that it concerns, if any
+     * @param hold the scope of the hold that it concerns, if any
      * @param since when the task began to wait, if known
      * @param heldUp the number of clusters whose migrations cannot start until the task is done
      * @param work the duration of the longest sequence of those blocked migrations that must run one after another
      */
     public record Item(
             String kind,
+            Remedy remedy,
             String act,
             String why,
             List<String> instructions,
@@ -45,15 +53,17 @@ public record AgendaBody(Standings standings, List<Item> items) {
             int count,
             Optional<String> wave,
             Optional<String> run,
+            Optional<String> hold,
             Optional<Instant> since,
             int heldUp,
             Duration work) {
 
-        static Item of(ActionItem actionItem) {
+        static Item of(ActionItem actionItem, String visibleReason) {
             return new Item(
-                    actionItem.kind().name(),
+                    actionItem.remedy().kind().name(),
+                    actionItem.remedy(),
                     actionItem.action(),
-                    actionItem.reason(),
+                    visibleReason,
                     actionItem.instructions(),
                     actionItem.command(),
                     actionItem.clusters().stream()
@@ -63,6 +73,7 @@ public record AgendaBody(Standings standings, List<Item> items) {
                     actionItem.clusters().size(),
                     actionItem.wave(),
                     actionItem.run().map(RunId::toString),
+                    actionItem.hold().map(HoldScope::value),
                     actionItem.since(),
                     actionItem.blockedWork().clusterCount(),
                     actionItem.blockedWork().longestChain());

@@ -1,9 +1,13 @@
 package io.convoy.api.program;
 
 import io.convoy.api.http.CallerPermissions;
+import io.convoy.wave.state.MigrationStatus;
 import io.convoy.wave.today.ActionItem;
 import io.convoy.wave.today.ActionItemService;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Lists the action items that the caller may see, for the API and the console. An action item is a task that waits for
@@ -22,13 +26,27 @@ public class VisibleActionItems {
 
     /** Returns the visible action items, with the number of visible clusters in each migration state. */
     public AgendaBody loadAgenda() {
+        return loadOverview().agenda();
+    }
+
+    /**
+     * The agenda together with the statuses from which it was derived.
+     *
+     * @param clusters the visible clusters that are in a wave; their reasons are not redacted
+     */
+    public record Overview(AgendaBody agenda, List<MigrationStatus> clusters) {}
+
+    public Overview loadOverview() {
         ActionItemService.ActionItemList itemList = actionItemService.listActionItems(permissions::canSeeCluster);
-        return new AgendaBody(
+        AgendaBody agenda = new AgendaBody(
                 itemList.clusterCounts(),
+                itemList.clusters().stream()
+                        .collect(Collectors.groupingBy(MigrationStatus::state, TreeMap::new, Collectors.counting())),
                 itemList.items().stream()
                         .filter(this::isVisible)
-                        .map(AgendaBody.Item::of)
+                        .map(item -> AgendaBody.Item.of(item, permissions.redactReason(item.reason())))
                         .toList());
+        return new Overview(agenda, itemList.clusters());
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.convoy.api.runs;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.convoy.api.http.CallerPermissions;
 import io.convoy.execution.notes.Leftover;
 import io.convoy.execution.store.RunReport;
 import java.time.Instant;
@@ -19,9 +18,9 @@ public record RunDetail(@JsonUnwrapped RunSummary summary, List<StepView> steps,
         left = List.copyOf(left);
     }
 
-    static RunDetail of(RunReport report, List<Leftover> leftovers, CallerPermissions permissions, Instant now) {
+    static RunDetail of(RunReport report, RunSummary summary, List<Leftover> leftovers, Instant now) {
         return new RunDetail(
-                RunSummary.of(report.run(), permissions),
+                summary,
                 report.steps().stream().map(step -> StepView.of(step, now)).toList(),
                 leftovers);
     }

@@ -2,7 +2,11 @@ package io.convoy.api.runs;
 
 import io.convoy.api.http.CallerPermissions;
 import io.convoy.execution.run.Run;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.RunPosition;
+import io.convoy.wave.state.RunStatus;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * One row of the list of runs. A run is one execution of a cluster's migration plan.
@@ -10,6 +14,8 @@ import java.time.Instant;
  * @param wave the group of clusters with which this cluster migrates
  * @param state PENDING, RUNNING, WAITING, PAUSED, ROLLING_BACK, NEEDS_ATTENTION, SUCCEEDED, ROLLED_BACK or ABANDONED
  * @param reason an explanation of the state; may be empty
+ * @param migrationState the state that the console and the command line show, which also reflects holds, gates and obstacles
+ * @param position how far the run has come; absent if it is not at a step
  */
 public record RunSummary(
         String id,
@@ -21,9 +27,12 @@ public record RunSummary(
         String planDigest,
         String startedBy,
         Instant createdAt,
-        Instant changedAt) {
+        Instant changedAt,
+        MigrationState migrationState,
+        Optional<RunPosition> position) {
 
-    static RunSummary of(Run run, CallerPermissions permissions) {
+    static RunSummary of(RunStatus status, CallerPermissions permissions) {
+        Run run = status.run();
         return new RunSummary(
                 run.id().toString(),
                 run.cluster().value(),
@@ -34,6 +43,8 @@ public record RunSummary(
                 run.planDigest().value(),
                 run.startedBy().name(),
                 run.createdAt(),
-                run.changedAt());
+                run.changedAt(),
+                status.state(),
+                status.position());
     }
 }

@@ -9,8 +9,10 @@ import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.execution.engine.RunAbandonment;
 import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Run;
 import io.convoy.execution.store.RunReport;
 import io.convoy.identity.roles.Permission;
+import io.convoy.wave.state.MigrationStatusService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -37,6 +39,7 @@ class RunsResource {
     private final CallerOverrideCommands overrides;
     private final RunAbandonment abandonment;
     private final CallerPermissions permissions;
+    private final MigrationStatusService statuses;
     private final Clock clock;
 
     RunsResource(
@@ -45,12 +48,14 @@ class RunsResource {
             CallerOverrideCommands overrides,
             RunAbandonment abandonment,
             CallerPermissions permissions,
+            MigrationStatusService statuses,
             Clock clock) {
         this.runs = runs;
         this.commands = commands;
         this.overrides = overrides;
         this.abandonment = abandonment;
         this.permissions = permissions;
+        this.statuses = statuses;
         this.clock = clock;
     }
 
@@ -64,7 +69,7 @@ class RunsResource {
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after) {
         String wantedState = RunStateNames.parse(state);
-        return Paging.of(limit, after)
+        Page<Run> page = Paging.of(limit, after)
                 .selectPage(
                         runs.listAll().stream()
                                 .filter(run -> permissions.canSeeCluster(run.cluster()))
@@ -72,9 +77,13 @@ class RunsResource {
                                         cluster == null || run.cluster().value().equals(cluster))
                                 .filter(run -> wantedState == null
                                         || run.state().word().equals(wantedState))
-                                .map(run -> RunSummary.of(run, permissions))
                                 .toList(),
-                        RunSummary::id);
+                        run -> run.id().toString());
+        return new Page<>(page.items().stream().map(this::summarize).toList(), page.next());
+    }
+
+    private RunSummary summarize(Run run) {
+        return RunSummary.of(statuses.readRun(run), permissions);
     }
 
     @GET
@@ -83,7 +92,7 @@ class RunsResource {
     @Operation(summary = "One run with its steps, attempts, progress and evidence")
     public RunDetail getRun(@PathParam("id") String id) {
         RunReport report = runs.createReport(RunId.parse(id));
-        return RunDetail.of(report, abandonment.listLeftovers(report.run()), permissions, clock.instant());
+        return RunDetail.of(report, summarize(report.run()), abandonment.listLeftovers(report.run()), clock.instant());
     }
 
     /** The request body with the reason for a command. The reason is stored in the audit log. */
@@ -99,7 +108,7 @@ class RunsResource {
     @Path("/{id}/pause")
     @Operation(summary = "Pause a run at its next safe point")
     public RunSummary pauseRun(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
-        return RunSummary.of(commands.pauseRun(RunId.parse(id), Reason.textOrEmpty(reason)), permissions);
+        return summarize(commands.pauseRun(RunId.parse(id), Reason.textOrEmpty(reason)));
     }
 
     @POST
@@ -107,7 +116,7 @@ class RunsResource {
     @Path("/{id}/resume")
     @Operation(summary = "Resume a paused run")
     public RunSummary resumeRun(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
-        return RunSummary.of(commands.resumeRun(RunId.parse(id), Reason.textOrEmpty(reason)), permissions);
+        return summarize(commands.resumeRun(RunId.parse(id), Reason.textOrEmpty(reason)));
     }
 
     /** Retries the failed step of a run that is in the state NEEDS_ATTENTION. */
@@ -116,7 +125,7 @@ class RunsResource {
     @Path("/{id}/retry")
     @Operation(summary = "Retry the step that needs attention")
     public RunSummary retryRun(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
-        return RunSummary.of(commands.retryRun(RunId.parse(id), Reason.textOrEmpty(reason)), permissions);
+        return summarize(commands.retryRun(RunId.parse(id), Reason.textOrEmpty(reason)));
     }
 
     /** Undoes all steps in reverse order. Answers 409 after the point of no return. */
@@ -125,7 +134,7 @@ class RunsResource {
     @Path("/{id}/rollback")
     @Operation(summary = "Roll back all steps, last one first. 409 after the point of no return")
     public RunSummary rollBackRun(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
-        return RunSummary.of(commands.rollBackRun(RunId.parse(id), Reason.textOrEmpty(reason)), permissions);
+        return summarize(commands.rollBackRun(RunId.parse(id), Reason.textOrEmpty(reason)));
     }
 
     /** The request body for confirming a step, with an optional comment. */

@@ -1,5 +1,7 @@
 package io.convoy.ui.page;
 
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.PlanState;
 import java.util.Map;
 
 /**
@@ -7,8 +9,7 @@ import java.util.Map;
  * that the state is accessible without colour vision or with a screen reader.
  *
  * @param icon the symbol's id in {@code icons.svg}
- * @param colour the name of a colour in the style sheet: {@code good}, {@code moving} (in progress), {@code warn},
- *     {@code bad} or {@code quiet} (neutral)
+ * @param colour the suffix of the classes {@code state-…} and {@code tone-…} in {@code console.css}
  * @param word the label
  */
 public record StateStyle(String icon, String colour, String word) {
@@ -57,6 +58,34 @@ public record StateStyle(String icon, String colour, String word) {
             Map.entry("DEFERRED", new StateStyle("paused", "quiet", "Deferred")),
             Map.entry("FAILED", new StateStyle("attention", "bad", "Failed")),
             Map.entry("UNREACHABLE", new StateStyle("attention", "bad", "Not reachable")));
+
+    public static StateStyle of(MigrationState state) {
+        String label = state.label();
+        return switch (state) {
+            case MOVED -> new StateStyle("done", "good", label);
+            case MOVING -> new StateStyle("moving", "moving", label);
+            case WAITING_FOR_WINDOW -> new StateStyle("waiting", "idle", label);
+            case WAITING_FOR_PERSON -> new StateStyle("question", "person", label);
+            case HELD -> new StateStyle("held", "held", label);
+            case PAUSED -> new StateStyle("paused", "warn", label);
+            case NEEDS_ATTENTION -> new StateStyle("attention", "bad", label);
+            case BLOCKED -> new StateStyle("locked", "bad", label);
+            case ROLLING_BACK -> new StateStyle("back", "warn", label);
+            case ROLLED_BACK -> new StateStyle("back", "back", label);
+            case ABANDONED -> new StateStyle("abandoned", "bad", label);
+            case SKIPPED -> new StateStyle("skipped", "quiet", label);
+            case NOT_STARTED, NOT_SCHEDULED -> new StateStyle("none", "quiet", label);
+        };
+    }
+
+    public static StateStyle of(PlanState state) {
+        return switch (state) {
+            case NONE -> new StateStyle("none", "quiet", state.label());
+            case BLOCKED -> new StateStyle("locked", "bad", state.label());
+            case IN_REVIEW -> new StateStyle("plans", "person", state.label());
+            case APPROVED -> new StateStyle("done", "good", state.label());
+        };
+    }
 
     /** Returns the URL of the icon. */
     public String symbol() {

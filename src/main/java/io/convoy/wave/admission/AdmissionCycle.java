@@ -9,6 +9,7 @@ import io.convoy.program.decide.FailureThresholds;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.model.ProgramMember;
+import io.convoy.wave.store.FailedStartCheckStore;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.scheduler.Scheduled;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,6 +48,7 @@ class AdmissionCycle {
     private final SituationReader situationReader;
     private final AdmissionActions admissionActions;
     private final ApprovedPlans plans;
+    private final FailedStartCheckStore failedChecks;
     private final Clock clock;
 
     AdmissionCycle(
@@ -54,11 +56,13 @@ class AdmissionCycle {
             SituationReader situationReader,
             AdmissionActions admissionActions,
             ApprovedPlans plans,
+            FailedStartCheckStore failedChecks,
             Clock clock) {
         this.rosterCache = rosterCache;
         this.situationReader = situationReader;
         this.admissionActions = admissionActions;
         this.plans = plans;
+        this.failedChecks = failedChecks;
         this.clock = clock;
     }
 
@@ -131,16 +135,19 @@ class AdmissionCycle {
 
     /**
      * Returns whether the cluster's plan can be started. The plan must be up to date, and each step that needs an
-     * answer must have an operator who is permitted to give it. Otherwise a warning is logged, and the cluster is not
+     * answer must have an operator who is permitted to give it. Otherwise the reason is stored and logged, and the cluster is not
      * checked again until the retry delay has passed.
      */
     private boolean checkPlanIsUsable(ClusterName cluster) {
         Optional<String> objection = plans.findStaleness(cluster).or(() -> plans.findMissingOperators(cluster));
         if (objection.isEmpty()) {
             retryAt.remove(cluster);
+            failedChecks.remove(cluster);
             return true;
         }
         retryAt.put(cluster, clock.instant().plus(RETRY_DELAY));
+        plans.findApproval(cluster)
+                .ifPresent(approval -> failedChecks.save(cluster, approval.digest(), objection.get()));
         LOG.warnf("%s is not started: %s", cluster, objection.get());
         return false;
     }

@@ -8,14 +8,11 @@ import io.convoy.program.decide.NextStep;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.StepAdmission;
 import io.convoy.program.decide.WithholdReason;
-import io.convoy.program.model.Program;
 import io.convoy.program.model.ProgramMember;
-import io.convoy.program.model.Wave;
 import io.convoy.wave.store.HoldStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -51,8 +48,7 @@ class ProgramStartPermission implements StartPermission {
     @Override
     public Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
         ProgramRoster roster = rosterCache.current();
-        ProgramMember member =
-                roster.findMember(run.cluster()).orElseGet(() -> memberOutsideProgram(run, roster.program()));
+        ProgramMember member = rosterCache.memberOf(run, roster);
         return StepAdmission.findWithholdReason(member, holds.listHolds(), toNextStep(upcomingStep), now)
                 .or(() -> checkPointOfNoReturnLimit(roster, member, upcomingStep))
                 .map(WithholdReason::description);
@@ -84,14 +80,5 @@ class ProgramStartPermission implements StartPermission {
                 upcomingStep.begun(),
                 upcomingStep.longest(),
                 upcomingStep.isWayBack());
-    }
-
-    /**
-     * Creates a temporary scheduling entry for a cluster that has a run but is no longer in any wave, so that holds
-     * (pauses set by operators) still apply to that run.
-     */
-    private ProgramMember memberOutsideProgram(Run run, Program program) {
-        Wave singleClusterWave = Wave.of(run.wave(), List.of(run.cluster()));
-        return rosterCache.buildSingleMember(Program.of(program.limits(), List.of(singleClusterWave)), run.cluster());
     }
 }

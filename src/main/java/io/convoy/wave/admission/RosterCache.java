@@ -1,12 +1,14 @@
 package io.convoy.wave.admission;
 
 import io.convoy.base.ClusterName;
+import io.convoy.execution.run.Run;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.MigratedClusterStore;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.model.Program;
 import io.convoy.program.model.ProgramMember;
+import io.convoy.program.model.Wave;
 import io.convoy.program.selection.DurationModel;
 import io.convoy.program.selection.SchedulingSubject;
 import io.convoy.wave.store.ProgramStore;
@@ -83,6 +85,17 @@ public class RosterCache {
         return toSubjects(
                 migratedClusters.asPlanned(inventory.listClusters()),
                 current().program().durationModelOrDefault());
+    }
+
+    /**
+     * Returns the scheduling entry of a run's cluster. A cluster that is no longer in any wave gets a temporary entry, so
+     * that holds still apply to its run.
+     */
+    public ProgramMember memberOf(Run run, ProgramRoster roster) {
+        return roster.findMember(run.cluster())
+                .orElseGet(() -> buildSingleMember(
+                        Program.of(roster.program().limits(), List.of(Wave.of(run.wave(), List.of(run.cluster())))),
+                        run.cluster()));
     }
 
     /** Builds the scheduling entry of one cluster, given a migration schedule whose waves contain only that cluster. */

@@ -2,6 +2,8 @@ package io.convoy.wave.today;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
+import io.convoy.program.decide.HoldScope;
+import io.convoy.program.model.ProgramMember;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +14,7 @@ import java.util.Optional;
  * @param clusters the clusters that wait for it, earliest first; may be empty
  * @param wave the wave that it concerns; empty if it concerns individual clusters
  * @param run the run that it concerns, if any
+ * @param hold the scope of the hold that it concerns, if any
  * @param action what to do, as an imperative
  * @param reason the reason in one sentence
  * @param instructions the full manual instructions; usually empty
@@ -19,10 +22,11 @@ import java.util.Optional;
  * @param since since when it has been waiting; empty if unknown
  */
 public record ActionItem(
-        Kind kind,
+        Remedy remedy,
         List<ClusterName> clusters,
         Optional<String> wave,
         Optional<RunId> run,
+        Optional<HoldScope> hold,
         String action,
         String reason,
         List<String> instructions,
@@ -36,13 +40,13 @@ public record ActionItem(
         ANSWER,
         /** A run waits for the operator to start, stop, reconfigure or delete nodes. */
         ACT,
-        /** A run has failed or is blocked, and cannot continue without an operator. */
+        /** A run has failed, is blocked, or has ended without moving its cluster. */
         REPAIR,
         /** An operator has paused a run. */
         RESUME,
         /** A plan waits for its approval. */
         REVIEW,
-        /** A cluster has no plan. */
+        /** A cluster has no plan, or a blocked one. */
         PLAN,
         /** A wave needs to be started or resumed. */
         WAVE,
@@ -62,17 +66,47 @@ public record ActionItem(
         instructions = List.copyOf(instructions);
     }
 
-    /** Creates an action item without instructions. */
-    ActionItem(
-            Kind kind,
-            List<ClusterName> clusters,
+    /** Creates an item that concerns no cluster. {@code command} holds the arguments of {@code ./convoy}. */
+    public static ActionItem ofServer(
+            Remedy remedy, String action, String reason, String command, Optional<Instant> since) {
+        return new ActionItem(
+                remedy,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                action,
+                reason,
+                List.of(),
+                "./convoy " + command,
+                since,
+                BlockedWork.NONE);
+    }
+
+    /** Creates an item for scheduled clusters that have no active run. */
+    static ActionItem ofMembers(
+            Remedy remedy,
+            List<ProgramMember> members,
             Optional<String> wave,
-            Optional<RunId> run,
             String action,
             String reason,
             String command,
-            Optional<Instant> since,
-            BlockedWork blockedWork) {
-        this(kind, clusters, wave, run, action, reason, List.of(), command, since, blockedWork);
+            ClusterDependencyGraph graph) {
+        return new ActionItem(
+                remedy,
+                members.stream().map(ProgramMember::cluster).toList(),
+                wave,
+                Optional.empty(),
+                Optional.empty(),
+                action,
+                reason,
+                List.of(),
+                "./convoy " + command,
+                Optional.empty(),
+                graph.computeBlockedWork(members));
+    }
+
+    public Kind kind() {
+        return remedy.kind();
     }
 }

@@ -3,18 +3,13 @@ package io.convoy.wave.today;
 import io.convoy.base.ClusterName;
 import io.convoy.base.DurationText;
 import io.convoy.database.DatabaseClock;
-import io.convoy.execution.engine.RunService;
 import io.convoy.hooks.subscriptions.ForbiddenSubscribers;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
-import io.convoy.plan.review.PlanService;
-import io.convoy.program.decide.AdmissionDecision.Withheld;
-import io.convoy.program.decide.ClusterAdmission;
-import io.convoy.program.decide.Phase;
-import io.convoy.program.decide.ProgramRoster;
-import io.convoy.program.decide.ProgramSituation;
-import io.convoy.wave.admission.WaveReports;
-import io.convoy.wave.today.ActionItem.Kind;
+import io.convoy.wave.state.FleetStatus;
+import io.convoy.wave.state.MigrationStatus;
+import io.convoy.wave.state.MigrationStatusService;
+import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Duration;
@@ -29,41 +24,39 @@ import java.util.stream.Stream;
  * Collects everything that currently needs an operator's action.
  *
  * <p>The items come from runs, missing or unapproved plans, clusters that the scheduling rules keep from starting
- * (withheld clusters), a wrong clock and failing webhook subscribers. The roster lists the scheduled clusters, and the
- * situation is a snapshot of their progress.
+ * (withheld clusters), a wrong clock and failing webhook subscribers.
  */
 @ApplicationScoped
 public class ActionItemService {
 
-    private final WaveReports reports;
-    private final RunService runs;
-    private final PlanService plans;
+    private final MigrationStatusService statuses;
     private final Subscribers subscribers;
     private final ForbiddenSubscribers forbiddenSubscribers;
     private final DatabaseClock clock;
+    private final List<ActionItemSource> otherSources;
 
     ActionItemService(
-            WaveReports reports,
-            RunService runs,
-            PlanService plans,
+            MigrationStatusService statuses,
             Subscribers subscribers,
             ForbiddenSubscribers forbiddenSubscribers,
-            DatabaseClock clock) {
-        this.reports = reports;
-        this.runs = runs;
-        this.plans = plans;
+            DatabaseClock clock,
+            @All List<ActionItemSource> otherSources) {
+        this.statuses = statuses;
         this.subscribers = subscribers;
         this.forbiddenSubscribers = forbiddenSubscribers;
         this.clock = clock;
+        this.otherSources = otherSources;
     }
 
     /**
      * The open action items, with the number of clusters in each migration state.
      *
+     * @param clusters the visible clusters that are in a wave, in the program's order
      * @param items ordered by the number of clusters that wait for each item, highest first
      */
-    public record ActionItemList(Standings clusterCounts, List<ActionItem> items) {
+    public record ActionItemList(Standings clusterCounts, List<MigrationStatus> clusters, List<ActionItem> items) {
         public ActionItemList {
+            clusters = List.copyOf(clusters);
             items = List.copyOf(items);
         }
     }
@@ -75,27 +68,11 @@ public class ActionItemService {
      */
     @Transactional
     public ActionItemList listActionItems(Predicate<ClusterName> isVisible) {
-        ProgramRoster roster = reports.currentRoster();
-        ProgramSituation situation = reports.readSituation(roster);
-        ClusterDependencyGraph dependencyGraph = new ClusterDependencyGraph(roster, situation);
-        RunActionItems runItems = new RunActionItems(roster, dependencyGraph);
-        List<Withheld> withheld = ClusterAdmission.decideAll(roster, situation).stream()
-                .filter(Withheld.class::isInstance)
-                .map(Withheld.class::cast)
-                .toList();
+        FleetStatus fleet = statuses.readAll();
         Map<String, String> secretProblems = forbiddenSubscribers.describeAll();
         List<ActionItem> items = Stream.of(
-                        runs.listActive().stream()
-                                .flatMap(run ->
-                                        runItems
-                                                .findItem(run, runs.isAwaitingAnswer(run), runs.findRequest(run))
-                                                .stream()),
-                        roster.members().stream()
-                                .filter(member -> situation.progressOf(member).phase() == Phase.ROLLED_BACK)
-                                .flatMap(member -> runs.findLatest(member.cluster()).stream())
-                                .flatMap(run -> runItems.findItem(run, false, Optional.empty()).stream()),
-                        new PlanActionItems(plans.findPlannedClusters(), dependencyGraph).listItems(roster, situation),
-                        new ProgramActionItems(roster, situation, dependencyGraph).listItems(withheld),
+                        MigrationActionItems.listItems(fleet),
+                        otherSources.stream().flatMap(source -> source.listItems().stream()),
                         findClockItem(clock.localClockOffset()).stream(),
                         subscribers.listReports().stream()
                                 .flatMap(report ->
@@ -106,10 +83,13 @@ public class ActionItemService {
                 .sorted(Comparator.comparing(ActionItem::blockedWork).reversed().thenComparing(ActionItem::kind))
                 .toList();
         return new ActionItemList(
-                Standings.of(roster.members().stream()
+                Standings.of(fleet.roster().members().stream()
                         .filter(member -> isVisible.test(member.cluster()))
-                        .map(situation::progressOf)
+                        .map(fleet.situation()::progressOf)
                         .toList()),
+                fleet.scheduled().stream()
+                        .filter(status -> isVisible.test(status.cluster()))
+                        .toList(),
                 items);
     }
 
@@ -119,33 +99,25 @@ public class ActionItemService {
     private static Optional<ActionItem> findSubscriberItem(SubscriberReport report, Optional<String> secretProblem) {
         return Optional.of(report)
                 .filter(subscriber -> subscriber.attempts() > 0 || secretProblem.isPresent())
-                .map(subscriber -> new ActionItem(
-                        Kind.WEBHOOK,
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty(),
+                .map(subscriber -> ActionItem.ofServer(
+                        Remedy.REPAIR_RECEIVER,
                         "Repair the receiver " + subscriber.receiver(),
                         secretProblem.orElse(subscriber.backlog() + " messages wait, and the last one failed: "
                                 + subscriber.reason()),
-                        "./convoy get subscribers",
-                        subscriber.oldest(),
-                        BlockedWork.NONE));
+                        "get subscribers",
+                        subscriber.oldest()));
     }
 
     /** Reports that the instance which answers the request runs no scheduled work, because its clock is wrong. */
     static Optional<ActionItem> findClockItem(Duration localClockOffset) {
         return Optional.of(localClockOffset.abs())
                 .filter(offset -> offset.compareTo(DatabaseClock.MAX_LOCAL_OFFSET) >= 0)
-                .map(offset -> new ActionItem(
-                        Kind.PROGRAM,
-                        List.of(),
-                        Optional.empty(),
-                        Optional.empty(),
+                .map(offset -> ActionItem.ofServer(
+                        Remedy.SYNCHRONISE_CLOCKS,
                         "Synchronise the clocks of Convoy's machine and its database",
                         "They differ by " + DurationText.format(offset)
                                 + ", so this instance does not start or continue runs",
-                        "./convoy status",
-                        Optional.empty(),
-                        BlockedWork.NONE));
+                        "status",
+                        Optional.empty()));
     }
 }

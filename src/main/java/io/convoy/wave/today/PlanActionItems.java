@@ -1,75 +1,97 @@
 package io.convoy.wave.today;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
-
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.Phase;
-import io.convoy.program.decide.ProgramRoster;
-import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.model.ProgramMember;
-import io.convoy.wave.today.ActionItem.Kind;
+import io.convoy.wave.state.FleetStatus;
+import io.convoy.wave.state.MigrationStatus;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Creates the action items for missing and unapproved plans. They are grouped by wave, because operators review a
+ * Creates the action items for missing, blocked and unapproved plans. They are grouped by wave, because operators review a
  * wave's plans together.
  */
 final class PlanActionItems {
 
-    private final Set<ClusterName> plannedClusters;
+    private final FleetStatus fleet;
     private final ClusterDependencyGraph dependencyGraph;
 
-    PlanActionItems(Set<ClusterName> plannedClusters, ClusterDependencyGraph dependencyGraph) {
-        this.plannedClusters = plannedClusters;
+    PlanActionItems(FleetStatus fleet, ClusterDependencyGraph dependencyGraph) {
+        this.fleet = fleet;
         this.dependencyGraph = dependencyGraph;
     }
 
-    Stream<ActionItem> listItems(ProgramRoster roster, ProgramSituation situation) {
-        Map<String, List<ProgramMember>> byWave = roster.members().stream()
-                .filter(member -> situation.progressOf(member).phase() == Phase.NOT_STARTED)
-                .filter(member -> situation.progressOf(member).planProblem().isPresent())
-                .filter(member -> member.subject().isImported())
-                .collect(groupingBy(member -> member.wave().name(), LinkedHashMap::new, toList()));
-        return byWave.entrySet().stream().flatMap(wave -> itemsForWave(wave.getKey(), wave.getValue()));
-    }
+    /** The clusters of a wave whose plans need the same action for the same reason. */
+    private record Group(String wave, Remedy remedy, String reason) {}
 
-    private Stream<ActionItem> itemsForWave(String wave, List<ProgramMember> members) {
-        List<ProgramMember> toReview = members.stream()
-                .filter(member -> plannedClusters.contains(member.cluster()))
-                .toList();
-        List<ProgramMember> toPlan = members.stream()
-                .filter(member -> !plannedClusters.contains(member.cluster()))
-                .toList();
-        return Stream.of(
-                        createItem(Kind.REVIEW, "Review the plan", "It is not approved yet", "review", wave, toReview),
-                        createItem(Kind.PLAN, "Make a plan", "There is none yet", "plan", wave, toPlan))
-                .flatMap(Optional::stream);
-    }
-
-    private Optional<ActionItem> createItem(
-            Kind kind, String action, String reason, String command, String wave, List<ProgramMember> members) {
-        if (members.isEmpty()) {
-            return Optional.empty();
+    Stream<ActionItem> listItems() {
+        Map<Group, List<ProgramMember>> groups = new LinkedHashMap<>();
+        List<ActionItem> objectionItems = new ArrayList<>();
+        for (ProgramMember member : fleet.roster().members()) {
+            if (fleet.situation().progressOf(member).phase() == Phase.NOT_STARTED) {
+                findObjectionItem(member).ifPresentOrElse(objectionItems::add, () -> findGroup(member)
+                        .ifPresent(group -> groups.computeIfAbsent(group, key -> new ArrayList<>())
+                                .add(member)));
+            }
         }
-        ClusterName firstCluster = members.get(0).cluster();
-        String subjectSuffix = members.size() == 1
-                ? " of " + firstCluster
-                : " of each of " + members.size() + " clusters in wave " + wave;
-        return Optional.of(new ActionItem(
-                kind,
-                members.stream().map(ProgramMember::cluster).toList(),
-                Optional.of(wave),
-                Optional.empty(),
-                action + (kind == Kind.PLAN ? subjectSuffix.replaceFirst("of", "for") : subjectSuffix),
-                reason,
-                "./convoy " + command + " " + firstCluster,
-                Optional.empty(),
-                dependencyGraph.computeBlockedWork(members)));
+        return Stream.concat(
+                objectionItems.stream(),
+                groups.entrySet().stream().map(group -> createItem(group.getKey(), group.getValue())));
+    }
+
+    private Optional<Group> findGroup(ProgramMember member) {
+        String wave = member.wave().name();
+        if (!member.subject().isImported()) {
+            return Optional.of(new Group(
+                    wave,
+                    Remedy.IMPORT_CLUSTER,
+                    "The program names it, but it is not in the inventory or its entry cannot be read"));
+        }
+        MigrationStatus status = fleet.statusOf(member.cluster());
+        return switch (status.plan()) {
+            case NONE -> Optional.of(new Group(wave, Remedy.CREATE_PLAN, "There is none yet"));
+            case BLOCKED -> Optional.of(new Group(wave, Remedy.UNBLOCK_PLAN, status.reason()));
+            case IN_REVIEW -> Optional.of(new Group(wave, Remedy.REVIEW_PLAN, "It is not approved yet"));
+            case APPROVED -> Optional.empty();
+        };
+    }
+
+    private Optional<ActionItem> findObjectionItem(ProgramMember member) {
+        return fleet.findStartObjection(member.cluster())
+                .map(objection -> ActionItem.ofMembers(
+                        Remedy.REVIEW_PLAN,
+                        List.of(member),
+                        Optional.of(member.wave().name()),
+                        objection.action(),
+                        objection.describe(),
+                        objection.command().replaceFirst("^\\./convoy ", ""),
+                        dependencyGraph));
+    }
+
+    private ActionItem createItem(Group group, List<ProgramMember> members) {
+        ClusterName first = members.get(0).cluster();
+        String subject =
+                members.size() == 1 ? first.value() : "each of " + members.size() + " clusters in wave " + group.wave();
+        String action =
+                switch (group.remedy()) {
+                    case IMPORT_CLUSTER -> "Import " + subject;
+                    case CREATE_PLAN -> "Make a plan for " + subject;
+                    case UNBLOCK_PLAN -> "Unblock the plan of " + subject;
+                    default -> "Review the plan of " + subject;
+                };
+        String command =
+                switch (group.remedy()) {
+                    case IMPORT_CLUSTER -> "import FILE";
+                    case CREATE_PLAN -> "plan " + first;
+                    case UNBLOCK_PLAN -> "explain " + first;
+                    default -> "review " + first;
+                };
+        return ActionItem.ofMembers(
+                group.remedy(), members, Optional.of(group.wave()), action, group.reason(), command, dependencyGraph);
     }
 }

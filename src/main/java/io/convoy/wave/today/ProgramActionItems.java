@@ -3,111 +3,180 @@ package io.convoy.wave.today;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
+import io.convoy.base.ClusterName;
 import io.convoy.program.decide.AdmissionDecision.Withheld;
+import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.Phase;
-import io.convoy.program.decide.ProgramRoster;
-import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.decide.WithholdReason;
 import io.convoy.program.model.ProgramMember;
-import io.convoy.program.model.Wave;
-import io.convoy.wave.today.ActionItem.Kind;
+import io.convoy.wave.state.FleetStatus;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Creates the action items for clusters that cannot start until an operator releases a hold, starts or resumes a wave,
- * or changes the migration schedule. Clusters that wait for the same reason share one item.
+ * Creates the action items for clusters that wait until an operator releases a hold, starts or resumes a wave, or
+ * changes the program. Clusters that wait for the same reason share one item.
  */
 final class ProgramActionItems {
 
     /**
-     * The templates of the tasks that are shown to operators for waiting clusters. The key is the kind of reason for
-     * waiting, or the wave's state if the wave is not running. A reason has no template if it ends by itself or if
-     * another class reports it.
+     * The templates by the kind of withhold reason, or by the wave's state if the wave is not running. A reason has no
+     * template if it ends by itself or is reported elsewhere.
      */
     private static final Map<String, ItemTemplate> TEMPLATES = Map.of(
-            "HELD", new ItemTemplate(Kind.HOLD, "Release the hold, or give it an end", "get holds"),
-            "JOINED_LATER", new ItemTemplate(Kind.WAVE, "Start wave %s again", "wave start %s"),
-            "PLANNED", new ItemTemplate(Kind.WAVE, "Start wave %s", "wave start %s"),
-            "PAUSED", new ItemTemplate(Kind.WAVE, "Resume wave %s", "wave resume %s"),
-            "TOO_MANY_FAILURES", new ItemTemplate(Kind.WAVE, "Check what has failed in wave %s", "status"),
-            "CLOSED", new ItemTemplate(Kind.PROGRAM, "Add a longer window to the program", "program"),
-            "OVER_LIMIT", new ItemTemplate(Kind.PROGRAM, "Raise a limit of the program", "program"));
+            "JOINED_LATER", new ItemTemplate(Remedy.START_WAVE, "Start wave %s again", "wave start %s"),
+            "PLANNED", new ItemTemplate(Remedy.START_WAVE, "Start wave %s", "wave start %s"),
+            "ABORTED",
+                    new ItemTemplate(Remedy.START_WAVE, "Start wave %s again, or skip its clusters", "wave start %s"),
+            "PAUSED", new ItemTemplate(Remedy.RESUME_WAVE, "Resume wave %s", "wave resume %s"),
+            "TOO_MANY_FAILURES", new ItemTemplate(Remedy.RESUME_WAVE, "Check what has failed in wave %s", "status"),
+            "CLOSED", new ItemTemplate(Remedy.CHANGE_PROGRAM, "Add a longer window to the program", "program"),
+            "OVER_LIMIT", new ItemTemplate(Remedy.CHANGE_PROGRAM, "Raise a limit of the program", "program"));
 
     /**
      * The texts of one kind of action item, in which {@code %s} stands for the wave's name.
      *
      * @param command the arguments of the suggested {@code ./convoy} command
      */
-    private record ItemTemplate(Kind kind, String action, String command) {}
+    private record ItemTemplate(Remedy remedy, String action, String command) {}
 
-    private final ProgramRoster roster;
-    private final ProgramSituation situation;
+    private final FleetStatus fleet;
     private final ClusterDependencyGraph dependencyGraph;
+    private final List<ProgramMember> unstarted;
+    private final Set<String> unfinishedWaves;
 
-    ProgramActionItems(ProgramRoster roster, ProgramSituation situation, ClusterDependencyGraph dependencyGraph) {
-        this.roster = roster;
-        this.situation = situation;
+    ProgramActionItems(FleetStatus fleet, ClusterDependencyGraph dependencyGraph) {
+        this.fleet = fleet;
         this.dependencyGraph = dependencyGraph;
+        this.unstarted = fleet.roster().members().stream()
+                .filter(member -> phaseOf(member) == Phase.NOT_STARTED)
+                .toList();
+        this.unfinishedWaves = fleet.roster().members().stream()
+                .filter(member -> phaseOf(member) == Phase.NOT_STARTED || phaseOf(member) == Phase.MOVING)
+                .map(member -> member.wave().name())
+                .collect(Collectors.toSet());
     }
 
-    Stream<ActionItem> listItems(List<Withheld> decisions) {
-        Map<String, List<Withheld>> byReason = decisions.stream()
+    private Phase phaseOf(ProgramMember member) {
+        return fleet.situation().progressOf(member).phase();
+    }
+
+    Stream<ActionItem> listItems() {
+        return Stream.of(listHoldItems(), listWithheldItems(), listSkippedPrerequisiteItems(), findCycleItem().stream())
+                .flatMap(items -> items);
+    }
+
+    /** Returns an item for each hold without an end that stops a run or covers a cluster that has yet to start. */
+    private Stream<ActionItem> listHoldItems() {
+        return fleet.situation().holds().stream()
+                .filter(hold -> hold.until().isEmpty())
+                .flatMap(hold -> findHoldItem(hold).stream());
+    }
+
+    private Optional<ActionItem> findHoldItem(Hold hold) {
+        List<ProgramMember> members = fleet.roster().members().stream()
+                .filter(member -> phaseOf(member) == Phase.NOT_STARTED || phaseOf(member) == Phase.MOVING)
+                .filter(hold.scope()::covers)
+                .toList();
+        WithholdReason reason = new WithholdReason.Held(hold);
+        Stream<ClusterName> heldRuns = fleet.activeRuns().stream()
+                .filter(status -> status.withholdReason().equals(Optional.of(reason)))
+                .map(status -> status.run().cluster());
+        List<ClusterName> clusters = Stream.concat(heldRuns, members.stream().map(ProgramMember::cluster))
+                .distinct()
+                .toList();
+        return clusters.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ActionItem(
+                        Remedy.RELEASE_HOLD,
+                        clusters,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.of(hold.scope()),
+                        "Release the hold, or give it an end",
+                        reason.description(),
+                        List.of(),
+                        "./convoy get holds",
+                        Optional.of(hold.setAt()),
+                        dependencyGraph.computeBlockedWork(members)));
+    }
+
+    private Stream<ActionItem> listWithheldItems() {
+        Map<String, List<Withheld>> byReason = unstarted.stream()
+                // The clusters of a later wave would have to wait anyway.
+                .filter(member -> member.wave().after().stream().noneMatch(unfinishedWaves::contains))
+                .flatMap(member ->
+                        fleet.findWithholdReason(member.cluster()).map(reason -> new Withheld(member, reason)).stream())
                 .filter(decision -> decision.reason().releaseTime().isEmpty())
-                .filter(decision -> findTemplate(decision).isPresent())
-                .filter(decision -> havePrecedingWavesEnded(decision.member().wave()))
                 .collect(groupingBy(decision -> decision.reason().description(), LinkedHashMap::new, toList()));
         return byReason.values().stream()
-                .flatMap(withheldClusters ->
-                        findTemplate(withheldClusters.get(0))
-                                .map(template -> createItem(template, withheldClusters))
-                                .stream());
+                .flatMap(decisions ->
+                        findTemplate(decisions.get(0)).map(template -> createItem(template, decisions)).stream());
     }
 
-    /**
-     * Finds the template for a waiting (withheld) cluster. The reason {@code WAVE_STANDS} means that its wave is not
-     * started, so the wave's state selects the template. {@code CLOSED} means that no maintenance window is open long
-     * enough.
-     */
-    private Optional<ItemTemplate> findTemplate(Withheld decision) {
-        String kind = decision.reason().kind();
-        String key = kind.equals("WAVE_STANDS")
-                ? situation
-                        .waveStatusOf(decision.member().wave().name())
-                        .state()
-                        .name()
-                : kind;
-        return Optional.ofNullable(TEMPLATES.get(key));
+    private static Optional<ItemTemplate> findTemplate(Withheld decision) {
+        return Optional.ofNullable(TEMPLATES.get(
+                decision.reason() instanceof WithholdReason.WaveStands stands
+                        ? stands.state().name()
+                        : decision.reason().kind()));
     }
 
-    /**
-     * Returns whether all waves that precede this one have ended. Until then, no action item is created for its
-     * clusters, because they would have to wait anyway.
-     */
-    private boolean havePrecedingWavesEnded(Wave wave) {
-        return wave.after().isEmpty()
-                || roster.members().stream()
-                        .filter(member -> wave.after().contains(member.wave().name()))
-                        .map(member -> situation.progressOf(member).phase())
-                        .noneMatch(phase -> phase == Phase.NOT_STARTED || phase == Phase.MOVING);
-    }
-
-    private ActionItem createItem(ItemTemplate template, List<Withheld> withheldClusters) {
-        Withheld first = withheldClusters.get(0);
-        String wave = first.member().wave().name();
-        List<ProgramMember> members =
-                withheldClusters.stream().map(Withheld::member).toList();
-        return new ActionItem(
-                template.kind(),
-                members.stream().map(ProgramMember::cluster).toList(),
-                Optional.of(wave).filter(name -> template.kind() == Kind.WAVE),
-                Optional.empty(),
+    private ActionItem createItem(ItemTemplate template, List<Withheld> decisions) {
+        String wave = decisions.get(0).member().wave().name();
+        return ActionItem.ofMembers(
+                template.remedy(),
+                decisions.stream().map(Withheld::member).toList(),
+                Optional.of(wave).filter(name -> template.remedy().kind() == ActionItem.Kind.WAVE),
                 template.action().replace("%s", wave),
-                first.reason().description(),
-                "./convoy " + template.command().replace("%s", wave),
-                Optional.empty(),
-                dependencyGraph.computeBlockedWork(members));
+                decisions.get(0).reason().description(),
+                template.command().replace("%s", wave),
+                dependencyGraph);
+    }
+
+    /** Returns an item for each skipped cluster on which a cluster that has yet to start depends. The skipped cluster is listed first. */
+    private Stream<ActionItem> listSkippedPrerequisiteItems() {
+        Map<Integer, List<ProgramMember>> dependentsByPlace = new TreeMap<>();
+        unstarted.forEach(member -> fleet.listDroppedPrerequisites(member).stream()
+                .filter(prerequisite -> phaseOf(prerequisite) == Phase.SKIPPED)
+                .forEach(prerequisite -> dependentsByPlace
+                        .computeIfAbsent(prerequisite.place(), place -> new ArrayList<>(List.of(prerequisite)))
+                        .add(member)));
+        return dependentsByPlace.values().stream()
+                .map(members -> ActionItem.ofMembers(
+                        Remedy.INCLUDE_CLUSTER,
+                        members,
+                        Optional.empty(),
+                        "Include " + members.get(0).cluster() + " again, or remove the dependency on it",
+                        "It is skipped, but " + members.get(1).cluster() + " comes after it",
+                        "retry " + members.get(0).cluster(),
+                        dependencyGraph));
+    }
+
+    /** Reports a cycle. A program is checked when it is saved, but a later import can change which clusters its selectors match. */
+    private Optional<ActionItem> findCycleItem() {
+        List<ProgramMember> cycle = fleet.roster().findDependencyCycle().stream()
+                .distinct()
+                .flatMap(cluster -> fleet.roster().findMember(cluster).stream())
+                .toList();
+        return Optional.of(cycle)
+                .filter(members -> members.stream().anyMatch(member -> phaseOf(member) == Phase.NOT_STARTED))
+                .map(members -> ActionItem.ofMembers(
+                        Remedy.CHANGE_PROGRAM,
+                        members,
+                        Optional.empty(),
+                        "Remove a dependency from the program",
+                        "These clusters wait for each other: "
+                                + members.stream()
+                                        .map(member -> member.cluster().value())
+                                        .collect(Collectors.joining(", ")),
+                        "program",
+                        dependencyGraph));
     }
 }

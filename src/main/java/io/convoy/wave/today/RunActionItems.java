@@ -1,99 +1,100 @@
 package io.convoy.wave.today;
 
+import io.convoy.base.ClusterName;
 import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Run;
-import io.convoy.execution.run.RunState;
-import io.convoy.program.decide.ProgramRoster;
-import io.convoy.wave.today.ActionItem.Kind;
+import io.convoy.wave.state.FleetStatus;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.RunStatus;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/**
- * Creates the action items, which are the entries of the operators' to-do list, for runs that wait for an operator.
- * Each item suggests a {@code ./convoy} subcommand, such as {@code explain} or {@code answer}, and counts the clusters
- * that cannot start until the run continues.
- */
+/** Creates the action items for runs that wait for an operator, and for runs that ended without moving their cluster. */
 final class RunActionItems {
 
-    private final ProgramRoster roster;
+    private final FleetStatus fleet;
     private final ClusterDependencyGraph dependencyGraph;
 
-    RunActionItems(ProgramRoster roster, ClusterDependencyGraph dependencyGraph) {
-        this.roster = roster;
+    RunActionItems(FleetStatus fleet, ClusterDependencyGraph dependencyGraph) {
+        this.fleet = fleet;
         this.dependencyGraph = dependencyGraph;
     }
 
-    /**
-     * Returns what the run needs from an operator, if anything.
-     *
-     * @param awaitsAnswer whether the current step asks an operator for an answer
-     * @param request what the current step needs the operator to do
-     */
-    Optional<ActionItem> findItem(Run run, boolean awaitsAnswer, Optional<OperatorRequest> request) {
-        if (run.state() instanceof RunState.NeedsAttention) {
-            return Optional.of(
-                    createItem(run, Kind.REPAIR, "Find out why " + run.cluster() + " cannot continue", "explain"));
-        }
-        if (run.state() instanceof RunState.Abandoned) {
-            return Optional.of(createItem(
-                    run,
-                    Kind.REPAIR,
-                    "Clean up after the abandoned run of " + run.cluster() + ", then plan it again or skip it",
-                    "evidence"));
-        }
-        if (run.state() instanceof RunState.Paused) {
-            return Optional.of(createItem(run, Kind.RESUME, "Resume " + run.cluster() + ", or roll it back", "resume"));
-        }
-        if (awaitsAnswer && (run.state() instanceof RunState.Waiting || request.isPresent())) {
-            return Optional.of(createItem(
-                    run,
-                    Kind.ANSWER,
-                    "Answer the question of " + run.cluster(),
-                    "answer",
-                    request.map(OperatorRequest::instructions).orElse(List.of())));
-        }
-        return request.map(operatorRequest -> switch (operatorRequest.need()) {
-            case CORRECTION ->
-                createItem(
-                        run,
-                        Kind.REPAIR,
-                        "Correct what blocks " + run.cluster(),
-                        "explain",
-                        operatorRequest.instructions());
-            case ACTION ->
-                createItem(
-                        run,
-                        Kind.ACT,
-                        "Work on the nodes of " + run.cluster(),
-                        "watch",
-                        operatorRequest.instructions());
-            case CONFIRMATION ->
-                createItem(
-                        run,
-                        Kind.ACT,
-                        "Delete nodes of " + run.cluster() + ", then confirm it",
-                        "answer",
-                        operatorRequest.instructions());
-        });
+    Stream<ActionItem> listItems() {
+        Stream<RunStatus> unsuccessful = fleet.scheduled().stream()
+                .filter(status ->
+                        status.state() == MigrationState.ROLLED_BACK || status.state() == MigrationState.ABANDONED)
+                .flatMap(status -> status.run().stream())
+                .map(RunStatus::withoutStep);
+        return Stream.concat(fleet.activeRuns().stream(), unsuccessful).flatMap(status -> findItem(status).stream());
     }
 
-    private ActionItem createItem(Run run, Kind kind, String action, String command) {
-        return createItem(run, kind, action, command, List.of());
+    private Optional<ActionItem> findItem(RunStatus status) {
+        ClusterName cluster = status.run().cluster();
+        return switch (status.state()) {
+            case NEEDS_ATTENTION ->
+                createItem(status, Remedy.RETRY_STEP, "Find out why " + cluster + " cannot continue", "explain");
+            case ABANDONED ->
+                createItem(
+                        status,
+                        Remedy.REPLAN_OR_SKIP,
+                        "Clean up after the abandoned run of " + cluster + ", then plan it again or skip it",
+                        "evidence");
+            case ROLLED_BACK -> createItem(status, Remedy.RETRY_OR_SKIP, "Retry or skip " + cluster, "retry");
+            case PAUSED -> createItem(status, Remedy.RESUME_RUN, "Resume " + cluster + ", or roll it back", "resume");
+            default -> findItemOfDrivenRun(status);
+        };
     }
 
-    private ActionItem createItem(Run run, Kind kind, String action, String command, List<String> instructions) {
-        return new ActionItem(
-                kind,
+    private Optional<ActionItem> findItemOfDrivenRun(RunStatus status) {
+        ClusterName cluster = status.run().cluster();
+        if (status.isAtGate()) {
+            return createItem(status, Remedy.ANSWER_GATE, "Answer the question of " + cluster, "answer");
+        }
+        if (status.request().isPresent()) {
+            return switch (status.request().get().need()) {
+                case CORRECTION ->
+                    createItem(status, Remedy.REMOVE_OBSTACLE, "Correct what blocks " + cluster, "explain");
+                case ACTION -> createItem(status, Remedy.WORK_ON_NODES, "Work on the nodes of " + cluster, "watch");
+                case CONFIRMATION ->
+                    createItem(
+                            status, Remedy.WORK_ON_NODES, "Delete nodes of " + cluster + ", then confirm it", "answer");
+            };
+        }
+        if (status.hasUnreadablePlan()) {
+            return createItem(status, Remedy.REMOVE_OBSTACLE, "Correct what blocks " + cluster, "explain");
+        }
+        return status.state() == MigrationState.BLOCKED
+                ? createItem(status, Remedy.CHANGE_PROGRAM, "Add a longer window for " + cluster, "explain")
+                : Optional.empty();
+    }
+
+    private Optional<ActionItem> createItem(RunStatus status, Remedy remedy, String action, String command) {
+        Run run = status.run();
+        String reason =
+                switch (remedy) {
+                    case RETRY_OR_SKIP -> "It was rolled back, and does not start again by itself";
+                    case CHANGE_PROGRAM -> status.reason();
+                    default -> run.state().reason();
+                };
+        return Optional.of(new ActionItem(
+                remedy,
                 List.of(run.cluster()),
                 Optional.empty(),
                 Optional.of(run.id()),
+                Optional.empty(),
                 action,
-                run.state().reason(),
-                instructions,
+                reason,
+                status.request()
+                        .filter(request -> run.state().isDriven())
+                        .map(OperatorRequest::instructions)
+                        .orElse(List.of()),
                 "./convoy " + command + " " + run.cluster(),
                 Optional.of(run.changedAt()),
-                roster.findMember(run.cluster())
+                fleet.roster()
+                        .findMember(run.cluster())
                         .map(member -> dependencyGraph.computeBlockedWork(List.of(member)))
-                        .orElse(BlockedWork.NONE));
+                        .orElse(BlockedWork.NONE)));
     }
 }

@@ -1,0 +1,121 @@
+package io.convoy.wave.state;
+
+import io.convoy.base.ClusterName;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.store.RunReport.StepReport;
+import io.convoy.plan.review.Approval;
+import io.convoy.plan.review.PlanHeader;
+import io.convoy.plan.review.PlanService;
+import io.convoy.program.decide.Hold;
+import io.convoy.program.decide.NextStep;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.decide.StepAdmission;
+import io.convoy.wave.admission.DurationCalibrator;
+import io.convoy.wave.admission.RosterCache;
+import io.convoy.wave.admission.WaveReports;
+import io.convoy.wave.store.FailedStartCheckStore;
+import io.convoy.wave.store.HoldStore;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Reads the stored data from which the states of clusters and runs are derived. It contacts no cluster. */
+@ApplicationScoped
+public class MigrationStatusService {
+
+    private final WaveReports reports;
+    private final RosterCache rosterCache;
+    private final RunService runs;
+    private final PlanService plans;
+    private final HoldStore holds;
+    private final FailedStartCheckStore failedChecks;
+    private final DurationCalibrator calibrator;
+    private final Clock clock;
+
+    MigrationStatusService(
+            WaveReports reports,
+            RosterCache rosterCache,
+            RunService runs,
+            PlanService plans,
+            HoldStore holds,
+            FailedStartCheckStore failedChecks,
+            DurationCalibrator calibrator,
+            Clock clock) {
+        this.reports = reports;
+        this.rosterCache = rosterCache;
+        this.runs = runs;
+        this.plans = plans;
+        this.holds = holds;
+        this.failedChecks = failedChecks;
+        this.calibrator = calibrator;
+        this.clock = clock;
+    }
+
+    @Transactional
+    public FleetStatus readAll() {
+        return readFleet(cluster -> true);
+    }
+
+    @Transactional
+    public MigrationStatus readCluster(ClusterName cluster) {
+        return readFleet(cluster::equals).statusOf(cluster);
+    }
+
+    @Transactional
+    public RunStatus readRun(Run run) {
+        return run.state().isFinal()
+                ? RunStatus.withoutStep(run)
+                : readRun(run, rosterCache.current(), holds.listHolds());
+    }
+
+    private FleetStatus readFleet(Predicate<ClusterName> needsRun) {
+        ProgramRoster roster = rosterCache.current();
+        ProgramSituation situation = reports.readSituation(roster);
+        Map<ClusterName, RunStatus> latestRuns = runs.latestByCluster().values().stream()
+                .filter(run -> needsRun.test(run.cluster()))
+                .collect(Collectors.toMap(Run::cluster, run -> readRun(run, roster, situation.holds())));
+        Map<ClusterName, Approval> approvals = plans.findActiveApprovals();
+        Map<ClusterName, PlanHeader> latestPlans = plans.findLatestHeaders();
+        return new FleetStatus(
+                roster,
+                situation,
+                latestRuns,
+                new PlanStatuses(
+                        latestPlans.keySet(),
+                        latestPlans.values().stream()
+                                .filter(PlanHeader::blocked)
+                                .map(PlanHeader::cluster)
+                                .collect(Collectors.toSet()),
+                        approvals.keySet(),
+                        plans.findStartObjections(),
+                        failedChecks.readReasons((cluster, digest) -> approvals.containsKey(cluster)
+                                && approvals.get(cluster).digest().value().equals(digest))));
+    }
+
+    private RunStatus readRun(Run run, ProgramRoster roster, List<Hold> storedHolds) {
+        if (!(run.state() instanceof RunState.Active)) {
+            return RunStatus.withoutStep(run);
+        }
+        return RunStatus.of(
+                run,
+                runs.listSteps(run),
+                step -> StepAdmission.findWithholdReason(
+                        rosterCache.memberOf(run, roster), storedHolds, toNextStep(run, step), clock.instant()));
+    }
+
+    private NextStep toNextStep(Run run, StepReport step) {
+        RunState.Direction direction = run.state().currentDirection();
+        return new NextStep(
+                step.planned().apply().canBeInterrupted(),
+                step.attempts().stream().anyMatch(attempt -> attempt.isOpen() && attempt.direction() == direction),
+                calibrator.current().p90Duration(step.planned().expected()),
+                direction == RunState.Direction.BACK);
+    }
+}

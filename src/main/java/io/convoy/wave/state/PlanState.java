@@ -1,0 +1,21 @@
+package io.convoy.wave.state;
+
+/** How far a cluster's change plan has come in its review. */
+public enum PlanState {
+    NONE("No plan"),
+    /** The latest revision has a blocking finding, or the approved one failed the check before the start. */
+    BLOCKED("Blocked"),
+    /** A reviewer must decide before the cluster can start. */
+    IN_REVIEW("In review"),
+    APPROVED("Approved");
+
+    private final String label;
+
+    PlanState(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+}

@@ -1,0 +1,106 @@
+package io.convoy.wave.state;
+
+import io.convoy.execution.run.OperatorRequest;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.store.RunReport.StepReport;
+import io.convoy.plan.model.Step;
+import io.convoy.program.decide.WithholdReason;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * A run together with what it currently waits for.
+ *
+ * @param position empty if the run is not at a step, or its plan cannot be read
+ * @param isAtGate whether the current step asks an operator for an answer
+ * @param request what the current step needs an operator to do
+ * @param withholdReason the hold or closed window that stops the current step
+ */
+public record RunStatus(
+        Run run,
+        Optional<RunPosition> position,
+        boolean isAtGate,
+        Optional<OperatorRequest> request,
+        Optional<WithholdReason> withholdReason) {
+
+    /** Creates the status of a run that is not at a step. */
+    public static RunStatus withoutStep(Run run) {
+        return new RunStatus(run, Optional.empty(), false, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * Creates the status of a run from its steps.
+     *
+     * @param admission finds the reason why a step must wait
+     */
+    static RunStatus of(Run run, List<StepReport> steps, Function<StepReport, Optional<WithholdReason>> admission) {
+        if (!(run.state() instanceof RunState.Active state) || state.step() >= steps.size()) {
+            return withoutStep(run);
+        }
+        StepReport current = steps.get(state.step());
+        return new RunStatus(
+                run,
+                Optional.of(RunPosition.of(state, steps)),
+                state.direction()
+                        .selectStep(current.planned())
+                        .filter(Step::waitsForOperator)
+                        .isPresent(),
+                current.findRequest(state),
+                state.isDriven() ? admission.apply(current) : Optional.empty());
+    }
+
+    public MigrationState state() {
+        RunState state = run.state();
+        if (state instanceof RunState.Succeeded) {
+            return MigrationState.MOVED;
+        }
+        if (state instanceof RunState.RolledBack) {
+            return MigrationState.ROLLED_BACK;
+        }
+        if (state instanceof RunState.Abandoned) {
+            return MigrationState.ABANDONED;
+        }
+        if (state instanceof RunState.Paused) {
+            return MigrationState.PAUSED;
+        }
+        return state instanceof RunState.NeedsAttention ? MigrationState.NEEDS_ATTENTION : stateOfDrivenRun();
+    }
+
+    private MigrationState stateOfDrivenRun() {
+        if (withholdReason.filter(WithholdReason.Held.class::isInstance).isPresent()) {
+            return MigrationState.HELD;
+        }
+        if (isAtGate) {
+            return MigrationState.WAITING_FOR_PERSON;
+        }
+        if (request.isPresent()) {
+            return request.get().need() == OperatorRequest.Need.CORRECTION
+                    ? MigrationState.BLOCKED
+                    : MigrationState.WAITING_FOR_PERSON;
+        }
+        if (withholdReason.isPresent()) {
+            return withholdReason.get().releaseTime().isPresent()
+                    ? MigrationState.WAITING_FOR_WINDOW
+                    : MigrationState.BLOCKED;
+        }
+        if (hasUnreadablePlan()) {
+            return MigrationState.BLOCKED;
+        }
+        return run.state().currentDirection() == RunState.Direction.BACK
+                ? MigrationState.ROLLING_BACK
+                : MigrationState.MOVING;
+    }
+
+    public boolean hasUnreadablePlan() {
+        return run.state() instanceof RunState.Active && position.isEmpty();
+    }
+
+    /** Returns why the run is in its state, or an empty string. The text may mention other clusters. */
+    public String reason() {
+        return withholdReason
+                .map(WithholdReason::description)
+                .orElse(run.state().reason());
+    }
+}

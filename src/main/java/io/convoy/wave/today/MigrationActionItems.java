@@ -1,0 +1,22 @@
+package io.convoy.wave.today;
+
+import io.convoy.wave.state.FleetStatus;
+import java.util.stream.Stream;
+
+/**
+ * Lists the action items of runs, plans and the program. If no run can continue and no cluster can start without an
+ * operator, and a cluster has neither moved nor been skipped, there is at least one item.
+ */
+final class MigrationActionItems {
+
+    private MigrationActionItems() {}
+
+    static Stream<ActionItem> listItems(FleetStatus fleet) {
+        ClusterDependencyGraph graph = new ClusterDependencyGraph(fleet.roster(), fleet.situation());
+        return Stream.of(
+                        new RunActionItems(fleet, graph).listItems(),
+                        new PlanActionItems(fleet, graph).listItems(),
+                        new ProgramActionItems(fleet, graph).listItems())
+                .flatMap(items -> items);
+    }
+}
