@@ -1,10 +1,12 @@
 package io.convoy.execution.scheduler;
 
 import io.convoy.base.RunId;
+import io.convoy.database.Sql;
 import io.convoy.execution.triggers.RunTriggers;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.inject.Singleton;
 import java.time.OffsetDateTime;
+import java.util.UUID;
 import javax.sql.DataSource;
 
 /**
@@ -72,7 +74,7 @@ class LegacyQueue {
      * same due time. It uses one transaction per run.
      */
     void moveEntriesTo(RunTriggers triggers) {
-        for (RunId run : sql.queryRunIds(SCHEDULED_RUNS)) {
+        for (RunId run : sql.query(SCHEDULED_RUNS, row -> new RunId(UUID.fromString(row.getString(1))))) {
             QuarkusTransaction.requiringNew()
                     .run(() -> sql.query(TAKE_ENTRY, row -> row.getObject(1, OffsetDateTime.class), run.value())
                             .forEach(dueAt -> triggers.schedule(run, dueAt.toInstant())));

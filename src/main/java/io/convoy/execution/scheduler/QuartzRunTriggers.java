@@ -2,6 +2,7 @@ package io.convoy.execution.scheduler;
 
 import io.convoy.audit.AuditLog;
 import io.convoy.base.RunId;
+import io.convoy.database.Sql;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.execution.triggers.InstanceNotifier;
 import io.convoy.execution.triggers.RunTriggers;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import javax.sql.DataSource;
 
 /**
@@ -140,7 +142,7 @@ class QuartzRunTriggers implements RunTriggers {
 
     /** Lists the runs that should be polled and have no trigger, for example after rows were deleted by hand. */
     List<RunId> listRunsWithoutTrigger() {
-        return sql.queryRunIds(RUNS_WITHOUT_TRIGGER);
+        return sql.query(RUNS_WITHOUT_TRIGGER, row -> new RunId(UUID.fromString(row.getString(1))));
     }
 
     private boolean lockAndReadWakeUp(RunId run) {

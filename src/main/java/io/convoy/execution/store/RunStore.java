@@ -5,6 +5,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
 import io.convoy.database.PartialReadResult;
+import io.convoy.database.Sql;
 import io.convoy.database.Unreadable;
 import io.convoy.database.UnreadableRowSource;
 import io.convoy.execution.run.Attempt;
@@ -16,7 +17,6 @@ import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StaleEpochException;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.persistence.EntityManager;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import javax.sql.DataSource;
 
 /**
  * Stores runs (executions of a cluster's migration plan) and the attempts at their steps in PostgreSQL. Every method
@@ -34,10 +35,17 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
 
     private static final String ACTIVE_CONDITION = "state not in ('SUCCEEDED', 'ROLLED_BACK', 'ABANDONED')";
 
-    private final AttemptJsonCodec attemptCodec;
+    private static final String WRITE_STATE = """
+            update run set state = ?, step = ?, direction = ?, wait_until = ?, reason = ?, changed_at = ?, epoch = epoch + 1
+            where id = ? and epoch = ?
+            """;
 
-    RunStore(AttemptJsonCodec attemptCodec) {
-        this.attemptCodec = attemptCodec;
+    private final Sql sql;
+    private final StepTables steps;
+
+    RunStore(DataSource database, AttemptJsonCodec attemptCodec) {
+        this.sql = new Sql(database);
+        this.steps = new StepTables(sql, attemptCodec);
     }
 
     public void insert(Run run) {
@@ -126,9 +134,8 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
      */
     public Run writeState(Run run, RunState nextState, Instant now) {
         StateColumns columns = StateColumns.of(nextState);
-        int updatedRows = update(
-                "state = ?1, step = ?2, direction = ?3, waitUntil = ?4, reason = ?5, changedAt = ?6,"
-                        + " epoch = epoch + 1 where id = ?7 and epoch = ?8",
+        int updatedRows = sql.execute(
+                WRITE_STATE,
                 columns.stateName(),
                 columns.step(),
                 columns.direction(),
@@ -193,48 +200,26 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
 
     /** Returns all attempts of a run in the order in which they started. */
     public List<Attempt> listAttempts(RunId run) {
-        return queryAttempts("where key.run = ?1 order by startedAt, key.number", run.value());
+        return steps.listAttempts(run);
     }
 
     /** Returns the attempts at one step in one direction, oldest first. */
     public List<Attempt> listAttempts(RunId run, StepId step, Direction direction) {
-        return queryAttempts(
-                "where key.run = ?1 and key.step = ?2 and key.direction = ?3 order by key.number",
-                run.value(),
-                step.value(),
-                direction.name());
-    }
-
-    private List<Attempt> queryAttempts(String condition, Object... parameters) {
-        var query = entityManager().createQuery("from AttemptRow " + condition, AttemptRow.class);
-        for (int i = 0; i < parameters.length; i++) {
-            query.setParameter(i + 1, parameters[i]);
-        }
-        return query.getResultList().stream()
-                .map(row -> row.toAttempt(attemptCodec))
-                .toList();
+        return steps.listAttempts(run, step, direction);
     }
 
     public void saveAttempt(RunId run, Attempt attempt) {
-        entityManager().merge(new AttemptRow(run.value(), attempt, attemptCodec));
+        steps.saveAttempt(run, attempt);
     }
 
     /** Loads the state that the step's handler keeps between polls. */
     public JsonStepMemory loadMemory(RunId run, StepId step, Direction direction) {
-        return new JsonStepMemory(
-                Optional.ofNullable(entityManager().find(MemoryRow.class, MemoryRow.Key.of(run, step, direction)))
-                        .map(row -> row.memory));
+        return new JsonStepMemory(steps.findMemory(run, step, direction));
     }
 
     /** Stores the JSON state that the step's handler keeps between polls. An empty value deletes it. */
     public void saveMemory(RunId run, StepId step, Direction direction, Optional<String> memory) {
-        MemoryRow.Key key = MemoryRow.Key.of(run, step, direction);
-        memory.ifPresentOrElse(json -> entityManager().merge(new MemoryRow(key, json)), () -> Optional.ofNullable(
-                        entityManager().find(MemoryRow.class, key))
-                .ifPresent(entityManager()::remove));
-    }
-
-    private EntityManager entityManager() {
-        return getEntityManager();
+        memory.ifPresentOrElse(
+                json -> steps.saveMemory(run, step, direction, json), () -> steps.deleteMemory(run, step, direction));
     }
 }

@@ -16,6 +16,7 @@ final class CloudEventWriter {
     static final String MEDIA_TYPE = "application/cloudevents+json";
 
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final JsonFormat FORMAT = new JsonFormat();
 
     private CloudEventWriter() {}
 
@@ -27,6 +28,6 @@ final class CloudEventWriter {
                 .withSubject(event.subject())
                 .withData("application/json", JsonCloudEventData.wrap(JSON.valueToTree(event.data())));
         event.time().ifPresent(time -> builder.withTime(time.atOffset(ZoneOffset.UTC)));
-        return new JsonFormat().serialize(builder.build());
+        return FORMAT.serialize(builder.build());
     }
 }

@@ -90,25 +90,6 @@ class DeliveryRow {
 
     protected DeliveryRow() {}
 
-    DeliveryRow(HookReceiver hookReceiver, HookEvent event, int attempt, Instant now) {
-        message = event.id();
-        type = event.type();
-        subject = event.subject();
-        receiver = hookReceiver.url().value();
-        run = event.run().map(RunId::value).orElse(null);
-        step = event.step().map(StepId::value).orElse(null);
-        this.attempt = attempt;
-        sentAt = now;
-        said = "";
-    }
-
-    void setResult(Delivery.DeliveryResult result) {
-        endedAt = sentAt.plus(result.duration());
-        status = result.status().orElse(null);
-        verdict = result.verdict().name();
-        said = result.responseText();
-    }
-
     Delivery toDelivery() {
         return new Delivery(
                 number == null ? 0 : number,

@@ -1,6 +1,8 @@
 package io.convoy.hooks.delivery;
 
 import io.convoy.base.RunId;
+import io.convoy.base.StepId;
+import io.convoy.database.Sql;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -8,6 +10,8 @@ import jakarta.transaction.Transactional.TxType;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
+import javax.sql.DataSource;
 
 /**
  * Stores the log of webhook calls in PostgreSQL. Each attempt to deliver a message is recorded before it is sent, and
@@ -16,20 +20,58 @@ import java.util.List;
 @ApplicationScoped
 public class DeliveryStore implements PanacheRepositoryBase<DeliveryRow, Long> {
 
-    /** Records a delivery in its own transaction, so that the record survives a crash during sending. */
-    @Transactional(TxType.REQUIRES_NEW)
-    public Delivery recordStart(HookReceiver receiver, HookEvent event, Instant now) {
-        long previousAttempts = count(
-                "message = ?1 and receiver = ?2", event.id(), receiver.url().value());
-        DeliveryRow row =
-                new DeliveryRow(receiver, event, (int) previousAttempts + 1, now.truncatedTo(ChronoUnit.MICROS));
-        persist(row);
-        return row.toDelivery();
+    private static final String INSERT = """
+            insert into hook_delivery (message, type, subject, receiver, run, step, sent_at, said, attempt)
+            select ?, ?, ?, ?, ?::uuid, ?, ?, '', coalesce(max(attempt), 0) + 1
+            from hook_delivery where message = ? and receiver = ?
+            returning number, attempt
+            """;
+
+    private final Sql sql;
+
+    public DeliveryStore(DataSource database) {
+        this.sql = new Sql(database);
     }
 
-    @Transactional(TxType.REQUIRES_NEW)
+    /** Records a delivery in its own transaction, so that the record survives a crash during sending. */
+    @Transactional(TxType.NOT_SUPPORTED)
+    public Delivery recordStart(HookReceiver receiver, HookEvent event, Instant now) {
+        String url = receiver.url().value();
+        Instant sentAt = now.truncatedTo(ChronoUnit.MICROS);
+        return sql.findFirst(
+                        INSERT,
+                        row -> new Delivery(
+                                row.getLong("number"),
+                                event.id(),
+                                event.type(),
+                                event.subject(),
+                                url,
+                                event.run(),
+                                event.step(),
+                                row.getInt("attempt"),
+                                sentAt,
+                                Optional.empty()),
+                        event.id(),
+                        event.type(),
+                        event.subject(),
+                        url,
+                        event.run().map(RunId::value).orElse(null),
+                        event.step().map(StepId::value).orElse(null),
+                        sentAt,
+                        event.id(),
+                        url)
+                .orElseThrow();
+    }
+
+    @Transactional(TxType.NOT_SUPPORTED)
     public void recordResult(Delivery delivery, Delivery.DeliveryResult result) {
-        findById(delivery.number()).setResult(result);
+        sql.execute(
+                "update hook_delivery set ended_at = ?, status = ?, verdict = ?, said = ? where number = ?",
+                delivery.sentAt().plus(result.duration()),
+                result.status().orElse(null),
+                result.verdict().name(),
+                result.responseText(),
+                delivery.number());
     }
 
     /**

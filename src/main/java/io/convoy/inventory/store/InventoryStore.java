@@ -102,10 +102,12 @@ public class InventoryStore implements PanacheRepositoryBase<ClusterRow, String>
     }
 
     private PartialReadResult<StoredCluster> readRow(ClusterName name) {
-        return parseRows(getEntityManager()
-                .createQuery(SELECT_BY_NAME, RawCluster.class)
-                .setParameter(1, name.value())
-                .getResultStream());
+        return parseRows(
+                getEntityManager()
+                        .createQuery(SELECT_BY_NAME, RawCluster.class)
+                        .setParameter(1, name.value())
+                        .getResultList()
+                        .stream());
     }
 
     private PartialReadResult<StoredCluster> parseRows(Stream<RawCluster> rows) {

@@ -37,7 +37,7 @@ class SchedulerBench {
 
     private static final Path DIRECTORY = Path.of("target", "bench").toAbsolutePath();
     private static final Duration PERIOD = Duration.ofSeconds(Long.getLong("bench.period", 10));
-    private static final Duration WARM_UP = Duration.ofSeconds(Long.getLong("bench.warmup", 30));
+    private static final Duration WARM_UP = Duration.ofSeconds(Long.getLong("bench.warmup", 90));
     private static final Duration MEASUREMENT = Duration.ofSeconds(Long.getLong("bench.seconds", 20));
     private static final int RUNS = Integer.getInteger("bench.runs", 300);
     private static final int WARM_UP_RUNS = Integer.getInteger("bench.warmup-runs", 400);

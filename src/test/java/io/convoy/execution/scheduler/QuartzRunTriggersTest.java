@@ -9,6 +9,7 @@ import io.convoy.PostgresForTests;
 import io.convoy.base.Digest;
 import io.convoy.base.RunId;
 import io.convoy.database.PreparedStatements;
+import io.convoy.database.Sql;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.common.QuarkusTestResource;

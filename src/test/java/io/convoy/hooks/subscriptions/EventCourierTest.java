@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +63,9 @@ class EventCourierTest {
 
     @Inject
     DeliveryStore log;
+
+    @Inject
+    DataSource database;
 
     @Inject
     AuditLog audit;
@@ -191,6 +195,10 @@ class EventCourierTest {
 
     /** Its process ends between the answer and its record. */
     private final class LogThatDies extends DeliveryStore {
+
+        LogThatDies() {
+            super(database);
+        }
 
         @Override
         public Delivery recordStart(HookReceiver receiver, HookEvent event, Instant now) {
