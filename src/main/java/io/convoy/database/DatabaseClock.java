@@ -1,5 +1,6 @@
 package io.convoy.database;
 
+import jakarta.enterprise.inject.Typed;
 import jakarta.inject.Singleton;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * affect.
  */
 @Singleton
+@Typed(DatabaseClock.class)
 public class DatabaseClock extends Clock {
 
     /** An instance whose clock differs from the database's by this much or more runs no scheduled work. */

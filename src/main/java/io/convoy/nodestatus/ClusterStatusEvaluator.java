@@ -1,6 +1,7 @@
 package io.convoy.nodestatus;
 
 import io.convoy.base.ClusterName;
+import io.convoy.database.WallTime;
 import io.convoy.hooks.permits.SchemaPermissions;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
@@ -42,7 +43,7 @@ class ClusterStatusEvaluator {
             SchemaPermissions permissions,
             NodeStatusConfig config,
             MigratedClusterStore migratedClusters,
-            Clock clock) {
+            @WallTime Clock clock) {
         this.store = store;
         this.permissions = permissions;
         this.config = config;

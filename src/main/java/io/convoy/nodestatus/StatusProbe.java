@@ -9,4 +9,9 @@ public interface StatusProbe {
     boolean supports(Cluster cluster);
 
     List<ObservedNode> observeNodes(Cluster cluster);
+
+    /** Returns whether the probe invents the nodes' states instead of reading them. */
+    default boolean isSimulation() {
+        return false;
+    }
 }

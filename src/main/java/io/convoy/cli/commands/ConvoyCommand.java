@@ -25,6 +25,7 @@ import picocli.CommandLine.Command;
         commandListHeading = "",
         subcommands = {
             UpCommand.class,
+            SandboxCommand.class,
             BackupCommand.class,
             RestoreCommand.class,
             CompletionCommand.class,

@@ -13,7 +13,7 @@ final class GroupedCommandListRenderer implements IHelpSectionRenderer {
     private static final int NAME_COLUMN_WIDTH = 13;
 
     private static final List<Map.Entry<String, List<String>>> GROUPS = List.of(
-            Map.entry("To start", List.of("demo", "up", "import", "simulate")),
+            Map.entry("To start", List.of("sandbox", "demo", "up", "import", "simulate")),
             Map.entry(
                     "To see the state",
                     List.of("today", "open", "status", "explain", "forecast", "get", "events", "evidence", "audit")),

@@ -6,6 +6,7 @@ import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.MultipartForm;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.ImportReport;
+import io.convoy.inventory.document.ProposedTargets;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -14,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +69,8 @@ final class ImportCommand implements Callable<Integer> {
 
     @Option(
             names = "--strategy",
-            description = "With --to: how they move; pretend only rehearses (default: what suits each cluster).",
+            description =
+                    "With --write: pretend makes every cluster a simulated one. Another strategy applies to the targets of --to (default: what suits each cluster).",
             defaultValue = "")
     String strategy;
 
@@ -139,6 +142,10 @@ final class ImportCommand implements Callable<Integer> {
         if (destination != null && write == null) {
             throw session.usageError("--to needs --write: correct the proposed targets in that file, then import it");
         }
+        if (!strategy.isEmpty() && write == null) {
+            throw session.usageError(
+                    "--strategy needs --write: check the targets in that file, then import it. To rehearse without changing this server, run ./convoy sandbox --inventory FILE");
+        }
         if (source.discovery != null) {
             discoverCluster(client, source.discovery);
         } else if (source.files != null) {
@@ -173,11 +180,13 @@ final class ImportCommand implements Callable<Integer> {
     }
 
     private void writeInventory(String yaml, Path file) throws IOException {
-        String yamlWithTargets = destination == null
-                ? yaml
-                : ProposedTargets.parse(destination, strategy).addToInventory(yaml);
-        Files.writeString(file, yamlWithTargets, StandardOpenOption.CREATE_NEW);
+        ProposedTargets targets = ProposedTargets.parse(Objects.requireNonNullElse(destination, ""), strategy);
+        Files.writeString(file, targets.addToInventory(yaml), StandardOpenOption.CREATE_NEW);
         session.printActionResult(file.toString(), "written", "Written: " + file);
+        if (targets.isRehearsal()) {
+            session.printMessages(List.of(
+                    "Every cluster in it is simulated: it has the strategy pretend and no addresses or credentials."));
+        }
     }
 
     private String importPath() {

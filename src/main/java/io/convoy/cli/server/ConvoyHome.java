@@ -8,8 +8,10 @@ import java.util.Map;
 /** The directory in which a server keeps its data: {@code CONVOY_HOME}, by default {@code .convoy}. */
 public record ConvoyHome(Path directory) {
 
+    static final String DEFAULT_DIRECTORY = ".convoy";
+
     public static ConvoyHome of(Map<String, String> environment) {
-        return new ConvoyHome(Path.of(environment.getOrDefault("CONVOY_HOME", ".convoy"))
+        return new ConvoyHome(Path.of(environment.getOrDefault("CONVOY_HOME", DEFAULT_DIRECTORY))
                 .toAbsolutePath()
                 .normalize());
     }

@@ -2,6 +2,7 @@ package io.convoy.execution.scheduler;
 
 import io.convoy.audit.AuditLog;
 import io.convoy.base.RunId;
+import io.convoy.database.SandboxMode;
 import io.convoy.database.Sql;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.execution.triggers.InstanceNotifier;
@@ -10,6 +11,7 @@ import jakarta.inject.Singleton;
 import jakarta.transaction.Synchronization;
 import jakarta.transaction.TransactionSynchronizationRegistry;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -64,6 +66,7 @@ class QuartzRunTriggers implements RunTriggers {
     private final AuditLog audit;
     private final TransactionSynchronizationRegistry transactions;
     private final Clock clock;
+    private final SandboxMode sandbox;
 
     QuartzRunTriggers(
             DataSource database,
@@ -72,7 +75,9 @@ class QuartzRunTriggers implements RunTriggers {
             InstanceNotifier notifier,
             AuditLog audit,
             TransactionSynchronizationRegistry transactions,
-            Clock clock) {
+            Clock clock,
+            SandboxMode sandbox) {
+        this.sandbox = sandbox;
         this.sql = new Sql(database);
         this.scheduler = scheduler;
         this.legacyQueue = legacyQueue;
@@ -215,6 +220,9 @@ class QuartzRunTriggers implements RunTriggers {
      */
     private Instant toFireTime(Instant at) {
         Instant machineTime = Clock.systemUTC().instant();
+        if (sandbox.isEnabled()) {
+            return machineTime.plus(sandbox.toRealDelay(Duration.between(clock.instant(), at)));
+        }
         return isDue(at) && machineTime.isBefore(at) ? machineTime : at;
     }
 

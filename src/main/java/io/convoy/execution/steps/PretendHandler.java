@@ -2,16 +2,23 @@ package io.convoy.execution.steps;
 
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
+import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.GeneralStep.Pretend;
+import io.convoy.plan.model.PretendActivity;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalDouble;
 
 /** Handles a simulated step by waiting for its duration, without touching a cluster. */
 @Singleton
-class PretendHandler implements StatelessHandler<Pretend> {
+public class PretendHandler implements StatelessHandler<Pretend> {
+
+    /** The cluster label with the message with which the first attempt at the copy fails halfway. */
+    private static final String FAILURE_LABEL = "pretend-failure";
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -23,12 +30,43 @@ class PretendHandler implements StatelessHandler<Pretend> {
     @Override
     public Outcome advance(Pretend step, StepContext context) {
         Duration elapsed = Duration.between(context.attemptStarted(), context.now());
+        boolean isCopy =
+                PretendActivity.COPY.matches(context.step()) && context.direction() == RunState.Direction.FORWARD;
+        String failure = context.cluster().labels().get(FAILURE_LABEL);
+        if (isCopy
+                && failure != null
+                && context.attempt() == 1
+                && elapsed.compareTo(step.lasting().dividedBy(2)) >= 0) {
+            return Outcome.giveUp(failure);
+        }
         Duration remaining = step.lasting().minus(elapsed);
         if (remaining.isNegative() || remaining.isZero()) {
-            return Outcome.done("Pretended: " + step.work());
+            return Outcome.done(describeDone(step));
         }
-        double fraction = (double) elapsed.toMillis() / step.lasting().toMillis();
-        Progress progress = Progress.of(step.work(), fraction, List.of());
-        return new Outcome.Waiting(progress, remaining.compareTo(POLL_INTERVAL) < 0 ? remaining : POLL_INTERVAL);
+        double fraction =
+                (double) elapsed.toMillis() / Math.max(1, step.lasting().toMillis());
+        return new Outcome.Waiting(
+                isCopy
+                        ? describeCopy(step, context.cluster(), fraction)
+                        : Progress.of(step.work(), fraction, List.of()),
+                remaining.compareTo(POLL_INTERVAL) < 0 ? remaining : POLL_INTERVAL);
+    }
+
+    /** Returns the evidence of a finished step. */
+    public static String describeDone(Pretend step) {
+        return "Pretended: " + step.work();
+    }
+
+    /** Returns the progress of the copy and of each new node when the given share of the step's time has passed. */
+    public static Progress describeCopy(Pretend step, Cluster cluster, double fraction) {
+        List<Progress.Part> parts = cluster.newDatacenters().stream()
+                .flatMap(datacenter -> datacenter.nodeNames(cluster.name()).stream())
+                .map(node -> describeNode(node, PretendActivity.copiedShare(node, fraction)))
+                .toList();
+        return Progress.of(step.work(), fraction, parts);
+    }
+
+    private static Progress.Part describeNode(String node, double share) {
+        return new Progress.Part(node, share < 1 ? "copying" : "copied", OptionalDouble.of(share));
     }
 }

@@ -1,6 +1,8 @@
 package io.convoy.hooks.delivery;
 
 import io.convoy.base.SecretReference;
+import io.convoy.database.SandboxMode;
+import io.convoy.database.WallTime;
 import io.convoy.hooks.delivery.HookReply.NoResponse;
 import io.convoy.inventory.discovery.AddressRange;
 import io.quarkus.runtime.Startup;
@@ -29,11 +31,13 @@ public class HookSender {
 
     private final HooksConfig config;
     private final Clock clock;
+    private final SandboxMode sandbox;
     private final Optional<SecretReference> defaultSecret;
     private final Set<SecretReference> configuredReferences;
     private final HookClient client;
 
-    HookSender(HooksConfig config, Clock clock) {
+    HookSender(HooksConfig config, @WallTime Clock clock, SandboxMode sandbox) {
+        this.sandbox = sandbox;
         this.config = config;
         this.clock = clock;
         this.defaultSecret = config.secret().map(text -> ConfiguredSecretReferences.parse("convoy.hooks.secret", text));
@@ -58,6 +62,9 @@ public class HookSender {
     }
 
     HookReply send(HookReceiver receiver, HookEvent event) {
+        if (!sandbox.allowsNotifications()) {
+            return new NoResponse("not sent: this server is a sandbox");
+        }
         try {
             return client.send(buildRequest(receiver, event, System.getenv()));
         } catch (IllegalStateException e) {

@@ -5,6 +5,7 @@ import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.base.DurationText;
 import io.convoy.base.Refusal;
+import io.convoy.database.WallTime;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -36,7 +37,12 @@ public class SchemaPermits {
     private final AuditLog audit;
     private final Clock clock;
 
-    SchemaPermits(PermitStore permits, SchemaPermissions permissions, ClusterLock lock, AuditLog audit, Clock clock) {
+    SchemaPermits(
+            PermitStore permits,
+            SchemaPermissions permissions,
+            ClusterLock lock,
+            AuditLog audit,
+            @WallTime Clock clock) {
         this.permits = permits;
         this.permissions = permissions;
         this.lock = lock;

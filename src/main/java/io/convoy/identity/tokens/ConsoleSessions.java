@@ -1,6 +1,7 @@
 package io.convoy.identity.tokens;
 
 import io.convoy.audit.AuditLog;
+import io.convoy.database.WallTime;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.security.SecureRandom;
@@ -33,7 +34,7 @@ public class ConsoleSessions {
             TokenHolders holders,
             UnknownTokenLimiter unknownTokenLimiter,
             AuditLog audit,
-            Clock clock) {
+            @WallTime Clock clock) {
         this.store = store;
         this.holders = holders;
         this.unknownTokenLimiter = unknownTokenLimiter;

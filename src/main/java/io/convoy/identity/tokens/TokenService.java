@@ -3,6 +3,7 @@ package io.convoy.identity.tokens;
 import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.Refusal;
+import io.convoy.database.WallTime;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -37,7 +38,7 @@ public class TokenService {
     private final AuditLog audit;
     private final Clock clock;
 
-    TokenService(TokenStore store, AuditLog audit, Clock clock) {
+    TokenService(TokenStore store, AuditLog audit, @WallTime Clock clock) {
         this.store = store;
         this.audit = audit;
         this.clock = clock;

@@ -1,6 +1,7 @@
 package io.convoy.inventory.discovery;
 
 import io.convoy.base.Refusal;
+import io.convoy.database.SandboxMode;
 import io.convoy.inventory.binding.AccessReader;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
@@ -27,11 +28,14 @@ public class DiscoveryService {
     private final Instance<ClusterDiscovery> clusterDiscoveries;
     private final Instance<PlatformDiscovery> platforms;
     private final InventoryStore inventory;
+    private final SandboxMode sandbox;
 
     DiscoveryService(
             @Any Instance<ClusterDiscovery> clusterDiscoveries,
             @Any Instance<PlatformDiscovery> platforms,
-            InventoryStore inventory) {
+            InventoryStore inventory,
+            SandboxMode sandbox) {
+        this.sandbox = sandbox;
         this.clusterDiscoveries = clusterDiscoveries;
         this.platforms = platforms;
         this.inventory = inventory;
@@ -53,6 +57,10 @@ public class DiscoveryService {
      * @throws Refusal if the address is invalid or unreachable
      */
     public Fleet discoverFleet(String address, Map<String, String> accessSettings) {
+        if (sandbox.isEnabled()) {
+            throw Refusal.conflict(
+                    "A sandbox connects to nothing, so it cannot read a running cluster: import a file instead");
+        }
         return platforms.stream()
                 .filter(platform -> platform.name().equals(address))
                 .findFirst()

@@ -75,4 +75,28 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
                 .filter(datacenter -> datacenter.name().equals(datacenterName))
                 .findFirst();
     }
+
+    /** Returns the datacenters that the migration creates. */
+    default List<Datacenter> newDatacenters() {
+        return target().stream()
+                .flatMap(target -> target.datacenters().stream())
+                .map(MigrationTarget.TargetDatacenter::datacenter)
+                .toList();
+    }
+
+    /**
+     * Returns the datacenters that the migration retires. For Kafka, a new datacenter without a {@code replaces} setting
+     * replaces the cluster's first datacenter.
+     */
+    default List<Datacenter> replacedDatacenters() {
+        Optional<String> implicitlyReplaced =
+                kind() == ClusterKind.KAFKA ? Optional.of(datacenters().get(0).name()) : Optional.empty();
+        List<String> names = target().stream()
+                .flatMap(target -> target.datacenters().stream())
+                .flatMap(planned -> planned.replaces().or(() -> implicitlyReplaced).stream())
+                .toList();
+        return datacenters().stream()
+                .filter(datacenter -> names.contains(datacenter.name()))
+                .toList();
+    }
 }

@@ -22,14 +22,18 @@ final class ActiveMigrationCheck {
      * Rejects the import if it would remove a cluster that is being migrated, or change that cluster's nodes or
      * migration target.
      *
+     * @param noLongerSimulated the clusters whose simulated nodes the import would replace with real ones
      * @param findUsage describes the activity, such as a run, that is using a cluster; returns empty if there is none
      */
-    static void rejectIfInUse(ImportResult result, Function<ClusterName, Optional<String>> findUsage) {
+    static void rejectIfInUse(
+            ImportResult result,
+            List<ClusterName> noLongerSimulated,
+            Function<ClusterName, Optional<String>> findUsage) {
         List<Problem> problems = new ArrayList<>();
         Stream<ClusterName> affectedClusters = Stream.concat(
                 result.removed().stream(),
                 result.changed().stream()
-                        .filter(ActiveMigrationCheck::changesNodesOrTarget)
+                        .filter(changed -> changesNodesOrTarget(changed) || noLongerSimulated.contains(changed.name()))
                         .map(ChangedCluster::name));
         affectedClusters.forEach(name -> findUsage
                 .apply(name)

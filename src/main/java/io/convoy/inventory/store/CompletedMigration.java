@@ -3,7 +3,6 @@ package io.convoy.inventory.store;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.ClusterProfile;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
@@ -99,17 +98,8 @@ record CompletedMigration(Cluster before, String strategy) {
                 : Optional.empty();
     }
 
-    /**
-     * Returns whether one of the migration's new datacenters has replaced this one. For Kafka, a new datacenter without
-     * a {@code replaces} setting replaces the cluster's first datacenter.
-     */
     private boolean isRetired(Datacenter datacenter) {
-        Optional<String> implicitlyReplaced = before.kind() == ClusterKind.KAFKA
-                ? Optional.of(before.datacenters().get(0).name())
-                : Optional.empty();
-        return listTargetDatacenters(before).stream()
-                .anyMatch(planned ->
-                        planned.replaces().or(() -> implicitlyReplaced).equals(Optional.of(datacenter.name())));
+        return before.replacedDatacenters().contains(datacenter);
     }
 
     /**

@@ -6,6 +6,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.base.Refusal;
+import io.convoy.database.SandboxMode;
 import io.convoy.inventory.binding.ImportSources;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.binding.InventoryReader.ReadResult;
@@ -14,6 +15,7 @@ import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.file.SourceReport;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
+import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.inventory.store.FleetUpdate.PendingCluster;
 import io.convoy.inventory.store.ImportResult.ChangedCluster;
 import io.convoy.inventory.store.MigratedClusterStore.ReconciledFleet;
@@ -41,6 +43,7 @@ public class InventoryImporter {
     private final ClusterHistory history;
     private final MigratedClusterStore migratedClusters;
     private final AuditLog audit;
+    private final SandboxMode sandbox;
     private final Instance<ClusterUsageCheck> usageChecks;
 
     InventoryImporter(
@@ -49,7 +52,9 @@ public class InventoryImporter {
             ClusterHistory history,
             MigratedClusterStore migratedClusters,
             AuditLog audit,
-            @Any Instance<ClusterUsageCheck> usageChecks) {
+            @Any Instance<ClusterUsageCheck> usageChecks,
+            SandboxMode sandbox) {
+        this.sandbox = sandbox;
         this.reader = new InventoryReader(new ByteSize(config.maxFileSize().asLongValue()));
         this.fleetStore = fleetStore;
         this.history = history;
@@ -107,8 +112,17 @@ public class InventoryImporter {
         return importFleet(actor, ImportSources.of(file, format), fleetName, RemovalPolicy.NONE);
     }
 
+    /** Parses the files. A sandbox makes every cluster a simulated one, so that it never stores a way to reach a real one. */
     private ReadResult readSources(ImportSources sources, Optional<String> fleetName) {
-        return reader.readWithReport(sources, fleetName.orElse(Fleet.DEFAULT_NAME));
+        ReadResult read = reader.readWithReport(sources, fleetName.orElse(Fleet.DEFAULT_NAME));
+        return sandbox.isEnabled()
+                ? new ReadResult(
+                        SimulatedClusters.simulate(read.fleet()),
+                        read.origin(),
+                        read.providedColumns(),
+                        read.clustersWithEnvironment(),
+                        read.report())
+                : read;
     }
 
     private ImportResult buildResult(ReadResult readResult, RemovalPolicy removal, boolean dryRun) {
@@ -186,8 +200,20 @@ public class InventoryImporter {
                 summaries,
                 report,
                 dryRun);
-        ActiveMigrationCheck.rejectIfInUse(result, this::findUsage);
+        ActiveMigrationCheck.rejectIfInUse(result, listNoLongerSimulated(update), this::findUsage);
         return result;
+    }
+
+    /** Lists the simulated clusters that the update gives access settings, so that a step would reach real nodes. */
+    private List<ClusterName> listNoLongerSimulated(FleetUpdate update) {
+        List<Cluster> reachable = update.changed().stream()
+                .map(PendingCluster::cluster)
+                .filter(cluster -> cluster.access().isPresent())
+                .toList();
+        return fleetStore.findStoredClusters(new Fleet(update.fleet(), reachable)).values().stream()
+                .filter(SimulatedClusters::isSimulated)
+                .map(Cluster::name)
+                .toList();
     }
 
     private Optional<String> findUsage(ClusterName cluster) {

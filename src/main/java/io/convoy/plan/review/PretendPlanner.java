@@ -1,12 +1,16 @@
 package io.convoy.plan.review;
 
+import static io.convoy.plan.model.Finding.Severity.BLOCKER;
+
 import io.convoy.base.DurationText;
+import io.convoy.database.SandboxMode;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.Finding;
-import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.Overview;
+import io.convoy.plan.model.PretendActivity;
 import io.convoy.plan.model.StepDraft;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -16,92 +20,120 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Plans migrations of simulated clusters, for demonstrations and rehearsals of a fleet's schedule. Each step only
- * waits. The cluster's inventory label {@code pretend} sets the total duration, for example {@code PT30S}. The label
- * {@code pretend-gate} holds a question that an operator must answer before the simulated data copy.
+ * Plans simulated migrations, for demonstrations and rehearsals. The cluster's labels shape the plan:
+ *
+ * <ul>
+ *   <li>{@code pretend} sets the total duration, for example {@code PT30S};
+ *   <li>{@code pretend-steps} is {@code full} for the steps and gates of a real migration, or {@code short} for four
+ *       steps that need no operator;
+ *   <li>{@code pretend-gate} holds a question that an operator must answer before the data is copied.
+ * </ul>
  */
 @Singleton
 final class PretendPlanner implements Planner {
 
-    static final String DURATION_LABEL = "pretend";
-    static final String GATE_LABEL = "pretend-gate";
-
+    private static final String DURATION_LABEL = "pretend";
+    private static final String STEPS_LABEL = "pretend-steps";
+    private static final String GATE_LABEL = "pretend-gate";
+    private static final String FULL = "full";
+    private static final String SHORT = "short";
     private static final Duration DEFAULT_DURATION = Duration.ofSeconds(30);
+
+    /** Twice the longest permit. Permits expire in real time, even in a sandbox. */
+    private static final Duration PERMIT_WAIT = Duration.ofHours(2);
+
+    private static final Finding NOTE = new Finding(
+            Finding.Severity.NOTE,
+            "strategy pretend",
+            "No node of this cluster is touched.",
+            "To move it, name another strategy.");
+
+    private final SandboxMode sandbox;
+
+    PretendPlanner(SandboxMode sandbox) {
+        this.sandbox = sandbox;
+    }
 
     @Override
     public String strategy() {
-        return "pretend";
+        return SimulatedClusters.STRATEGY;
     }
 
     @Override
     public ChangePlan createPlan(String fleet, Cluster cluster) {
-        Optional<Duration> duration = parseDuration(cluster);
-        Duration totalDuration = duration.orElse(DEFAULT_DURATION);
-        List<StepDraft> drafts = new ArrayList<>(List.of(
-                pretendStep("provision", "creating the new nodes", totalDuration, 20),
-                pretendStep("rebuild", "copying the data", totalDuration, 50),
-                pretendStep("verification", "comparing both sides", totalDuration, 20),
-                pretendStep("retirement", "retiring the old nodes", totalDuration, 10)));
-        Optional.ofNullable(cluster.labels().get(GATE_LABEL)).ifPresent(question -> drafts.add(1, gateStep(question)));
+        List<StepDraft> drafts = new ArrayList<>(draftSteps(cluster));
+        Optional.ofNullable(cluster.labels().get(GATE_LABEL)).ifPresent(question -> insertGate(drafts, question));
         ChangePlan plan = new ChangePlan(
                 fleet,
                 cluster.name(),
                 strategy(),
                 "Nothing is moved: each step waits for its duration and changes nothing.",
-                duration.isPresent() ? List.of(pretendNote()) : List.of(pretendNote(), invalidDurationFinding(cluster)),
+                listFindings(cluster),
                 readFacts(cluster),
                 StepDraft.assignIds(drafts));
         return plan.withOverview(Overview.of(cluster, Map.of(), Map.of()));
     }
 
+    /** A full plan of a simulated cluster freezes its schema, so it must not run once the cluster can be reached. */
     @Override
     public List<Fact> readFacts(Cluster cluster) {
-        return List.of();
+        return chooseSteps(cluster).equals(FULL)
+                ? List.of(new Fact(
+                        "nodes", SimulatedClusters.isSimulated(cluster) ? "simulated" : "real", Fact.Weight.BINDING))
+                : List.of();
     }
 
-    private static StepDraft pretendStep(String phase, String activity, Duration totalDuration, int percent) {
-        Duration stepDuration = totalDuration.multipliedBy(percent).dividedBy(100);
-        return StepDraft.of(
-                        phase,
-                        phase,
-                        "Pretend: " + activity,
-                        new GeneralStep.Pretend(activity, stepDuration),
-                        stepDuration)
-                .undoneBy(
-                        new GeneralStep.Pretend("undoing " + activity, stepDuration.dividedBy(2)),
-                        "Takes half as long");
+    private List<StepDraft> draftSteps(Cluster cluster) {
+        Optional<Duration> duration = parseDuration(cluster);
+        if (!chooseSteps(cluster).equals(FULL)) {
+            return PretendSteps.draftShortPlan(duration.orElse(DEFAULT_DURATION));
+        }
+        // Only a sandbox's clock is fast enough for realistic durations.
+        return PretendSteps.draftFullPlan(
+                cluster,
+                sandbox.isEnabled() ? duration : duration.or(() -> Optional.of(DEFAULT_DURATION)),
+                PERMIT_WAIT.multipliedBy(sandbox.speed()));
     }
 
-    private static StepDraft gateStep(String question) {
-        return StepDraft.of("provision", "gate", question, new GeneralStep.Gate(question), DEFAULT_DURATION)
-                .withTimeLimit(Duration.ofDays(1))
-                .withReason("People rehearse their part, too.")
-                .notUndone("This step changes nothing.");
+    private static String chooseSteps(Cluster cluster) {
+        boolean isShortByDefault = cluster.labels().containsKey(DURATION_LABEL)
+                || cluster.newDatacenters().isEmpty();
+        return cluster.labels().getOrDefault(STEPS_LABEL, isShortByDefault ? SHORT : FULL);
     }
 
-    /** Returns the duration from the cluster's label, the default if the label is absent, or empty if it is invalid. */
+    private static void insertGate(List<StepDraft> drafts, String question) {
+        int provisionIndex = drafts.stream().map(StepDraft::slug).toList().indexOf(PretendActivity.PROVISION.slug());
+        drafts.add(provisionIndex + 1, PretendSteps.draftGate("provision", "gate", question, DEFAULT_DURATION));
+    }
+
+    /** Returns the duration from the cluster's label, or empty if the label is absent or invalid. */
     private static Optional<Duration> parseDuration(Cluster cluster) {
-        String labelValue = cluster.labels().getOrDefault(DURATION_LABEL, DEFAULT_DURATION.toString());
         try {
-            return Optional.of(DurationText.parse(labelValue)).filter(duration -> !duration.isNegative());
+            return Optional.ofNullable(cluster.labels().get(DURATION_LABEL))
+                    .map(DurationText::parse)
+                    .filter(duration -> !duration.isNegative());
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    private static Finding pretendNote() {
-        return new Finding(
-                Finding.Severity.NOTE,
-                "strategy pretend",
-                "No node of this cluster is touched.",
-                "To move it, name another strategy.");
-    }
-
-    private static Finding invalidDurationFinding(Cluster cluster) {
-        return new Finding(
-                Finding.Severity.BLOCKER,
-                "label " + DURATION_LABEL,
-                "'" + cluster.labels().get(DURATION_LABEL) + "' is not a duration.",
-                "Write one such as 30 s or PT30S.");
+    private static List<Finding> listFindings(Cluster cluster) {
+        List<Finding> findings = new ArrayList<>(List.of(NOTE));
+        if (cluster.labels().containsKey(DURATION_LABEL)
+                && parseDuration(cluster).isEmpty()) {
+            findings.add(new Finding(
+                    BLOCKER,
+                    "label " + DURATION_LABEL,
+                    "'" + cluster.labels().get(DURATION_LABEL) + "' is not a duration.",
+                    "Write one such as 30 s or PT30S."));
+        }
+        if (!List.of(FULL, SHORT).contains(chooseSteps(cluster))) {
+            findings.add(new Finding(
+                    BLOCKER,
+                    "label " + STEPS_LABEL,
+                    "'" + chooseSteps(cluster) + "' is not a kind of plan.",
+                    "Write full or short."));
+        }
+        return findings;
     }
 }

@@ -8,6 +8,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
 import io.convoy.base.SecretReference;
 import io.convoy.base.StepId;
+import io.convoy.database.SandboxMode;
 import io.convoy.hooks.delivery.FakeWebhookReceiver.Reply;
 import io.convoy.hooks.delivery.HookReply.NoResponse;
 import io.convoy.hooks.delivery.HookReply.Response;
@@ -196,7 +197,7 @@ class HookPostTest {
     }
 
     private HookReply post(Duration timeout, String path, Optional<SecretReference> secret) {
-        HookSender post = new HookSender(new Settings(timeout), Clock.fixed(NOON, ZoneOffset.UTC));
+        HookSender post = new HookSender(new Settings(timeout), Clock.fixed(NOON, ZoneOffset.UTC), SandboxMode.OFF);
         return post.send(new HookReceiver(file("url", automation.url() + path), secret), event);
     }
 

@@ -20,25 +20,27 @@ class ImportVetoTest {
 
     @Test
     void aClusterThatIsBeingMovedIsNotRemoved() {
-        assertThatThrownBy(() -> ActiveMigrationCheck.rejectIfInUse(removing(MOVING), ImportVetoTest::use))
+        assertThatThrownBy(() -> ActiveMigrationCheck.rejectIfInUse(removing(MOVING), List.of(), ImportVetoTest::use))
                 .isInstanceOf(Refusal.class)
                 .satisfies(refusal -> assertThat(((Refusal) refusal).problems())
                         .singleElement()
                         .asString()
                         .contains("'moving' would be removed")
                         .contains("run 7 is moving it"));
-        assertThatCode(() -> ActiveMigrationCheck.rejectIfInUse(removing(new ClusterName("idle")), ImportVetoTest::use))
+        assertThatCode(() -> ActiveMigrationCheck.rejectIfInUse(
+                        removing(new ClusterName("idle")), List.of(), ImportVetoTest::use))
                 .doesNotThrowAnyException();
     }
 
     @Test
     void itsNodesAndItsTargetStayAndItsOwnerMayChange() {
         assertThatThrownBy(() -> ActiveMigrationCheck.rejectIfInUse(
-                        changing("datacenters.dc_old.racks.r1.nodes"), ImportVetoTest::use))
+                        changing("datacenters.dc_old.racks.r1.nodes"), List.of(), ImportVetoTest::use))
                 .isInstanceOf(Refusal.class);
-        assertThatThrownBy(() -> ActiveMigrationCheck.rejectIfInUse(changing("target.strategy"), ImportVetoTest::use))
+        assertThatThrownBy(() ->
+                        ActiveMigrationCheck.rejectIfInUse(changing("target.strategy"), List.of(), ImportVetoTest::use))
                 .isInstanceOf(Refusal.class);
-        assertThatCode(() -> ActiveMigrationCheck.rejectIfInUse(changing("owner.team"), ImportVetoTest::use))
+        assertThatCode(() -> ActiveMigrationCheck.rejectIfInUse(changing("owner.team"), List.of(), ImportVetoTest::use))
                 .doesNotThrowAnyException();
     }
 
@@ -58,5 +60,15 @@ class ImportVetoTest {
     private static ImportResult result(List<ChangedCluster> changed, List<ClusterName> removed) {
         return new ImportResult(
                 "fleet", List.of(), changed, removed, List.of(), 0, Map.of(), SourceReport.EMPTY, false);
+    }
+
+    @Test
+    void aSimulatedClusterCannotGetAccessSettingsWhileItMoves() {
+        assertThatCode(() -> ActiveMigrationCheck.rejectIfInUse(
+                        changing("access.credentials"), List.of(), ImportVetoTest::use))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> ActiveMigrationCheck.rejectIfInUse(
+                        changing("access.credentials"), List.of(MOVING), ImportVetoTest::use))
+                .isInstanceOf(Refusal.class);
     }
 }

@@ -1,0 +1,148 @@
+package io.convoy.inventory.document;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.convoy.base.ByteSize;
+import io.convoy.inventory.binding.InventoryReader;
+import io.convoy.inventory.file.ImportFormat;
+import io.convoy.inventory.model.Fleet;
+import io.convoy.inventory.model.SimulatedClusters;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Completes the migration targets of an inventory file, which the operator corrects before importing it. A proposed
+ * target replaces the cluster's first datacenter with one that has the same number of racks and nodes.
+ *
+ * @param destination where the clusters without a target are migrated to
+ * @param strategy the strategy of the proposed targets; empty for the default for Cassandra or Kafka. {@code pretend}
+ *     applies to every cluster of the file and removes its addresses and credentials, so that the file is only a rehearsal.
+ */
+public record ProposedTargets(Optional<Destination> destination, String strategy) {
+
+    /** A cloud provider and one of its regions. */
+    public record Destination(String provider, String region) {}
+
+    private static final ByteSize MAX_INVENTORY_SIZE = ByteSize.parse("256MiB");
+
+    private static final YAMLMapper YAML = YAMLMapper.builder()
+            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+            .disable(YAMLGenerator.Feature.SPLIT_LINES)
+            .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
+            .enable(YAMLGenerator.Feature.ALWAYS_QUOTE_NUMBERS_AS_STRINGS)
+            .enable(YAMLGenerator.Feature.INDENT_ARRAYS_WITH_INDICATOR)
+            .build();
+
+    /**
+     * Parses a destination such as {@code gcp/us-east1}, which may be empty.
+     *
+     * @throws IllegalArgumentException if the destination is malformed, or the strategy could not apply without one
+     */
+    public static ProposedTargets parse(String destination, String strategy) {
+        if (destination.isEmpty()) {
+            if (!strategy.isEmpty() && !strategy.equals(SimulatedClusters.STRATEGY)) {
+                throw new IllegalArgumentException("The strategy " + strategy
+                        + " applies only to proposed targets: name their provider and region, too");
+            }
+            return new ProposedTargets(Optional.empty(), strategy);
+        }
+        String[] parts = destination.split("/", -1);
+        if (parts.length != 2 || parts[0].isBlank() || parts[1].isBlank()) {
+            throw new IllegalArgumentException(
+                    "'" + destination + "' is not a place: write its provider and region, as in gcp/us-east1");
+        }
+        return new ProposedTargets(Optional.of(new Destination(parts[0], parts[1])), strategy);
+    }
+
+    public boolean isRehearsal() {
+        return strategy.equals(SimulatedClusters.STRATEGY);
+    }
+
+    /**
+     * Returns the inventory with its targets completed.
+     *
+     * @throws IllegalArgumentException if a cluster already has a target with another strategy than the requested one
+     */
+    public String addToInventory(String inventory) {
+        String completed =
+                destination.map(place -> addMissingTargets(inventory, place)).orElse(inventory);
+        return isRehearsal() ? simulateAll(completed) : completed;
+    }
+
+    private String addMissingTargets(String inventory, Destination place) {
+        try {
+            JsonNode root = YAML.readTree(inventory);
+            for (JsonNode cluster : root.path("clusters")) {
+                if (cluster.has("target")) {
+                    requireSameStrategy(cluster);
+                } else {
+                    addTarget((ObjectNode) cluster, place.provider(), place.region());
+                }
+            }
+            return YAML.writeValueAsString(root);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("The inventory that the server wrote cannot be read", e);
+        }
+    }
+
+    private void requireSameStrategy(JsonNode cluster) {
+        if (!strategy.isEmpty()
+                && !isRehearsal()
+                && !cluster.path("target").path("strategy").asText().equals(strategy)) {
+            throw new IllegalArgumentException(
+                    "Cluster '" + cluster.path("name").asText()
+                            + "' already has a target with another strategy than " + strategy
+                            + ": name no strategy, or change that target in the file");
+        }
+    }
+
+    private static String simulateAll(String inventory) {
+        Fleet fleet = new InventoryReader(MAX_INVENTORY_SIZE)
+                .readFleet(inventory.getBytes(StandardCharsets.UTF_8), ImportFormat.YAML, Fleet.DEFAULT_NAME);
+        return InventoryExport.toYaml(new Fleet(
+                fleet.name(),
+                fleet.clusters().stream()
+                        .map(cluster -> cluster.target().isPresent()
+                                ? SimulatedClusters.simulate(cluster)
+                                : SimulatedClusters.withLikeForLikeTarget(cluster))
+                        .toList()));
+    }
+
+    private void addTarget(ObjectNode cluster, String provider, String region) {
+        JsonNode sourceDatacenter = cluster.path("datacenters").path(0);
+        ObjectNode target = cluster.putObject("target");
+        if (!strategy.isEmpty()) {
+            target.put("strategy", strategy);
+        } else if (cluster.path("kind").asText().equals("cassandra")) {
+            target.put("strategy", "cassandra-add-datacenter");
+        }
+        ObjectNode datacenter = target.putArray("datacenters")
+                .addObject()
+                .put("name", provider + "-" + region)
+                .put("replaces", sourceDatacenter.path("name").asText())
+                .put("provider", provider)
+                .put("region", region);
+        ArrayNode racks = datacenter.putArray("racks");
+        countNodesPerRack(sourceDatacenter).values().forEach(nodeCount -> racks.addObject()
+                .put("name", "rack" + racks.size())
+                .put("nodes", nodeCount));
+    }
+
+    private static Map<String, Integer> countNodesPerRack(JsonNode datacenter) {
+        Map<String, Integer> nodeCounts = new LinkedHashMap<>();
+        datacenter
+                .path("racks")
+                .forEach(rack -> nodeCounts.merge(
+                        rack.path("name").asText(), rack.path("nodes").asInt(), Integer::sum));
+        datacenter
+                .path("nodes")
+                .forEach(node -> nodeCounts.merge(node.path("rack").asText(), 1, Integer::sum));
+        return nodeCounts;
+    }
+}

@@ -1,0 +1,185 @@
+package io.convoy.sandbox;
+
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.execution.run.RunState;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.GeneralStep;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.PretendActivity;
+import io.convoy.program.decide.ClusterProgress;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.sandbox.SandboxHistory.Event.Kind;
+import io.convoy.simulation.run.DurationCalibration;
+import io.convoy.simulation.run.RandomnessModel;
+import io.convoy.simulation.run.Scenario;
+import io.convoy.simulation.run.SimulatedRun;
+import io.convoy.simulation.run.SimulatedStep;
+import io.convoy.simulation.run.SimulationListener;
+import io.convoy.simulation.run.Simulator;
+import io.convoy.simulation.run.StepSchedule;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What has happened in a sandbox before it opens: the first weeks of its program, simulated with the real admission
+ * rules. Of the runs that are still active, one is made to fail and one to wait for an answer.
+ *
+ * @param events the events in the order of their times
+ */
+record SandboxHistory(List<Event> events) {
+
+    private static final long SEED = 1;
+    private static final double P90_FACTOR = 1.4;
+
+    /** An event of a cluster's run. {@code step} is an index into the cluster's plan. */
+    record Event(Instant at, ProgramMember member, Kind kind, int step) {
+
+        enum Kind {
+            ADMITTED,
+            STEP_BEGUN,
+            STEP_DONE,
+            STEP_FAILED
+        }
+
+        ClusterName cluster() {
+            return member.cluster();
+        }
+    }
+
+    /** Simulates the program between two times, with all waves started and the given plans approved. */
+    static SandboxHistory simulate(
+            ProgramRoster roster, Map<ClusterName, ChangePlan> plans, Instant start, Instant end) {
+        Scenario defaults = Scenario.fromStart(roster, start, RandomnessModel.DETERMINISTIC);
+        List<StepSchedule> schedules = new ArrayList<>(defaults.schedules());
+        List<ClusterProgress> progress =
+                new ArrayList<>(defaults.initialSituation().clusterProgress());
+        for (ProgramMember member : roster.members()) {
+            ChangePlan plan = plans.get(member.cluster());
+            if (plan == null) {
+                progress.set(
+                        member.place(), ClusterProgress.notStarted(Optional.of("It has no plan that can be approved")));
+            } else {
+                schedules.set(member.place(), toSchedule(plan));
+            }
+        }
+        ProgramSituation situation =
+                new ProgramSituation(progress, defaults.initialSituation().waves(), List.of(), start);
+        RandomnessModel randomness = new RandomnessModel(
+                true, DurationCalibration.AS_EXPECTED, RandomnessModel.DETERMINISTIC.failureModel());
+        Recorder recorder = new Recorder(end);
+        Simulator.simulate(new Scenario(roster, schedules, situation, List.of(), randomness), SEED, recorder);
+        return new SandboxHistory(recorder.events).withFailure(plans, end).withOpenQuestion(plans);
+    }
+
+    private static StepSchedule toSchedule(ChangePlan plan) {
+        return StepSchedule.of(plan.steps().stream()
+                .map(step -> new SimulatedStep(
+                        step.id().value(),
+                        step.phase(),
+                        step.expected(),
+                        P90_FACTOR,
+                        true,
+                        step.apply() instanceof GeneralStep.PointOfNoReturn))
+                .toList());
+    }
+
+    /** Returns the waves in which a cluster has started. */
+    Set<String> listBegunWaves() {
+        return events.stream().map(event -> event.member().wave().name()).collect(Collectors.toSet());
+    }
+
+    /** Lets a copy fail halfway. The run is the one whose copy began last, so that it has not been stopped for long. */
+    private SandboxHistory withFailure(Map<ClusterName, ChangePlan> plans, Instant end) {
+        return findLatestBeginning(
+                        plans,
+                        event -> PretendActivity.COPY.matches(
+                                        stepOf(event, plans).id())
+                                && halfwayThrough(event, plans).isBefore(end))
+                .map(copy -> withoutEventsAfter(copy)
+                        .with(new Event(halfwayThrough(copy, plans), copy.member(), Kind.STEP_FAILED, copy.step())))
+                .orElse(this);
+    }
+
+    /** Leaves the gate that was reached last unanswered. */
+    private SandboxHistory withOpenQuestion(Map<ClusterName, ChangePlan> plans) {
+        return findLatestBeginning(plans, event -> stepOf(event, plans).apply() instanceof GeneralStep.Gate)
+                .map(this::withoutEventsAfter)
+                .orElse(this);
+    }
+
+    /** Finds a step of an active run. Cutting off an ended run would break the limits under which later runs started. */
+    private Optional<Event> findLatestBeginning(Map<ClusterName, ChangePlan> plans, Predicate<Event> condition) {
+        Set<ClusterName> ended = events.stream()
+                .filter(event -> event.kind() == Kind.STEP_DONE
+                        && event.step() == planOf(event, plans).steps().size() - 1)
+                .map(Event::cluster)
+                .collect(Collectors.toSet());
+        return events.stream()
+                .filter(event -> event.kind() == Kind.STEP_BEGUN && !ended.contains(event.cluster()))
+                .filter(condition)
+                .reduce((earlier, later) -> later);
+    }
+
+    private SandboxHistory withoutEventsAfter(Event last) {
+        List<Event> kept = new ArrayList<>(events);
+        kept.subList(kept.indexOf(last) + 1, kept.size())
+                .removeIf(event -> event.cluster().equals(last.cluster()));
+        return new SandboxHistory(kept);
+    }
+
+    private SandboxHistory with(Event added) {
+        return new SandboxHistory(Stream.concat(events.stream(), Stream.of(added))
+                .sorted(Comparator.comparing(Event::at))
+                .toList());
+    }
+
+    private static Instant halfwayThrough(Event beginning, Map<ClusterName, ChangePlan> plans) {
+        return beginning.at().plus(stepOf(beginning, plans).expected().dividedBy(2));
+    }
+
+    private static PlannedStep stepOf(Event event, Map<ClusterName, ChangePlan> plans) {
+        return planOf(event, plans).steps().get(event.step());
+    }
+
+    private static ChangePlan planOf(Event event, Map<ClusterName, ChangePlan> plans) {
+        return Objects.requireNonNull(plans.get(event.cluster()));
+    }
+
+    /** Collects the simulator's events up to a time. */
+    private static final class Recorder implements SimulationListener {
+
+        private static final Map<String, Kind> KINDS = Map.of(
+                "run.admitted", Kind.ADMITTED,
+                "step.begun", Kind.STEP_BEGUN,
+                "step.done", Kind.STEP_DONE,
+                "step.done.last", Kind.STEP_DONE);
+
+        private final List<Event> events = new ArrayList<>();
+        private final Instant end;
+
+        Recorder(Instant end) {
+            this.end = end;
+        }
+
+        @Override
+        public void onRunAction(Instant at, SimulatedRun run, String action, Actor actor) {
+            Kind kind = KINDS.get(action);
+            if (kind != null && at.isBefore(end)) {
+                events.add(new Event(
+                        at, run.member, kind, run.state() instanceof RunState.Active state ? state.step() : 0));
+            }
+        }
+    }
+}

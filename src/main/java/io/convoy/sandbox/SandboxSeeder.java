@@ -1,0 +1,142 @@
+package io.convoy.sandbox;
+
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.database.SimulatedClock;
+import io.convoy.inventory.binding.ImportSources;
+import io.convoy.inventory.binding.SourceFile;
+import io.convoy.inventory.document.InventoryExport;
+import io.convoy.inventory.file.ImportFormat;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Fleet;
+import io.convoy.inventory.model.SimulatedClusters;
+import io.convoy.inventory.store.InventoryImporter;
+import io.convoy.inventory.store.InventoryStore;
+import io.convoy.inventory.store.RemovalPolicy;
+import io.convoy.plan.review.PlanCommentService;
+import io.convoy.plan.review.PlanRevision;
+import io.convoy.plan.review.PlanService;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.model.Program;
+import io.convoy.program.model.Wave;
+import io.convoy.program.selection.DurationModel;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.simulation.forecast.ProgramProposer;
+import io.convoy.wave.admission.WaveReports;
+import io.convoy.wave.admission.WaveService;
+import io.convoy.wave.service.ProgramChange;
+import io.convoy.wave.service.ProgramService;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Fills an empty sandbox with a fleet, its plans and a program that has been running for some weeks. */
+@Singleton
+class SandboxSeeder {
+
+    private static final Actor MANAGER = new Actor("simulated-manager");
+    private static final Actor REVIEWER = new Actor("simulated-reviewer");
+
+    private final SimulatedClock clock;
+    private final InventoryImporter importer;
+    private final InventoryStore inventory;
+    private final ProgramService programs;
+    private final PlanService plans;
+    private final PlanCommentService comments;
+    private final WaveService waves;
+    private final WaveReports reports;
+    private final HistoryWriter historyWriter;
+
+    SandboxSeeder(
+            SimulatedClock clock,
+            InventoryImporter importer,
+            InventoryStore inventory,
+            ProgramService programs,
+            PlanService plans,
+            PlanCommentService comments,
+            WaveService waves,
+            WaveReports reports,
+            HistoryWriter historyWriter) {
+        this.clock = clock;
+        this.importer = importer;
+        this.inventory = inventory;
+        this.programs = programs;
+        this.plans = plans;
+        this.comments = comments;
+        this.waves = waves;
+        this.reports = reports;
+        this.historyWriter = historyWriter;
+    }
+
+    /**
+     * Seeds the sandbox. The waves that have begun by {@code end} are approved and started; the plans of the others are
+     * left to review.
+     *
+     * @param program the program, or empty to propose one
+     */
+    void seed(SourceFile inventoryFile, Optional<Program> program, Instant start, Instant end) {
+        clock.stopAt(start.minus(Duration.ofDays(1)));
+        List<Cluster> clusters = importWithTargets(inventoryFile);
+        Program chosen = program.orElseGet(() -> ProgramProposer.propose(clusters.stream()
+                .map(cluster -> SchedulingSubject.of(cluster, DurationModel.DEFAULT))
+                .toList()));
+        programs.replaceProgram(new ProgramChange(chosen, Optional.empty(), true, "The sandbox's program"), MANAGER);
+        Map<ClusterName, PlanRevision> revisions = clusters.stream()
+                .map(cluster -> plans.createPlan(cluster.name(), MANAGER).revision())
+                .filter(revision -> !revision.plan().isBlocked())
+                .collect(Collectors.toMap(PlanRevision::cluster, revision -> revision));
+
+        ProgramRoster roster = QuarkusTransaction.requiringNew().call(reports::currentRoster);
+        SandboxHistory history = SandboxHistory.simulate(
+                roster,
+                revisions.values().stream().collect(Collectors.toMap(PlanRevision::cluster, PlanRevision::plan)),
+                start,
+                end);
+        Set<String> begunWaves = history.listBegunWaves();
+        listPlans(roster, revisions, begunWaves::contains)
+                .forEach(plan -> plans.approvePlan(
+                        plan.cluster(), plan.revision(), plan.digest(), "Simulated review", REVIEWER));
+        clock.stopAt(start);
+        chosen.waves().stream()
+                .map(Wave::name)
+                .filter(begunWaves::contains)
+                .forEach(wave -> waves.startWave(wave, MANAGER));
+        historyWriter.write(history, revisions, end);
+        listPlans(roster, revisions, wave -> !begunWaves.contains(wave))
+                .findFirst()
+                .ifPresent(plan -> comments.addComment(
+                        plan, Optional.empty(), "Has the owner agreed to the cutover date?", REVIEWER));
+    }
+
+    /** Imports the file, and gives each cluster without a target one of its own shape. */
+    private List<Cluster> importWithTargets(SourceFile file) {
+        ImportSources sources = new ImportSources(List.of(file), Optional.empty(), Optional.empty());
+        String fleet = importer.importFleet(MANAGER, sources, Optional.empty(), RemovalPolicy.NONE)
+                .fleet();
+        List<Cluster> completed = inventory.listClusters().stream()
+                .filter(cluster -> cluster.target().isEmpty())
+                .map(SimulatedClusters::withLikeForLikeTarget)
+                .toList();
+        if (!completed.isEmpty()) {
+            byte[] yaml = InventoryExport.toYaml(new Fleet(fleet, completed)).getBytes(StandardCharsets.UTF_8);
+            importer.importFleet(MANAGER, ImportFormat.YAML, yaml, Optional.empty());
+        }
+        return inventory.listClusters();
+    }
+
+    private static Stream<PlanRevision> listPlans(
+            ProgramRoster roster, Map<ClusterName, PlanRevision> revisions, Predicate<String> waveFilter) {
+        return roster.members().stream()
+                .filter(member -> waveFilter.test(member.wave().name()))
+                .flatMap(member -> Stream.ofNullable(revisions.get(member.cluster())));
+    }
+}

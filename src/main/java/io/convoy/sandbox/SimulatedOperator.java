@@ -1,0 +1,85 @@
+package io.convoy.sandbox;
+
+import io.convoy.base.Actor;
+import io.convoy.base.RunId;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.store.RunReport;
+import io.convoy.plan.model.PlannedStep;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jboss.logging.Logger;
+
+/**
+ * Answers a sandbox's gates after their expected time, so that the program goes on while the user watches. The question
+ * that has waited longest is always left to the user.
+ */
+@Singleton
+class SimulatedOperator {
+
+    static final Actor ACTOR = new Actor("simulated-operator");
+    static final String ANSWER = "Yes (simulated)";
+
+    private static final Logger LOG = Logger.getLogger(SimulatedOperator.class);
+
+    private record Question(RunId run, PlannedStep step, Instant askedAt) {}
+
+    private final RunService runs;
+    private final Clock clock;
+    private final ScheduledExecutorService executor;
+
+    /** The answered questions. A run stays at its gate until its window opens, and must not be answered again. */
+    private final Set<Question> answered = new HashSet<>();
+
+    SimulatedOperator(RunService runs, Clock clock, ScheduledExecutorService executor) {
+        this.runs = runs;
+        this.clock = clock;
+        this.executor = executor;
+    }
+
+    void start() {
+        ScheduledFuture<?> unused = executor.scheduleWithFixedDelay(this::answerDueQuestions, 2, 2, TimeUnit.SECONDS);
+    }
+
+    private void answerDueQuestions() {
+        try {
+            List<Question> questions =
+                    runs.listActive().stream().flatMap(this::findQuestion).toList();
+            answered.retainAll(questions);
+            questions.stream()
+                    .filter(question -> !answered.contains(question))
+                    .sorted(Comparator.comparing(Question::askedAt))
+                    .skip(1)
+                    .filter(question ->
+                            question.askedAt().plus(question.step().expected()).isBefore(clock.instant()))
+                    .forEach(this::answer);
+        } catch (RuntimeException e) {
+            LOG.debug("The simulated operator could not answer, and tries again", e);
+        }
+    }
+
+    private Stream<Question> findQuestion(Run run) {
+        if (!(run.state() instanceof RunState.Waiting) || !runs.isAwaitingAnswer(run)) {
+            return Stream.empty();
+        }
+        return runs.listSteps(run).stream()
+                .filter(step -> step.status() == RunReport.StepStatus.UNDER_WAY)
+                .map(step -> new Question(
+                        run.id(), step.planned(), step.attempts().get(0).startedAt()));
+    }
+
+    private void answer(Question question) {
+        runs.confirmStep(question.run(), question.step().id(), ANSWER, ACTOR);
+        answered.add(question);
+    }
+}

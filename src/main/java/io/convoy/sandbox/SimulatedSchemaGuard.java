@@ -1,0 +1,63 @@
+package io.convoy.sandbox;
+
+import io.convoy.hooks.freeze.NodeGuardrails;
+import io.convoy.hooks.freeze.NodeGuardrails.GuardrailSetting;
+import io.convoy.hooks.freeze.SchemaFreezes;
+import io.convoy.hooks.freeze.SchemaGuard;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.nodestatus.NodeLifecycle;
+import jakarta.annotation.Priority;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Simulates the guardrails of a simulated Cassandra cluster. It keeps no state: the nodes count as frozen while their
+ * original settings are stored, so all instances agree. Its priority puts it before the guard for real clusters.
+ */
+@Singleton
+@Priority(1)
+class SimulatedSchemaGuard implements SchemaGuard {
+
+    private static final String GUARDRAIL = "DropTruncateTableEnabled";
+
+    private final SimulatedStatusProbe probe;
+    private final SchemaFreezes freezes;
+
+    SimulatedSchemaGuard(SimulatedStatusProbe probe, SchemaFreezes freezes) {
+        this.probe = probe;
+        this.freezes = freezes;
+    }
+
+    @Override
+    public boolean supportsCluster(Cluster cluster) {
+        return cluster.kind() == ClusterKind.CASSANDRA && probe.supports(cluster);
+    }
+
+    @Override
+    public List<NodeGuardrails> enforce(Cluster cluster) {
+        return describeNodes(cluster, true);
+    }
+
+    @Override
+    public List<NodeGuardrails> restore(Cluster cluster, List<GuardrailSetting> originals) {
+        return describeNodes(cluster, false);
+    }
+
+    @Override
+    public List<NodeGuardrails> readGuardrails(Cluster cluster) {
+        return describeNodes(cluster, !freezes.listOriginals(cluster.name()).isEmpty());
+    }
+
+    private List<NodeGuardrails> describeNodes(Cluster cluster, boolean isFrozen) {
+        return probe.observeNodes(cluster).stream()
+                .filter(node -> node.lifecycle() != NodeLifecycle.DELETED)
+                .map(node -> new NodeGuardrails(
+                        node.address(),
+                        isFrozen,
+                        List.of(new GuardrailSetting(node.address(), GUARDRAIL, String.valueOf(!isFrozen))),
+                        Optional.empty()))
+                .toList();
+    }
+}
