@@ -1,7 +1,9 @@
-# What Convoy may do in the Kubernetes cluster to which a K8ssandra cluster moves.
+# Convoy's permissions in the control plane to which a K8ssandra cluster moves, and for datacenters that run there.
 #
-# Bound in one namespace, where the K8ssandraCluster shall be: here "orders". The operators' namespace is the usual one.
-# Replace both, and the user: here the service account of Convoy's own pods. For another Kubernetes cluster it is the user of the kubeconfig.
+# Replace the namespace of the Cassandra cluster ("orders") and the subject. The subject here is the service account of Convoy's pods;
+# in another Kubernetes cluster it is the kubeconfig's user.
+---
+# Creates the cluster and what it refers to, and deletes them in a rollback.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -10,25 +12,15 @@ rules:
   - apiGroups: [k8ssandra.io]
     resources: [k8ssandraclusters]
     verbs: [get, list, create, patch, delete]
-  - apiGroups: [cassandra.datastax.com]
-    resources: [cassandradatacenters]
-    verbs: [get, list]
-  - apiGroups: [control.k8ssandra.io]
-    resources: [cassandratasks]
-    verbs: [get, delete]
-  - apiGroups: [medusa.k8ssandra.io]
-    resources: [medusabackupjobs]
-    verbs: [get, create, patch]
-  - apiGroups: [medusa.k8ssandra.io]
-    resources: [medusabackups]
-    verbs: [get]
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, create, patch, delete]
-  # Only for "jmx: {command: port-forward}" in the inventory.
-  - apiGroups: [""]
-    resources: [pods/portforward]
-    verbs: [get, create]
+  - apiGroups: [medusa.k8ssandra.io]
+    resources: [medusaconfigurations]
+    verbs: [get, create, patch, delete]
+  - apiGroups: [reaper.k8ssandra.io]
+    resources: [reapers]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -44,7 +36,7 @@ subjects:
     name: convoy
     namespace: convoy
 ---
-# Finds the operators, other clusters that they look after, and the storage classes.
+# Finds the operators, and the other clusters that they manage.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -56,9 +48,6 @@ rules:
   - apiGroups: [k8ssandra.io]
     resources: [k8ssandraclusters]
     verbs: [list]
-  - apiGroups: [storage.k8s.io]
-    resources: [storageclasses]
-    verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRoleBinding
@@ -68,6 +57,78 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
   name: convoy-look-new
+subjects:
+  - kind: ServiceAccount
+    name: convoy
+    namespace: convoy
+---
+# Copies what the datacenters need, follows their rebuild, and restarts their backups.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: convoy-datacenters-new
+rules:
+  - apiGroups: [cassandra.datastax.com]
+    resources: [cassandradatacenters]
+    verbs: [get, list]
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [secrets, configmaps]
+    verbs: [get, create, patch, delete]
+  - apiGroups: [""]
+    resources: [serviceaccounts]
+    verbs: [get]
+  - apiGroups: [control.k8ssandra.io]
+    resources: [cassandratasks]
+    verbs: [get, delete]
+  - apiGroups: [medusa.k8ssandra.io]
+    resources: [medusabackupjobs, medusabackupschedules]
+    verbs: [get, create, patch]
+  - apiGroups: [medusa.k8ssandra.io]
+    resources: [medusabackups]
+    verbs: [get]
+  # This rule is needed only for "jmx: {command: port-forward}" in the inventory.
+  - apiGroups: [""]
+    resources: [pods/portforward]
+    verbs: [get, create]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: convoy-datacenters-new
+  namespace: orders
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: convoy-datacenters-new
+subjects:
+  - kind: ServiceAccount
+    name: convoy
+    namespace: convoy
+---
+# Finds the operators and the storage classes.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: convoy-find-operators-new
+rules:
+  - apiGroups: [apps]
+    resources: [deployments]
+    verbs: [list]
+  - apiGroups: [storage.k8s.io]
+    resources: [storageclasses]
+    verbs: [list]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: convoy-find-operators-new
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: convoy-find-operators-new
 subjects:
   - kind: ServiceAccount
     name: convoy

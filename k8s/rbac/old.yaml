@@ -1,7 +1,9 @@
-# What Convoy may do in the Kubernetes cluster that a K8ssandra cluster leaves.
+# Convoy's permissions in the control plane that a K8ssandra cluster leaves, and for datacenters that run there.
 #
-# Bound in one namespace, where the K8ssandraCluster is: here "orders". The operators' namespace is the usual one.
-# Replace both, and the user: here the service account of Convoy's own pods. For another Kubernetes cluster it is the user of the kubeconfig.
+# Replace the namespace of the Cassandra cluster ("orders"), the operator's namespace and Deployment, and the subject. The subject here is the service account of Convoy's pods;
+# in another Kubernetes cluster it is the kubeconfig's user.
+---
+# Reads the cluster, and deletes it at the end.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -10,19 +12,12 @@ rules:
   - apiGroups: [k8ssandra.io]
     resources: [k8ssandraclusters]
     verbs: [get, list, delete]
-  - apiGroups: [cassandra.datastax.com]
-    resources: [cassandradatacenters]
-    verbs: [get, list, patch]
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get]
-  - apiGroups: [""]
-    resources: [persistentvolumeclaims]
-    verbs: [list, delete]
-  # Only for "jmx: {command: port-forward}" in the inventory.
-  - apiGroups: [""]
-    resources: [pods/portforward]
-    verbs: [get, create]
+  - apiGroups: [medusa.k8ssandra.io]
+    resources: [medusaconfigurations]
+    verbs: [get]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -38,7 +33,7 @@ subjects:
     name: convoy
     namespace: convoy
 ---
-# Scales the operators to zero and up again.
+# Pauses and resumes k8ssandra-operator.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
@@ -47,7 +42,8 @@ metadata:
 rules:
   - apiGroups: [apps]
     resources: [deployments]
-    verbs: [get, list, patch]
+    resourceNames: [k8ssandra-operator]
+    verbs: [get, patch]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
@@ -63,7 +59,7 @@ subjects:
     name: convoy
     namespace: convoy
 ---
-# Finds the operators, and other clusters that they look after.
+# Finds the operators, and the other clusters that they manage.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -84,6 +80,95 @@ roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
   name: convoy-look-old
+subjects:
+  - kind: ServiceAccount
+    name: convoy
+    namespace: convoy
+---
+# Reads the datacenters, protects their volumes, and deletes both at the end.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: convoy-datacenters-old
+rules:
+  - apiGroups: [cassandra.datastax.com]
+    resources: [cassandradatacenters]
+    verbs: [get, list, patch, delete]
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [list]
+  - apiGroups: [""]
+    resources: [secrets, configmaps]
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [list, delete]
+  - apiGroups: [medusa.k8ssandra.io]
+    resources: [medusabackupschedules]
+    verbs: [list]
+  # This rule is needed only for "jmx: {command: port-forward}" in the inventory.
+  - apiGroups: [""]
+    resources: [pods/portforward]
+    verbs: [get, create]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: convoy-datacenters-old
+  namespace: orders
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: convoy-datacenters-old
+subjects:
+  - kind: ServiceAccount
+    name: convoy
+    namespace: convoy
+---
+# Pauses and resumes cass-operator.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: convoy-cass-operator-old
+  namespace: k8ssandra-operator
+rules:
+  - apiGroups: [apps]
+    resources: [deployments]
+    resourceNames: [k8ssandra-operator-cass-operator]
+    verbs: [get, patch]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: convoy-cass-operator-old
+  namespace: k8ssandra-operator
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
+  name: convoy-cass-operator-old
+subjects:
+  - kind: ServiceAccount
+    name: convoy
+    namespace: convoy
+---
+# Finds the operators.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: convoy-find-operators-old
+rules:
+  - apiGroups: [apps]
+    resources: [deployments]
+    verbs: [list]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRoleBinding
+metadata:
+  name: convoy-find-operators-old
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: ClusterRole
+  name: convoy-find-operators-old
 subjects:
   - kind: ServiceAccount
     name: convoy

@@ -53,7 +53,7 @@ class AcceptedManifestsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"old", "new"})
+    @ValueSource(strings = {"old", "old-data-plane", "new", "new-data-plane"})
     void theRolesOnBothSides(String side) throws IOException {
         assertThat(Manifest.parseAll(Files.readString(Path.of("k8s", "rbac", side + ".yaml"))))
                 .isNotEmpty()
