@@ -3,7 +3,7 @@ kind: ChangePlan
 fleet: k8ssandra
 cluster: orders
 strategy: k8ssandra-new-cluster
-summary: "Datacenter dc_new (3 nodes, aws us-east-1) joins cluster orders beside dc_old (3 nodes). It gets every keyspace, is filled from dc_old and compared with it. Then the clients move, Convoy checks that none is left, and dc_old leaves. Until then both datacenters serve requests and every step can be rolled back. The cluster moves from orders/orders of context old to orders/orders of context new on Kubernetes. While it does, the operators of the old side are paused."
+summary: "Datacenter dc_new (3 nodes, aws us-east-1) joins cluster orders beside dc_old (3 nodes). It gets every keyspace, is filled from dc_old and compared with it. Then the clients move, Convoy checks that none is left, and dc_old leaves. Until then both datacenters serve requests and every step can be rolled back. The cluster moves from orders/orders of context old to orders/orders of context new on Kubernetes. While it does, the old k8ssandra-operator is paused. The old cass-operator keeps replacing lost pods until the old nodes leave."
 findings:
   - severity: WARNING
     subject: repairs
@@ -48,7 +48,7 @@ facts:
     value: "k8ssandra-operator/k8ssandra-operator, k8ssandra-operator/k8ssandra-operator-cass-operator"
     weight: BINDING
   - name: kubernetes.old.software
-    value: "Kubernetes v1.31.2, cass-operator 1.23.0, k8ssandra-operator 1.20.2"
+    value: "Kubernetes v1.31.2, cass-operator 1.25.1, k8ssandra-operator 1.24.1"
     weight: INFORMATIVE
   - name: kubernetes.new.software
     value: "Kubernetes v1.31.2, cass-operator 1.33.0, k8ssandra-operator 1.33.0"
@@ -156,35 +156,49 @@ steps:
       datacenters:
         - dc-old
       kept: true
+      locations:
+        - place:
+            namespace: orders
+          name: dc-old
+          clusterLabel: orders
+          datacenterLabels:
+            - dc-old
+            - dc_old
     undo:
       step:
         step: keep-volumes
         datacenters:
           - dc-old
         kept: false
+        locations:
+          - place:
+              namespace: orders
+            name: dc-old
+            clusterLabel: orders
+            datacenterLabels:
+              - dc-old
+              - dc_old
       why: The annotation is removed again.
     why: "By default the data goes with the resource: one 'kubectl delete' by mistake, and the way back is lost."
     expected: PT10S
     limit: PT15M
   - id: 040-pause-operators
     phase: safety
-    title: Pause the operators of the old side
+    title: Pause the old k8ssandra-operator
     apply:
       step: pause-operators
       operators:
         - namespace: k8ssandra-operator
           deployment: k8ssandra-operator
-        - namespace: k8ssandra-operator
-          deployment: k8ssandra-operator-cass-operator
+          dataPlaneMode: true
     undo:
       step:
         step: resume-operators
         operators:
           - namespace: k8ssandra-operator
             deployment: k8ssandra-operator
-          - namespace: k8ssandra-operator
-            deployment: k8ssandra-operator-cass-operator
-      why: They get their replicas back; by then nothing is left that they would change.
+            dataPlaneMode: true
+      why: It runs as before; by then nothing is left that it would change.
     why: "The old operator knows only its own datacenters, and takes every other one out of system_auth. Nobody could log in to the new nodes."
     expected: PT30S
     limit: PT15M
@@ -414,15 +428,19 @@ steps:
       step: copy-secrets
       superuser: orders-superuser
       others:
+        - orders-reaper
+        - orders-reaper-ui
         - orders-stores
     undo:
       step:
         step: delete-secrets
         secrets:
           - orders-superuser
+          - orders-reaper
+          - orders-reaper-ui
           - orders-stores
-      why: Only copies that Convoy made are deleted.
-    why: Both sides share one table of roles. With another superuser's secret the new operator would change the roles of the running cluster.
+      why: "Only copies that Convoy made, and that no other cluster uses, are deleted."
+    why: Both sides share one table of roles. With other secrets the new operator would change the roles of the running cluster.
     expected: PT10S
     limit: PT15M
   - id: 190-apply-orders
@@ -452,8 +470,6 @@ steps:
             datacenters:
               - datacenterName: dc_new
                 metadata:
-                  annotations:
-                    cassandra.datastax.com/skip-user-creation: "true"
                   name: dc-new
                 racks:
                   - name: r1
@@ -496,7 +512,6 @@ steps:
       changes:
         - "cassandra.additionalSeeds: (nothing) → [127.1.1.1, 127.1.1.2, 127.1.1.3]"
         - "cassandra.datacenters.datacenterName: dc_old → dc_new"
-        - "cassandra.datacenters.metadata.annotations: (nothing) → {cassandra.datastax.com/skip-user-creation=true}"
         - "cassandra.datacenters.metadata.name: dc-old → dc-new"
         - "cassandra.superuserSecretRef: (nothing) → {name=orders-superuser}"
         - "externalDatacenters: (nothing) → [dc_old]"
@@ -504,26 +519,19 @@ steps:
       step:
         step: delete-cluster
         name: orders
+        locations:
+          - place:
+              namespace: orders
+            name: dc-new
+            clusterLabel: orders
+            datacenterLabels:
+              - dc-new
+              - dc_new
       why: Its operator stops the nodes and deletes their volumes. A later attempt begins empty.
     why: "Its nodes find the old ones by additionalSeeds and join their ring. It names the old datacenters in externalDatacenters, so that its operator leaves them their replicas of system_auth. The operator fills no datacenter that is the first of its cluster; Convoy does that later."
     expected: PT9M
     limit: PT36M
-  - id: 200-join-dc_new
-    phase: provision
-    title: Wait until all nodes of dc_new are in the ring
-    apply:
-      step: join-datacenter
-      datacenter: dc_new
-      nodesPerRack:
-        r1: 1
-        r2: 1
-        r3: 1
-    undo:
-      why: The rollback removes the nodes from the ring when they have stopped.
-    why: Replication may change only when every node of the new datacenter owns its ranges and agrees on the schema. A node that joins later would own ranges that count as copied but are not.
-    expected: PT1M30S
-    limit: PT15M
-  - id: 210-verify-login-dc_new
+  - id: 200-require-login-dc_new
     phase: provision
     title: Check that the nodes of dc_new ask for a login
     apply:
@@ -538,7 +546,52 @@ steps:
     why: "A node without authentication lets any client read all tables through it, and it must not receive the password hashes in system_auth. Secured nodes admit no login yet; their other settings are compared when they have the roles."
     expected: PT10S
     limit: PT15M
-  - id: 220-check-ownership-dc_new
+  - id: 210-send-roles
+    phase: provision
+    title: Repair system_auth from dc_old
+    apply:
+      step: repair-keyspace
+      keyspace: system_auth
+      datacenters:
+        - dc_old
+        - dc_new
+      coordinator: dc_old
+    undo:
+      why: A repair only adds missing data to replicas.
+    why: "With Reaper over JMX, a node admits only Cassandra's roles to JMX, and the new nodes have none yet. Their operator has given them replicas of system_auth, but does not repair it."
+    expected: PT1M
+    limit: PT15M
+  - id: 220-join-dc_new
+    phase: provision
+    title: Wait until all nodes of dc_new are in the ring
+    apply:
+      step: join-datacenter
+      datacenter: dc_new
+      nodesPerRack:
+        r1: 1
+        r2: 1
+        r3: 1
+    undo:
+      why: The rollback removes the nodes from the ring when they have stopped.
+    why: Replication may change only when every node of the new datacenter owns its ranges and agrees on the schema. A node that joins later would own ranges that count as copied but are not.
+    expected: PT1M30S
+    limit: PT15M
+  - id: 230-verify-login-dc_new
+    phase: provision
+    title: Check that the nodes of dc_new ask for a login
+    apply:
+      step: verify-settings
+      datacenter: dc_new
+      source: dc_old
+      planned: {}
+      chosen: {}
+      beforeRoles: true
+    undo:
+      why: This step changes nothing.
+    why: "A node without authentication lets any client read all tables through it, and it must not receive the password hashes in system_auth. Secured nodes admit no login yet; their other settings are compared when they have the roles."
+    expected: PT10S
+    limit: PT15M
+  - id: 240-check-ownership-dc_new
     phase: provision
     title: Check that the nodes of dc_new own balanced shares
     apply:
@@ -550,7 +603,7 @@ steps:
     why: "A node's tokens cannot be changed once it has data. With few random tokens, the fullest node stores a multiple of the average."
     expected: PT10S
     limit: PT15M
-  - id: 230-preflight-dc_new
+  - id: 250-preflight-dc_new
     phase: provision
     title: Check the new nodes before anything is written to them
     apply:
@@ -562,7 +615,7 @@ steps:
     why: "Leftovers of an earlier rebuild are visible only now, and free disk space only for nodes on Convoy's own machine. A node that lists ranges as copied skips them and still reports success."
     expected: PT10S
     limit: PT15M
-  - id: 240-replicate-system_auth
+  - id: 260-replicate-system_auth
     phase: replication
     title: Replicate system_auth to dc_new as well
     apply:
@@ -578,7 +631,7 @@ steps:
     why: k8ssandra-operator may have done so already; the repair that follows is left to Convoy.
     expected: PT5S
     limit: PT15M
-  - id: 250-repair-system_auth
+  - id: 270-repair-system_auth
     phase: replication
     title: Repair system_auth over both datacenters
     apply:
@@ -592,7 +645,7 @@ steps:
     why: Until then the new nodes know no roles and refuse every login.
     expected: PT1M
     limit: PT15M
-  - id: 260-verify-settings-dc_new
+  - id: 280-verify-settings-dc_new
     phase: replication
     title: Compare the settings of dc_new with dc_old
     apply:
@@ -607,7 +660,7 @@ steps:
     why: "An order is only a request. A node with another authorizer, encryption, size limit or feature switch would open access, refuse requests or lose writes, so it must not get data."
     expected: PT10S
     limit: PT15M
-  - id: 270-check-empty-dc_new
+  - id: 290-check-empty-dc_new
     phase: replication
     title: Check that no client uses dc_new yet
     apply:
@@ -620,7 +673,7 @@ steps:
     why: "A driver without a local datacenter sends a share of its requests to the new nodes. Once they are replicas, and until the rebuild has ended, they answer \"not found\" without an error. Convoy keeps watching until dc_new is verified."
     expected: PT10S
     limit: PT24H
-  - id: 280-replicate-system_distributed
+  - id: 300-replicate-system_distributed
     phase: replication
     title: Replicate system_distributed to dc_new as well
     apply:
@@ -636,7 +689,7 @@ steps:
     why: k8ssandra-operator may have done so already; the repair that follows is left to Convoy.
     expected: PT5S
     limit: PT15M
-  - id: 290-replicate-system_traces
+  - id: 310-replicate-system_traces
     phase: replication
     title: Replicate system_traces to dc_new as well
     apply:
@@ -652,7 +705,7 @@ steps:
     why: k8ssandra-operator may have done so already; the repair that follows is left to Convoy.
     expected: PT5S
     limit: PT15M
-  - id: 300-replicate-archive
+  - id: 320-replicate-archive
     phase: replication
     title: Replicate archive to dc_new as well
     apply:
@@ -675,7 +728,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 310-replicate-customers
+  - id: 330-replicate-customers
     phase: replication
     title: Replicate customers to dc_new as well
     apply:
@@ -698,7 +751,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 320-replicate-orders
+  - id: 340-replicate-orders
     phase: replication
     title: Replicate orders to dc_new as well
     apply:
@@ -721,7 +774,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 330-replicate-scratch
+  - id: 350-replicate-scratch
     phase: replication
     title: Replicate scratch to dc_new as well
     apply:
@@ -744,7 +797,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 340-replicate-witness
+  - id: 360-replicate-witness
     phase: replication
     title: Replicate witness to dc_new as well
     apply:
@@ -767,7 +820,7 @@ steps:
     why: "From here on every write reaches dc_new, so the rebuild only has to copy older data. A rebuild before this change would stream nothing and still report success."
     expected: PT5S
     limit: PT15M
-  - id: 350-freeze-schema
+  - id: 370-freeze-schema
     phase: freeze
     title: Block DROP and TRUNCATE of tables
     apply:
@@ -782,7 +835,7 @@ steps:
     why: "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the truncated rows back. Convoy waits for open permits, then every node of every datacenter refuses both, because each coordinator decides on its own. On 5.0 the nodes also refuse DROP KEYSPACE and ALTER TABLE, for as long as the copy takes. CREATE TABLE stays allowed."
     expected: PT1M
     limit: PT6H
-  - id: 360-rebuild-dc_new
+  - id: 380-rebuild-dc_new
     phase: rebuild
     title: Copy every range to dc_new
     apply:
@@ -806,7 +859,7 @@ steps:
     why: "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose rows that only a quorum had. Here each new replica of a range reads from a different replica of the source, so that whatever a quorum of dc_old had before the copy, a quorum read in dc_new finds. If a new node misses a write during the copy, only the later comparison finds it. The expected duration follows from the data of dc_old: at most 512MiB, sent by 1 of 3 nodes at a time, each at 24MiB a second."
     expected: PT30S
     limit: PT15M
-  - id: 370-release-schema
+  - id: 390-release-schema
     phase: release
     title: Allow DROP and TRUNCATE again
     apply:
@@ -816,7 +869,7 @@ steps:
     why: Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both datacenters.
     expected: PT1M
     limit: PT15M
-  - id: 380-verify-dc_new
+  - id: 400-verify-dc_new
     phase: verification
     title: Compare dc_new with dc_old
     apply:
@@ -840,7 +893,7 @@ steps:
     why: "A successful rebuild does not prove that the data is complete: it reads one replica of each range, and reports success even when it streamed nothing. system_distributed and system_traces are left out, because every repair writes to them. Expected time: each node reads 170.7MiB at 32MiB a second, and half as long again for waiting for other nodes."
     expected: PT30S
     limit: PT15M
-  - id: 390-check-consistency
+  - id: 410-check-consistency
     phase: cutover
     title: Check the consistency levels that clients use
     apply:
@@ -852,7 +905,7 @@ steps:
     why: "Clients may have changed since the plan was made. A write at QUORUM may be acknowledged by the old nodes and a single new one. Once the old nodes have left, a quorum read of the new ones may miss it."
     expected: PT20S
     limit: PT168H
-  - id: 400-cutover
+  - id: 420-cutover
     phase: cutover
     title: Move all clients from dc_old to dc_new
     apply:
@@ -866,7 +919,7 @@ steps:
     why: "The clients' owners do this: set contact points and local datacenter of every driver to dc_new. Both datacenters serve requests, so clients can move one by one."
     expected: PT15M
     limit: PT168H
-  - id: 410-prove-no-clients-dc_old
+  - id: 430-prove-no-clients-dc_old
     phase: cutover
     title: Check that no client is left on dc_old
     apply:
@@ -879,7 +932,7 @@ steps:
     why: "A forgotten client keeps working until the old replicas are withdrawn, and then fails. The request counters also show a client that came and went. Convoy compares them again at the point of no return and before each keyspace is withdrawn."
     expected: PT20S
     limit: PT24H
-  - id: 420-deliver-hints-dc_old
+  - id: 440-deliver-hints-dc_old
     phase: cutover
     title: Wait until dc_old has delivered its hints
     apply:
@@ -890,7 +943,7 @@ steps:
     why: "If a new node missed a write, an old node keeps it as a hint. The hint would be lost when the old node leaves."
     expected: PT40S
     limit: PT24H
-  - id: 430-verify-again-dc_new
+  - id: 450-verify-again-dc_new
     phase: cutover
     title: Compare dc_new with dc_old again
     apply:
@@ -910,7 +963,7 @@ steps:
     why: "Moving the clients may have taken days. A new node that was down for longer than hints are kept (three hours) lacks the writes of that time, and the next steps remove the copies that could repair it. Counter tables are compared in full, because Cassandra keeps no hints for them. Other data is skipped if no node reports a lost hint since the last comparison. If a node was restarted meanwhile, everything is, because it may have forgotten hints: then it takes as long as the first time."
     expected: PT30S
     limit: PT15M
-  - id: 440-point-of-no-return
+  - id: 460-point-of-no-return
     phase: point of no return
     title: Give up the rollback to dc_old
     apply:
@@ -921,7 +974,7 @@ steps:
     why: Up to here the run can be rolled back. The next step makes the data of dc_old stale. Convoy first checks that the plan moves every keyspace that has replicas there.
     expected: PT15M
     limit: PT168H
-  - id: 450-detach-orders
+  - id: 470-detach-orders
     phase: retirement
     title: Remove the old datacenters from orders
     apply:
@@ -932,7 +985,7 @@ steps:
     why: "As long as externalDatacenters names dc_old, the new operator gives it back its replicas of system_auth after every change."
     expected: PT10S
     limit: PT15M
-  - id: 460-shrink-system_auth
+  - id: 480-shrink-system_auth
     phase: retirement
     title: Leave one replica of system_auth in dc_old
     apply:
@@ -948,7 +1001,7 @@ steps:
     why: "Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to decommission nodes below its replication factor; one replica satisfies both."
     expected: PT5S
     limit: PT15M
-  - id: 470-withdraw-system_distributed
+  - id: 490-withdraw-system_distributed
     phase: retirement
     title: Remove dc_old from the replication of system_distributed
     apply:
@@ -963,7 +1016,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 480-withdraw-system_traces
+  - id: 500-withdraw-system_traces
     phase: retirement
     title: Remove dc_old from the replication of system_traces
     apply:
@@ -978,7 +1031,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 490-withdraw-archive
+  - id: 510-withdraw-archive
     phase: retirement
     title: Remove dc_old from the replication of archive
     apply:
@@ -993,7 +1046,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 500-withdraw-customers
+  - id: 520-withdraw-customers
     phase: retirement
     title: Remove dc_old from the replication of customers
     apply:
@@ -1008,7 +1061,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 510-withdraw-orders
+  - id: 530-withdraw-orders
     phase: retirement
     title: Remove dc_old from the replication of orders
     apply:
@@ -1023,7 +1076,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 520-withdraw-scratch
+  - id: 540-withdraw-scratch
     phase: retirement
     title: Remove dc_old from the replication of scratch
     apply:
@@ -1038,7 +1091,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 530-withdraw-witness
+  - id: 550-withdraw-witness
     phase: retirement
     title: Remove dc_old from the replication of witness
     apply:
@@ -1053,7 +1106,20 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 540-decommission-127.1.1.1
+  - id: 560-pause-cass-operator-dc_old
+    phase: retirement
+    title: Pause the cass-operator of dc_old
+    apply:
+      step: pause-operators
+      operators:
+        - namespace: k8ssandra-operator
+          deployment: k8ssandra-operator-cass-operator
+    undo:
+      why: This step comes after the point of no return.
+    why: "It would delete the pod of a node that has left the ring, and try to start the node again."
+    expected: PT30S
+    limit: PT15M
+  - id: 570-decommission-127.1.1.1
     phase: retirement
     title: Decommission 127.1.1.1
     apply:
@@ -1061,12 +1127,13 @@ steps:
       address: 127.1.1.1
       datacenter: dc_old
       force: false
+      hostId: 6f0b6a5e-0000-4000-8000-000000000001
     undo:
       why: This step comes after the point of no return.
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 550-decommission-127.1.1.2
+  - id: 580-decommission-127.1.1.2
     phase: retirement
     title: Decommission 127.1.1.2
     apply:
@@ -1074,12 +1141,13 @@ steps:
       address: 127.1.1.2
       datacenter: dc_old
       force: false
+      hostId: 6f0b6a5e-0000-4000-8000-000000000002
     undo:
       why: This step comes after the point of no return.
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 560-decommission-127.1.1.3
+  - id: 590-decommission-127.1.1.3
     phase: retirement
     title: Decommission 127.1.1.3
     apply:
@@ -1087,12 +1155,13 @@ steps:
       address: 127.1.1.3
       datacenter: dc_old
       force: true
+      hostId: 6f0b6a5e-0000-4000-8000-000000000003
     undo:
       why: This step comes after the point of no return.
     why: "The last node leaves with --force: it holds the last replica of system_auth here, whose data also exists in dc_new."
     expected: PT1M
     limit: PT15M
-  - id: 570-withdraw-system_auth
+  - id: 600-withdraw-system_auth
     phase: retirement
     title: Remove dc_old from the replication of system_auth
     apply:
@@ -1107,9 +1176,9 @@ steps:
     why: "Cassandra allows this now that no node of dc_old is active. Without this step the role 'cassandra' could not log in, because its login reads at QUORUM over both datacenters."
     expected: PT5S
     limit: PT15M
-  - id: 580-retire-orders
+  - id: 610-retire-orders
     phase: retirement
-    title: Mark the old K8ssandraCluster orders for deletion
+    title: Mark the old cluster orders for deletion
     apply:
       step: retire-cluster
       name: orders
@@ -1125,12 +1194,20 @@ steps:
           - name: orders-dc-old-r3-sts-0
             rack: r3
             address: 127.1.1.3
+      locations:
+        - place:
+            namespace: orders
+          name: dc-old
+          clusterLabel: orders
+          datacenterLabels:
+            - dc-old
+            - dc_old
     undo:
       why: This step comes after the point of no return.
     why: "Its operators are still paused, so the deletion waits for them. When they run again, it is the first thing that they see; otherwise they would start the nodes anew, with outdated rows."
     expected: PT10S
     limit: PT15M
-  - id: 590-resume-operators
+  - id: 620-resume-operators
     phase: retirement
     title: Let the operators of the old side run again
     apply:
@@ -1138,6 +1215,7 @@ steps:
       operators:
         - namespace: k8ssandra-operator
           deployment: k8ssandra-operator
+          dataPlaneMode: true
         - namespace: k8ssandra-operator
           deployment: k8ssandra-operator-cass-operator
     undo:
@@ -1145,7 +1223,7 @@ steps:
     why: "Only they can remove what they have made: a deletion waits for their finalizers."
     expected: PT30S
     limit: PT15M
-  - id: 600-clear-orders
+  - id: 630-clear-orders
     phase: retirement
     title: Wait until nothing is left of orders
     apply:
@@ -1153,12 +1231,20 @@ steps:
       name: orders
       datacenters:
         - dc-old
+      locations:
+        - place:
+            namespace: orders
+          name: dc-old
+          clusterLabel: orders
+          datacenterLabels:
+            - dc-old
+            - dc_old
     undo:
       why: This step comes after the point of no return.
-    why: "The volumes were protected at the beginning. Their data is outdated now, and costs money."
+    why: "The data of the old volumes is outdated now, and costs money."
     expected: PT3M
     limit: PT168H
-  - id: 610-forget-rebuild-dc_new
+  - id: 640-forget-rebuild-dc_new
     phase: aftercare
     title: Clear the rebuild history of the new nodes
     apply:
@@ -1169,7 +1255,18 @@ steps:
     why: "Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently skip these ranges."
     expected: PT5S
     limit: PT15M
-  - id: 620-await-reaper
+  - id: 650-await-cluster
+    phase: aftercare
+    title: Wait until the operator reports no error for orders
+    apply:
+      step: await-cluster
+      name: orders
+    undo:
+      why: This step comes after the point of no return.
+    why: "It has failed to change system_auth for as long as the old nodes were in the ring. Only a pass without an error sets up Reaper, Stargate and monitoring."
+    expected: PT1M
+    limit: PT1H
+  - id: 660-await-reaper
     phase: aftercare
     title: Wait until Reaper runs on the new side
     apply:

@@ -25,4 +25,9 @@ public interface PlatformNodeDirectory {
      * this address.
      */
     Optional<Socket> forwardPort(Cluster cluster, String address, int port) throws IOException;
+
+    /** Returns the login that the nodes' JMX asks for, as {@code user:password}; empty if it asks for none. */
+    default Optional<String> findJmxLogin(Cluster cluster) {
+        return Optional.empty();
+    }
 }

@@ -68,17 +68,32 @@ kind: Secret
 metadata: {name: orders-stores, namespace: orders}
 data: {keystore: a2V5cw==, keystore-pass: cGFzcw==}
 ---
+apiVersion: v1
+kind: Secret
+metadata: {name: orders-reaper, namespace: orders}
+data: {username: b3JkZXJzLXJlYXBlcg==, password: bm90LWEtcmVhbC1vbmU=}
+---
+apiVersion: v1
+kind: Secret
+metadata: {name: orders-reaper-ui, namespace: orders}
+data: {username: b3JkZXJzLXJlYXBlci11aQ==, password: bm90LWEtcmVhbC1vbmU=}
+---
 # As Helm names them.
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: k8ssandra-operator, namespace: k8ssandra-operator, uid: 00000000-0000-0000-0000-00000000000a}
 spec:
   replicas: 2
-  template: {spec: {containers: [{name: manager, image: "registry.example.com/k8ssandra/k8ssandra-operator:v1.20.2"}]}}
+  template:
+    spec:
+      containers:
+        - name: manager
+          image: registry.example.com/k8ssandra/k8ssandra-operator:v1.24.1
+          env: [{name: K8SSANDRA_CONTROL_PLANE, value: "true"}]
 ---
 apiVersion: apps/v1
 kind: Deployment
 metadata: {name: k8ssandra-operator-cass-operator, namespace: k8ssandra-operator, uid: 00000000-0000-0000-0000-00000000000b}
 spec:
   replicas: 1
-  template: {spec: {containers: [{name: manager, image: "k8ssandra/cass-operator:v1.23.0@sha256:0123"}]}}
+  template: {spec: {containers: [{name: manager, image: "k8ssandra/cass-operator:v1.25.1@sha256:0123"}]}}

@@ -132,9 +132,10 @@ public final class CassandraConnections implements AutoCloseable {
     }
 
     private JmxNode.JmxTarget createJmxTarget(Cluster cluster, String address, NodeSockets sockets) {
-        Optional<Login> login = logins.findJmxLogin(cluster)
-                .filter(ignored -> findRouteViolation(sockets).isEmpty());
-        return new JmxNode.JmxTarget(address, sockets, login);
+        Optional<Login> configuredLogin = logins.findJmxLogin(cluster);
+        return new JmxNode.JmxTarget(address, sockets, () -> configuredLogin
+                .or(() -> logins.platforms().findJmxLogin(cluster))
+                .filter(ignored -> findRouteViolation(sockets).isEmpty()));
     }
 
     private static boolean hasSameConnectionSettings(Cluster first, Cluster second) {

@@ -15,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import javax.management.JMException;
 import javax.management.MBeanException;
 import javax.management.MBeanServerConnection;
@@ -41,8 +42,9 @@ public final class JmxNode implements AutoCloseable {
      * The JMX endpoint of a node and the login for it.
      *
      * @param address the address by which the node's peers know it
+     * @param login is asked for every connection, because a platform that holds the login may not have answered before
      */
-    record JmxTarget(String address, NodeSockets sockets, Optional<Login> login) {}
+    record JmxTarget(String address, NodeSockets sockets, Supplier<Optional<Login>> login) {}
 
     /** A call to the node's MBean server. */
     @FunctionalInterface
@@ -158,7 +160,7 @@ public final class JmxNode implements AutoCloseable {
                 target.address(),
                 sockets,
                 target.sockets().listener().endpoint().port(),
-                target.login().map(login -> new String[] {login.user(), login.password()}));
+                target.login().get().map(login -> new String[] {login.user(), login.password()}));
     }
 
     private RuntimeException translateFailure(ExecutionException e) {

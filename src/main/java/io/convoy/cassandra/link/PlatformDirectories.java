@@ -32,6 +32,13 @@ public record PlatformDirectories(List<PlatformNodeDirectory> directories) {
                 .findFirst();
     }
 
+    Optional<Login> findJmxLogin(Cluster cluster) {
+        return directories.stream()
+                .flatMap(directory -> directory.findJmxLogin(cluster).stream())
+                .map(Login::parse)
+                .findFirst();
+    }
+
     /**
      * Returns a socket factory that reaches a node's loopback ports through the port forwarding of the platform that
      * runs it, such as Kubernetes.

@@ -42,10 +42,16 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
     }
 
     @Override
-    public Outcome advance(DecommissionNode step, StepContext context, StepMemory<DepartureAttempt> memory) {
+    public Outcome advance(DecommissionNode plannedStep, StepContext context, StepMemory<DepartureAttempt> memory) {
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
         CqlNode node = clusterConnections.connectToAnyNode();
         Ring ring = Ring.of(clusterConnections, node);
+        Optional<DecommissionNode> locatedStep = withCurrentAddress(plannedStep, ring);
+        if (locatedStep.isEmpty()) {
+            return Outcome.done(
+                    "The node with the host id " + plannedStep.hostId().orElse("") + " is not in the ring");
+        }
+        DecommissionNode step = locatedStep.get();
         Optional<Peer> peerInOtherDatacenter =
                 ring.findPeer(step.address()).filter(peer -> !peer.datacenter().equals(step.datacenter()));
         if (peerInOtherDatacenter.isPresent()) {
@@ -66,6 +72,27 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
         return state.hasFailed()
                 ? Outcome.retry(state.description())
                 : Outcome.waiting(state.description(), POLL_INTERVAL);
+    }
+
+    /**
+     * Returns the step with the address that its node has now, if the step knows the node by its host id. The result is empty if the node has left and a node of another datacenter has taken over its address.
+     */
+    static Optional<DecommissionNode> withCurrentAddress(DecommissionNode step, Ring ring) {
+        if (step.hostId().isEmpty()) {
+            return Optional.of(step);
+        }
+        Optional<Peer> node = ring.peers().stream()
+                .filter(peer -> step.hostId().get().equals(peer.hostId()))
+                .findFirst();
+        if (node.isPresent()) {
+            return Optional.of(
+                    new DecommissionNode(node.get().address(), step.datacenter(), step.force(), step.hostId()));
+        }
+        return ring.findPeer(step.address())
+                        .filter(peer -> !peer.datacenter().equals(step.datacenter()))
+                        .isPresent()
+                ? Optional.empty()
+                : Optional.of(step);
     }
 
     /**

@@ -174,7 +174,8 @@ public final class AddDatacenterPlanBuilder {
         Optional<Topology> topology = fullTopology;
         for (DatacenterMigration plannedMigration : migrations) {
             DatacenterMigration migration = plannedMigration.withTopology(topology);
-            drafts.addAll(new RetirementPhase(migration, policy).createSteps(nodeSteps.retirementSteps(migration)));
+            drafts.addAll(new RetirementPhase(migration, policy)
+                    .createSteps(nodeSteps.beforeDecommissionSteps(migration), nodeSteps.retirementSteps(migration)));
             topology = TopologyProjection.projectAfterSourceRemoval(migration);
         }
         return drafts;

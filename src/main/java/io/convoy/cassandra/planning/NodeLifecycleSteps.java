@@ -32,6 +32,11 @@ interface NodeLifecycleSteps {
      */
     List<StepDraft> detachSteps();
 
+    /** Returns the steps directly before the first node of the old datacenter is decommissioned. */
+    default List<StepDraft> beforeDecommissionSteps(DatacenterMigration migration) {
+        return List.of();
+    }
+
     /** Returns the steps that delete the old datacenter's nodes and their data after they have left the ring. */
     List<StepDraft> retirementSteps(DatacenterMigration migration);
 

@@ -9,6 +9,7 @@ import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.WorkRates;
 import io.convoy.plan.model.CassandraStep.ForgetRebuild;
 import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
+import io.convoy.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.PlatformPhases;
@@ -84,7 +85,34 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
                 .map(PlatformNodeSteps::draftNoNodesCheck)
                 .forEach(steps::add);
         steps.addAll(platform.startSteps());
+        if (platform.needsRolesForJmx()) {
+            clusterMigration
+                    .datacenterMigrations()
+                    .forEach(each -> steps.add(SettingsSteps.draftLoginCheck(each, "require-login-")));
+            steps.add(draftRoleRepair());
+        }
         return steps;
+    }
+
+    /** Returns a step that gives the new nodes the roles without any JMX call to them. */
+    private StepDraft draftRoleRepair() {
+        List<String> datacenters = Stream.concat(
+                        Stream.of(firstMigration.source()), firstMigration.newDatacenters().stream())
+                .toList();
+        return StepDraft.of(
+                        ProvisionPhase.PHASE,
+                        "send-roles",
+                        "Repair system_auth from " + firstMigration.source(),
+                        new RepairKeyspace("system_auth", datacenters, Optional.of(firstMigration.source())),
+                        rates.estimateSmallRepair())
+                .withReason(
+                        "With Reaper over JMX, a node admits only Cassandra's roles to JMX, and the new nodes have none yet. Their operator has given them replicas of system_auth, but does not repair it.")
+                .notUndone("A repair only adds missing data to replicas.");
+    }
+
+    @Override
+    public List<StepDraft> beforeDecommissionSteps(DatacenterMigration migration) {
+        return platform.beforeDecommissionSteps().getOrDefault(migration.source(), List.of());
     }
 
     private boolean isFirst(DatacenterMigration migration) {

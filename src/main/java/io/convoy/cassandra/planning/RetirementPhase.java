@@ -1,5 +1,6 @@
 package io.convoy.cassandra.planning;
 
+import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.preflight.KeyspaceMigration;
 import io.convoy.cassandra.preflight.PlanningPolicy;
@@ -40,7 +41,7 @@ final class RetirementPhase {
      * @param retirementSteps the final steps that delete the nodes, which depend on whether a provisioning tool or
      *     Kubernetes runs them
      */
-    List<StepDraft> createSteps(List<StepDraft> retirementSteps) {
+    List<StepDraft> createSteps(List<StepDraft> beforeDecommissionSteps, List<StepDraft> retirementSteps) {
         Optional<KeyspaceMigration> systemAuth = migration.keyspaces().stream()
                 .filter(KeyspaceMigration::isSystemAuth)
                 .findFirst();
@@ -50,6 +51,7 @@ final class RetirementPhase {
                 .filter(keyspace -> !keyspace.isSystemAuth())
                 .map(this::draftKeyspaceWithdrawal)
                 .forEach(steps::add);
+        steps.addAll(beforeDecommissionSteps);
         steps.addAll(draftDecommissions());
         systemAuth.map(this::draftSystemAuthWithdrawal).ifPresent(steps::add);
         steps.addAll(retirementSteps);
@@ -124,9 +126,19 @@ final class RetirementPhase {
                         PHASE,
                         "decommission-" + address,
                         "Decommission " + address,
-                        new DecommissionNode(address, migration.source(), isLast),
+                        new DecommissionNode(address, migration.source(), isLast, findPodHostId(address)),
                         rates.nodeLeave())
                 .withReason(rationale)
                 .notUndone(NO_UNDO_NOTE);
+    }
+
+    /** Returns the host id of a node on Kubernetes, whose address changes when its pod is replaced. */
+    private Optional<String> findPodHostId(String address) {
+        return migration
+                .members()
+                .filter(member ->
+                        migration.isOperatorManaged() && member.address().equals(address))
+                .map(RingMember::hostId)
+                .findFirst();
     }
 }

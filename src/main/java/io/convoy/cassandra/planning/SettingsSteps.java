@@ -24,17 +24,7 @@ final class SettingsSteps {
     static List<StepDraft> draftChecksAfterJoin(DatacenterMigration migration) {
         String target = migration.targetName();
         StepDraft settingsCheck = migration.sourceSettings().requiresLogin()
-                ? draftVerification(
-                                migration,
-                                ProvisionPhase.PHASE,
-                                "verify-login-",
-                                "Check that the nodes of " + target + " ask for a login",
-                                true)
-                        .withReason(
-                                "A node without authentication lets any client read all tables through it, and it must not"
-                                        + " receive the password hashes in system_auth. Secured nodes admit no login yet; their other"
-                                        + " settings are compared when they have the roles.")
-                        .notUndone(READ_ONLY_NOTE)
+                ? draftLoginCheck(migration, "verify-login-")
                 : draftFullVerification(migration, ProvisionPhase.PHASE);
         StepDraft ownershipCheck = StepDraft.of(
                         ProvisionPhase.PHASE,
@@ -57,6 +47,19 @@ final class SettingsSteps {
         return migration.sourceSettings().requiresLogin()
                 ? List.of(draftFullVerification(migration, phase))
                 : List.of();
+    }
+
+    static StepDraft draftLoginCheck(DatacenterMigration migration, String stepIdPrefix) {
+        return draftVerification(
+                        migration,
+                        ProvisionPhase.PHASE,
+                        stepIdPrefix,
+                        "Check that the nodes of " + migration.targetName() + " ask for a login",
+                        true)
+                .withReason("A node without authentication lets any client read all tables through it, and it must not"
+                        + " receive the password hashes in system_auth. Secured nodes admit no login yet; their other"
+                        + " settings are compared when they have the roles.")
+                .notUndone(READ_ONLY_NOTE);
     }
 
     private static StepDraft draftFullVerification(DatacenterMigration migration, String phase) {

@@ -66,8 +66,15 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
                 .filter(datacenter -> !keyspace.get().replication().isPerDatacenter()
                         || keyspace.get().replication().replicasIn(datacenter) > 0)
                 .toList();
-        RepairLedger ledger =
-                snapshot.createLedger(keyspace.get(), datacenters, snapshot.addressesIn(datacenters), memory.get());
+        if (step.coordinator().isPresent() && !datacenters.equals(step.datacenters())) {
+            return Outcome.waiting(
+                    "k8ssandra-operator has not replicated " + step.keyspace() + " to all of "
+                            + String.join(", ", step.datacenters()) + " yet",
+                    DOWN_NODE_POLL_INTERVAL);
+        }
+        Set<String> coordinators =
+                snapshot.addressesIn(step.coordinator().map(List::of).orElse(datacenters));
+        RepairLedger ledger = snapshot.createLedger(keyspace.get(), datacenters, coordinators, memory.get());
         boolean recordsBaseline =
                 tables.isEmpty() && keyspace.get().replication().strategy().equals(Replication.SIMPLE);
         if (recordsBaseline && memory.get().isEmpty()) {

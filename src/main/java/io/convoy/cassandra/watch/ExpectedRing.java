@@ -10,7 +10,9 @@ import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.PlannedStep;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,6 +43,9 @@ final class ExpectedRing {
     /** Maps each node's address to its datacenter and rack at planning time. The two names are separated by a space. */
     private final Map<String, String> originalLocations;
 
+    /** The address at planning time of each node on Kubernetes, by host id. A replaced pod has another address. */
+    private final Map<String, String> plannedAddresses = new HashMap<>();
+
     private final Set<String> leavingDatacenters;
     private final Set<String> decommissionedNodes;
     private final Set<String> changingDatacenters;
@@ -49,6 +54,11 @@ final class ExpectedRing {
 
     ExpectedRing(Position position) {
         originalLocations = PlanFacts.extractNodes(position.plan().facts());
+        for (PlannedStep step : position.plan().steps()) {
+            if (step.apply() instanceof DecommissionNode node) {
+                node.hostId().ifPresent(hostId -> plannedAddresses.put(hostId, node.address()));
+            }
+        }
         leavingDatacenters = Stream.concat(
                         position.startedSteps(DecommissionNode.class).map(DecommissionNode::datacenter),
                         Stream.concat(
@@ -78,7 +88,7 @@ final class ExpectedRing {
 
     List<Difference> findDifferences(List<Peer> peers) {
         Map<String, Peer> peersByAddress =
-                peers.stream().collect(Collectors.toMap(Peer::address, Function.identity(), (a, b) -> a));
+                peers.stream().collect(Collectors.toMap(this::plannedAddressOf, Function.identity(), (a, b) -> a));
         List<Difference> differences = new ArrayList<>();
         new TreeMap<>(originalLocations).forEach((address, location) -> {
             if (!peersByAddress.containsKey(address) && !isLeaving(location)) {
@@ -96,8 +106,8 @@ final class ExpectedRing {
 
     private void checkPeer(Peer peer, List<Difference> differences) {
         String location = locationOf(peer);
-        String originalLocation = originalLocations.get(peer.address());
-        if (decommissionedNodes.contains(peer.address())) {
+        String originalLocation = originalLocations.get(plannedAddressOf(peer));
+        if (decommissionedNodes.contains(plannedAddressOf(peer))) {
             differences.add(
                     new Difference("node " + peer.address(), "in the ring, in " + location, "that it has left"));
         } else if (originalLocation == null && !isExpectedNewNode(peer)) {
@@ -105,6 +115,13 @@ final class ExpectedRing {
         } else if (originalLocation != null && !originalLocation.equals(location)) {
             differences.add(new Difference("node " + peer.address(), "in " + location, "in " + originalLocation));
         }
+    }
+
+    /** Returns the address under which the plan knows this node, or its host id if it has the former address of a pod in another rack. */
+    private String plannedAddressOf(Peer peer) {
+        boolean hasReusedAddress = plannedAddresses.containsValue(peer.address())
+                && !locationOf(peer).equals(originalLocations.get(peer.address()));
+        return plannedAddresses.getOrDefault(peer.hostId(), hasReusedAddress ? peer.hostId() : peer.address());
     }
 
     private boolean isExpectedNewNode(Peer peer) {

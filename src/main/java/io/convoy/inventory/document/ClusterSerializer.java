@@ -5,6 +5,7 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.CountedNodes;
 import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.DatacenterPlacement;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.KafkaSecurity;
@@ -137,6 +138,20 @@ final class ClusterSerializer {
         if (access.standardRebuild()) {
             tree.put("rebuild", "standard");
         }
+        putUnlessEmpty(tree, "contexts", access.contexts());
+        Map<String, Object> datacenters = new LinkedHashMap<>();
+        access.datacenters().forEach((name, placement) -> datacenters.put(name, serializePlacement(placement)));
+        putUnlessEmpty(tree, "datacenters", datacenters);
+        return tree;
+    }
+
+    private static Map<String, Object> serializePlacement(DatacenterPlacement placement) {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        placement.k8sContext().ifPresent(value -> tree.put("k8sContext", value));
+        placement.namespace().ifPresent(value -> tree.put("namespace", value));
+        placement.resource().ifPresent(value -> tree.put("resource", value));
+        placement.storageClass().ifPresent(value -> tree.put("storageClass", value));
+        placement.storage().ifPresent(value -> tree.put("storage", value));
         return tree;
     }
 

@@ -1,7 +1,10 @@
 package io.convoy.inventory.model;
 
 import io.convoy.base.SecretReference;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -14,6 +17,9 @@ import java.util.regex.Pattern;
  * @param template the reference to a file with settings for a new resource beyond those that Convoy generates, such as
  *     its storage class
  * @param standardRebuild whether new nodes choose their own streaming sources, as with {@code nodetool rebuild}
+ * @param contexts the kubeconfig context of each data plane, by the {@code k8sContext} under which k8ssandra-operator
+ *     knows it
+ * @param datacenters the placement of single datacenters, by their names in Cassandra
  */
 public record KubernetesAccess(
         Optional<SecretReference> kubeconfig,
@@ -21,7 +27,9 @@ public record KubernetesAccess(
         String namespace,
         String cluster,
         Optional<SecretReference> template,
-        boolean standardRebuild) {
+        boolean standardRebuild,
+        Map<String, String> contexts,
+        Map<String, DatacenterPlacement> datacenters) {
 
     private static final Pattern DNS_LABEL = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
     private static final Pattern CONTEXT_NAME = Pattern.compile("[^\\p{Cntrl}]{1,253}");
@@ -35,6 +43,41 @@ public record KubernetesAccess(
         if (kubeconfig.isEmpty() && context.isPresent()) {
             throw new IllegalArgumentException("'context' needs a kubeconfig: add 'kubeconfig', or remove 'context'");
         }
+        contexts.keySet().forEach(KubernetesAccess::requireValidContext);
+        contexts.values().forEach(KubernetesAccess::requireValidContext);
+        if (kubeconfig.isEmpty() && !contexts.isEmpty()) {
+            throw new IllegalArgumentException("'contexts' needs a kubeconfig: add 'kubeconfig', or remove 'contexts'");
+        }
+        contexts = Collections.unmodifiableMap(new TreeMap<>(contexts));
+        datacenters = Collections.unmodifiableMap(new TreeMap<>(datacenters));
+    }
+
+    /** Creates the settings of a cluster that runs entirely in one Kubernetes cluster. */
+    public KubernetesAccess(
+            Optional<SecretReference> kubeconfig,
+            Optional<String> context,
+            String namespace,
+            String cluster,
+            Optional<SecretReference> template,
+            boolean standardRebuild) {
+        this(kubeconfig, context, namespace, cluster, template, standardRebuild, Map.of(), Map.of());
+    }
+
+    /** Returns these settings with another context of the same kubeconfig. */
+    public KubernetesAccess withContext(String otherContext) {
+        return new KubernetesAccess(
+                kubeconfig,
+                Optional.of(otherContext),
+                namespace,
+                cluster,
+                template,
+                standardRebuild,
+                contexts,
+                datacenters);
+    }
+
+    public DatacenterPlacement placementOf(String datacenter) {
+        return datacenters.getOrDefault(datacenter, DatacenterPlacement.DEFAULT);
     }
 
     /**

@@ -10,6 +10,7 @@ import io.convoy.execution.run.StepMemory;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.kubernetes.model.Resource;
@@ -49,14 +50,14 @@ final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, Bac
     @Override
     public Outcome advance(BackUpDatacenter step, StepContext context, StepMemory<BackupFailures> memory) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side =
+            KubernetesSide side =
                     KubernetesSides.of(context.cluster(), kubernetesClients).target();
             K8ssandraDatacenter datacenter = side.requireDatacenter(step.datacenter());
             int failureCount = memory.get().map(BackupFailures::count).orElse(0);
             // A backup name must be unique among all datacenters that share a storage bucket.
             String name = "convoy-"
                     + Digest.of(context.run() + " " + step.datacenter()).brief() + "-" + failureCount;
-            Outcome outcome = startOrCheckBackup(side.api(), datacenter, name);
+            Outcome outcome = startOrCheckBackup(side.apiOf(datacenter), datacenter, name);
             if (outcome instanceof Outcome.Failed) {
                 memory.set(new BackupFailures(failureCount + 1));
             }

@@ -6,9 +6,11 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.client.RbacPermission;
 import io.convoy.kubernetes.model.ResourceKind;
+import io.convoy.plan.model.KubernetesStep.Place;
 import io.convoy.plan.model.KubernetesStep.Release;
 import io.convoy.plan.model.KubernetesStep.ReportReleases;
 import jakarta.inject.Singleton;
@@ -43,18 +45,19 @@ final class ReportReleasesHandler implements StatelessHandler<ReportReleases> {
     @Override
     public Outcome advance(ReportReleases step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesApi sourceApi = KubernetesSides.of(context.cluster(), kubernetesClients)
-                    .source()
-                    .api();
+            KubernetesSide source =
+                    KubernetesSides.of(context.cluster(), kubernetesClients).source();
             return new Outcome.Done(step.releases().stream()
-                    .map(release -> "The Helm release " + release + " " + describeRelease(sourceApi, release))
+                    .map(release -> "The Helm release " + release + " "
+                            + describeRelease(source.apiAt(new Place(release.context(), release.namespace())), release))
                     .toList());
         });
     }
 
     private static String describeRelease(KubernetesApi api, Release release) {
         String namespace = release.namespace();
-        String helmArguments = release.name() + " --namespace " + namespace;
+        String helmArguments = release.name() + " --namespace " + namespace
+                + release.context().map(context -> " --kube-context " + context).orElse("");
         String stillInstalled = "is left. When no other cluster needs it: helm uninstall " + helmArguments;
         if (api.isAllowed(new RbacPermission("list", ResourceKind.SECRET, namespace))) {
             Map<String, String> labels = Map.of("owner", "helm", "name", release.name());
@@ -67,7 +70,8 @@ final class ReportReleasesHandler implements StatelessHandler<ReportReleases> {
         }
         boolean hasDeployment = api.isAllowed(new RbacPermission("list", ResourceKind.DEPLOYMENT, namespace))
                 && api.list(ResourceKind.DEPLOYMENT, namespace).stream()
-                        .anyMatch(deployment -> deployment.helmRelease().equals(Optional.of(release)));
+                        .anyMatch(deployment ->
+                                deployment.helmRelease().equals(Optional.of(new Release(namespace, release.name()))));
         return hasDeployment
                 ? stillInstalled
                 : "may be left; Convoy may not read Helm's records. Look with: helm status " + helmArguments;

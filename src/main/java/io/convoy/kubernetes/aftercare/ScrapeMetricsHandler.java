@@ -8,6 +8,7 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesException;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.client.PodHttpClient;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
@@ -61,11 +62,12 @@ final class ScrapeMetricsHandler implements StepHandler<ScrapeMetrics, ScrapeMet
         });
     }
 
-    private static Map<String, Endpoint> listMetricsEndpoints(KubernetesSides.KubernetesSide side) {
+    private static Map<String, Endpoint> listMetricsEndpoints(KubernetesSide side) {
         Map<String, Endpoint> pods = new TreeMap<>();
         for (K8ssandraDatacenter datacenter : side.requireCluster().datacenters()) {
             datacenter.metricsPort().ifPresent(port -> side.listPods(datacenter)
-                    .forEach(pod -> pods.put(pod.pod(), new Endpoint(pod.address(), Integer.parseInt(port)))));
+                    .forEach(pod ->
+                            pods.put(pod.pod(), new Endpoint(pod.managementApi().host(), Integer.parseInt(port)))));
         }
         return pods;
     }

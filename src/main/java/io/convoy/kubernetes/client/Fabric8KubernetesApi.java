@@ -8,6 +8,8 @@ import io.convoy.kubernetes.model.ResourceKind;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResourceList;
+import io.fabric8.kubernetes.api.model.ListOptions;
+import io.fabric8.kubernetes.api.model.ListOptionsBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReview;
 import io.fabric8.kubernetes.api.model.authorization.v1.SelfSubjectAccessReviewBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -18,6 +20,7 @@ import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +37,10 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
     private static final String FIELD_MANAGER = "convoy";
 
     private static final int NOT_FOUND = 404;
+    private static final int CONFLICT = 409;
+
+    /** The number of resources in one response, which must arrive within the request timeout. */
+    private static final long PAGE_SIZE = 100;
 
     private final String displayName;
     private final KubernetesClient client;
@@ -68,10 +75,16 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
     @Override
     public List<Resource> list(ResourceKind kind, String namespace, Map<String, String> labels) {
         return execute(kind.plural() + " of " + (namespace.isEmpty() ? "all namespaces" : namespace), () -> {
-            GenericKubernetesResourceList resourceList = namespace.isEmpty() && kind.isNamespaced()
-                    ? resourcesOf(kind).inAnyNamespace().withLabels(labels).list()
-                    : resourcesIn(kind, namespace).withLabels(labels).list();
-            return resourceList.getItems().stream()
+            List<GenericKubernetesResource> items = new ArrayList<>();
+            ListOptions options = new ListOptionsBuilder().withLimit(PAGE_SIZE).build();
+            do {
+                GenericKubernetesResourceList page = namespace.isEmpty() && kind.isNamespaced()
+                        ? resourcesOf(kind).inAnyNamespace().withLabels(labels).list(options)
+                        : resourcesIn(kind, namespace).withLabels(labels).list(options);
+                items.addAll(page.getItems());
+                options.setContinue(page.getMetadata().getContinue());
+            } while (options.getContinue() != null && !options.getContinue().isEmpty());
+            return items.stream()
                     .map(Fabric8KubernetesApi::toResource)
                     .sorted(Comparator.comparing(Resource::namespace).thenComparing(Resource::name))
                     .toList();
@@ -87,6 +100,29 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
                 .fieldManager(FIELD_MANAGER)
                 .forceConflicts()
                 .serverSideApply());
+    }
+
+    @Override
+    public void dryRunApply(ResourceKind kind, Resource manifest) {
+        execute(kind.kindName() + " " + manifest.namespace() + "/" + manifest.name(), () -> resourcesIn(
+                        kind, manifest.namespace())
+                .resource(JSON.convertValue(manifest.tree(), GenericKubernetesResource.class))
+                .patch(new PatchContext.Builder()
+                        .withPatchType(PatchType.SERVER_SIDE_APPLY)
+                        .withFieldManager(FIELD_MANAGER)
+                        .withForce(true)
+                        .withDryRun(List.of("All"))
+                        .build()));
+    }
+
+    @Override
+    public void deleteIfUnchanged(ResourceKind kind, Resource resource) {
+        execute(kind.kindName() + " " + resource.namespace() + "/" + resource.name(), () -> resourcesIn(
+                        kind, resource.namespace())
+                .withName(resource.name())
+                .lockResourceVersion(
+                        resource.textAt("metadata", "resourceVersion").orElseThrow())
+                .delete());
     }
 
     @Override
@@ -136,6 +172,7 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
                 .withSubresource(resource.length > 1 ? resource[1] : "")
                 .withVerb(permission.verb())
                 .withNamespace(permission.namespace())
+                .withName(permission.name())
                 .endResourceAttributes()
                 .endSpec()
                 .build();
@@ -205,7 +242,9 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
             case NOT_FOUND ->
                 new KubernetesException(
                         "Kubernetes (" + displayName + ") does not know " + subject
-                                + ": install the operators of K8ssandra there, or correct the name",
+                                + (serverMessage.startsWith("namespaces ")
+                                        ? ": create its namespace"
+                                        : ": install the operators of K8ssandra there, or correct the name"),
                         true);
             default ->
                 new KubernetesException(
@@ -217,10 +256,11 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
 
     /**
      * Returns whether a retry would fail again. Applying a manifest that violates its schema returns a 500 that is
-     * permanent, and 429 asks for a retry.
+     * permanent, 429 asks for a retry, and after a conflict the resource is read again.
      */
     private static boolean isPermanentError(int code, String serverMessage) {
-        return (code < 500 && code != 429) || serverMessage.startsWith("failed to create typed patch object");
+        return (code < 500 && code != 429 && code != CONFLICT)
+                || serverMessage.startsWith("failed to create typed patch object");
     }
 
     private static String rootCauseMessage(Throwable exception) {

@@ -1,12 +1,14 @@
 package io.convoy.kubernetes.client;
 
-import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.K8ssandraCluster;
+import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
+import io.convoy.plan.model.KubernetesStep.DatacenterLocation;
+import io.convoy.plan.model.KubernetesStep.Place;
 import io.convoy.provision.PlatformNodeDirectory;
 import jakarta.inject.Singleton;
 import java.io.IOException;
@@ -15,19 +17,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/**
- * Looks up the nodes of a K8ssandra cluster in cass-operator's status, and its superuser secret, in both the old and
- * the new Kubernetes cluster.
- */
+/** Looks up the nodes of a K8ssandra cluster, and its superuser secret, on both the old and the new side. */
 @Singleton
 final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
 
     private static final Logger LOG = Logger.getLogger(K8ssandraNodeDirectory.class);
-    private static final int NATIVE_PORT = 9042;
 
     private final KubernetesClients kubernetesClients;
 
@@ -37,40 +35,56 @@ final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
 
     @Override
     public List<Endpoint> findEndpoints(Cluster cluster) {
-        return queryBothSides(cluster, side -> side.findCluster().stream()
-                        .flatMap(k8ssandraCluster -> k8ssandraCluster.datacenters().stream())
-                        .flatMap(datacenter -> side.listPods(datacenter).stream())
-                        .map(node -> new Endpoint(node.address(), NATIVE_PORT)))
+        return listPods(cluster)
+                .map(pod -> new Endpoint(pod.node().address(), pod.datacenter().nativePort()))
                 .toList();
     }
 
     @Override
     public Optional<String> findLogin(Cluster cluster) {
-        return queryBothSides(
-                        cluster,
-                        side -> side
-                                .findCluster()
-                                .map(K8ssandraCluster::superuserSecret)
-                                .flatMap(name -> side.find(ResourceKind.SECRET, name))
-                                .flatMap(K8ssandraNodeDirectory::toLogin)
-                                .stream())
+        return readClusters(cluster)
+                .flatMap(found -> findSuperuser(found).stream())
+                .findFirst();
+    }
+
+    @Override
+    public Optional<String> findJmxLogin(Cluster cluster) {
+        return readClusters(cluster)
+                .filter(found -> found.cluster().requiresRoleForJmx())
+                .flatMap(found -> findSuperuser(found).stream())
                 .findFirst();
     }
 
     @Override
     public Optional<Socket> forwardPort(Cluster cluster, String address, int port) throws IOException {
-        record Pod(KubernetesApi api, String namespace, String name) {}
-        Optional<Pod> matchingPod = queryBothSides(cluster, side -> side.findCluster().stream()
-                        .flatMap(resource -> resource.datacenters().stream())
-                        .flatMap(datacenter -> side.listPods(datacenter).stream()
-                                .filter(pod -> pod.address().equals(address))
-                                .map(pod -> new Pod(side.api(), datacenter.namespace(), pod.pod()))))
+        Optional<Pod> matchingPod = listPods(cluster)
+                .filter(pod -> pod.node().address().equals(address))
                 .findFirst();
         try {
-            return matchingPod.map(pod -> pod.api().openPortForward(pod.namespace(), pod.name(), port));
+            return matchingPod.map(pod -> pod.side()
+                    .apiOf(pod.datacenter())
+                    .openPortForward(pod.datacenter().namespace(), pod.node().pod(), port));
         } catch (KubernetesException e) {
             throw new IOException(e.getMessage(), e);
         }
+    }
+
+    private record FoundCluster(KubernetesSide side, K8ssandraCluster cluster) {}
+
+    private record Pod(KubernetesSide side, K8ssandraDatacenter datacenter, PodNode node) {}
+
+    /** Reads the superuser's secret in the control plane, or else beside a datacenter, where plain cass-operator has it. */
+    private static Optional<String> findSuperuser(FoundCluster found) {
+        KubernetesSide side = found.side();
+        Stream<Place> dataPlanes = found.cluster().datacenters().stream()
+                .flatMap(datacenter -> datacenter.findLocation(side.location()).stream())
+                .map(DatacenterLocation::place);
+        return Stream.concat(Stream.of(side.home()), dataPlanes)
+                .distinct()
+                .flatMap(place -> tryRead(() ->
+                        side.find(ResourceKind.SECRET, place, found.cluster().superuserSecret()).stream()))
+                .flatMap(secret -> toLogin(secret).stream())
+                .findFirst();
     }
 
     private static Optional<String> toLogin(Resource secret) {
@@ -83,26 +97,28 @@ final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
                 .map(text -> new String(Base64.getDecoder().decode(text), StandardCharsets.UTF_8));
     }
 
-    /**
-     * Runs the query on the old and then on the new Kubernetes cluster. The old cluster's results come first, because
-     * it is authoritative until the migration is complete.
-     */
-    private <T> Stream<T> queryBothSides(Cluster cluster, Function<KubernetesSides.KubernetesSide, Stream<T>> query) {
-        Stream<Access> accessSettings =
-                Stream.concat(cluster.access().stream(), cluster.target().flatMap(target -> target.access()).stream());
-        return accessSettings
-                .flatMap(access -> access.kubernetes().stream())
-                .flatMap(access -> querySide(cluster, access, query).stream());
+    private Stream<Pod> listPods(Cluster cluster) {
+        return readClusters(cluster).flatMap(found -> found.cluster().datacenters().stream()
+                .flatMap(datacenter -> tryRead(() -> found.side().listPods(datacenter).stream())
+                        .map(node -> new Pod(found.side(), datacenter, node))));
     }
 
-    private <T> List<T> querySide(
-            Cluster cluster, KubernetesAccess access, Function<KubernetesSides.KubernetesSide, Stream<T>> query) {
+    /** Reads the old and then the new cluster. The old one comes first, because it is authoritative until the migration is complete. */
+    private Stream<FoundCluster> readClusters(Cluster cluster) {
+        return Stream.concat(cluster.access().stream(), cluster.target().flatMap(target -> target.access()).stream())
+                .flatMap(access -> access.kubernetes().stream())
+                .map(access -> new KubernetesSide(access, kubernetesClients))
+                .flatMap(side -> tryRead(() -> side.findClusterOrPlainDatacenters().stream())
+                        .map(found -> new FoundCluster(side, found)));
+    }
+
+    /** Runs one request, so that a Kubernetes cluster that does not answer hides nothing of the others. */
+    private static <T> Stream<T> tryRead(Supplier<Stream<T>> request) {
         try {
-            return query.apply(new KubernetesSides.KubernetesSide(access, kubernetesClients.getApi(access)))
-                    .toList();
+            return request.get();
         } catch (KubernetesException e) {
-            LOG.debugf("The nodes of %s are not known from Kubernetes: %s", cluster.name(), e.getMessage());
-            return List.of();
+            LOG.debugf("Some nodes or logins are not known from Kubernetes: %s", e.getMessage());
+            return Stream.empty();
         }
     }
 }

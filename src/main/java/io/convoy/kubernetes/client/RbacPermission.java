@@ -7,8 +7,13 @@ import io.convoy.kubernetes.model.ResourceKind;
  *
  * @param verb the RBAC verb, for example {@code patch}
  * @param namespace the namespace, or {@link KubernetesApi#ALL_NAMESPACES}
+ * @param name the name of one resource, or an empty string for all
  */
-public record RbacPermission(String verb, ResourceKind kind, String namespace) {
+public record RbacPermission(String verb, ResourceKind kind, String namespace, String name) {
+
+    public RbacPermission(String verb, ResourceKind kind, String namespace) {
+        this(verb, kind, namespace, "");
+    }
 
     @Override
     public String toString() {

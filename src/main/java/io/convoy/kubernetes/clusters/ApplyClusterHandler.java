@@ -7,6 +7,7 @@ import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.K8ssandraCluster;
@@ -55,7 +56,7 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
     public Outcome advance(ApplyCluster step, StepContext context, StepMemory<AppliedManifest> memory) {
         return ApiErrorPolicy.runPoll(() -> {
             Resource manifest = new Resource(step.manifest());
-            KubernetesSides.KubernetesSide side =
+            KubernetesSide side =
                     KubernetesSides.of(context.cluster(), kubernetesClients).target();
             Optional<K8ssandraCluster> existing = side.api()
                     .find(ResourceKind.K8SSANDRA_CLUSTER, manifest.namespace(), manifest.name())
@@ -73,21 +74,20 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
         });
     }
 
-    private static Outcome checkReadiness(K8ssandraCluster cluster, KubernetesSides.KubernetesSide side) {
+    private static Outcome checkReadiness(K8ssandraCluster cluster, KubernetesSide side) {
         List<Progress.Part> parts = new ArrayList<>();
         List<String> pendingReasons = new ArrayList<>();
         int startedNodes = 0;
         int totalNodes = 0;
         for (K8ssandraDatacenter planned : cluster.datacenters()) {
-            Optional<CassandraDatacenter> datacenter = side.api()
+            Optional<CassandraDatacenter> datacenter = side.apiOf(planned)
                     .find(ResourceKind.CASSANDRA_DATACENTER, planned.namespace(), planned.resourceName())
                     .map(CassandraDatacenter::new);
             Optional<String> pendingReason = datacenter
                     .map(CassandraDatacenter::findNotReadyReason)
                     .orElseGet(() -> Optional.of("k8ssandra-operator has not created it yet"));
             pendingReason.ifPresent(reason -> pendingReasons.add(planned.resourceName() + ": " + reason));
-            List<CassandraDatacenter.PodNode> nodes =
-                    datacenter.map(CassandraDatacenter::nodes).orElse(List.of());
+            List<CassandraDatacenter.PodNode> nodes = datacenter.isPresent() ? side.listPods(planned) : List.of();
             nodes.forEach(node -> parts.add(new Progress.Part(node.pod(), node.address(), OptionalDouble.empty())));
             startedNodes += Math.min(nodes.size(), planned.size());
             totalNodes += planned.size();

@@ -6,20 +6,21 @@ import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
-import io.convoy.kubernetes.model.CassandraDatacenter;
+import io.convoy.kubernetes.model.InstalledOperator;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.kubernetes.operators.OperatorPauseManager;
 import io.convoy.plan.model.KubernetesStep.ClearCluster;
+import io.convoy.plan.model.KubernetesStep.DatacenterLocation;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /**
- * Waits until the Kubernetes operators in the old cluster have removed the K8ssandraCluster, and then deletes its
- * persistent volume claims. An earlier step had protected these from being deleted automatically.
+ * Waits until the old side's operators have removed the cluster's datacenters, and then deletes the volume claims that an earlier step had protected. A claim must have the labels of both the cluster and the datacenter.
  */
 @Singleton
 final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
@@ -42,38 +43,85 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
     @Override
     public Outcome advance(ClearCluster step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side =
+            KubernetesSide side =
                     KubernetesSides.of(context.cluster(), kubernetesClients).source();
-            if (side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name()).isPresent()) {
-                return waitForOperators(step);
+            for (DatacenterLocation location : step.locations().orElse(List.of())) {
+                if (side.findDatacenter(location).isPresent()) {
+                    return waitForOperator(
+                            location.name(),
+                            pauseManager.listClustersThatPause(
+                                    side.apiAt(location.place()),
+                                    InstalledOperator.CASS_OPERATOR,
+                                    location.place().namespace()));
+                }
             }
-            List<Resource> volumes = step.datacenters().stream()
-                    .flatMap(datacenter -> side
-                            .api()
-                            .list(
-                                    ResourceKind.VOLUME_CLAIM,
-                                    side.location().namespace(),
-                                    Map.of(CassandraDatacenter.DATACENTER_LABEL, datacenter))
-                            .stream())
-                    .toList();
-            volumes.stream().filter(volume -> !volume.isBeingDeleted()).forEach(volume -> side.api()
-                    .delete(ResourceKind.VOLUME_CLAIM, side.location().namespace(), volume.name()));
-            return volumes.isEmpty()
-                    ? Outcome.done("Nothing is left of the K8ssandraCluster " + step.name() + ", and no volume of it")
-                    : Outcome.waiting(
-                            Plurals.format(volumes.size(), "volume") + " of " + step.name() + " are being deleted",
-                            POLL_INTERVAL);
+            Optional<Resource> cluster = side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name());
+            List<String> pausingClusters = cluster.isEmpty()
+                    ? List.of()
+                    : pauseManager.listClustersThatPause(
+                            side.api(),
+                            InstalledOperator.K8SSANDRA_OPERATOR,
+                            side.location().namespace());
+            // Once the datacenters are gone, the run does not wait for other migrations to end, because its backups and
+            // repairs come next.
+            boolean isRemovalDeferred = step.locations().isPresent()
+                    && !pausingClusters.isEmpty()
+                    && cluster.filter(Resource::isBeingDeleted).isPresent();
+            if (cluster.isPresent() && !isRemovalDeferred) {
+                return waitForOperator(step.name(), pausingClusters);
+            }
+            int remainingClaims = deleteClaims(
+                    side,
+                    step.locations().orElseGet(() -> guessLocations(step, side)).stream()
+                            .filter(location -> step.datacenters().contains(location.name()))
+                            .toList());
+            if (remainingClaims > 0) {
+                return Outcome.waiting(
+                        Plurals.format(remainingClaims, "volume") + " of " + step.name() + " are being deleted",
+                        POLL_INTERVAL);
+            }
+            String volumes = step.datacenters().isEmpty()
+                    ? "Convoy deleted no volume, because the cluster's own annotation keeps them"
+                    : "No volume claim with the labels of " + step.name() + " and "
+                            + String.join(" or ", step.datacenters()) + " is left";
+            return Outcome.done(
+                    isRemovalDeferred
+                            ? "The datacenters of " + step.name()
+                                    + " are gone. k8ssandra-operator removes the K8ssandraCluster when it is no longer paused for "
+                                    + String.join(", ", pausingClusters)
+                            : "Nothing is left of the old cluster " + step.name(),
+                    volumes);
         });
     }
 
-    private Outcome waitForOperators(ClearCluster step) {
-        List<String> clustersWithPauses = pauseManager.clustersWithPauses();
+    /** Requests the deletion of the datacenters' claims, and returns how many still exist. */
+    private static int deleteClaims(KubernetesSide side, List<DatacenterLocation> locations) {
+        int count = 0;
+        for (DatacenterLocation location : locations) {
+            List<Resource> claims = side.listVolumeClaims(location);
+            claims.stream().filter(claim -> !claim.isBeingDeleted()).forEach(claim -> side.apiAt(location.place())
+                    .delete(ResourceKind.VOLUME_CLAIM, location.place().namespace(), claim.name()));
+            count += claims.size();
+        }
+        return count;
+    }
+
+    /**
+     * Locates the datacenters of a plan of an earlier release, which has only the names of resources. Claims whose labels hold other names are left in place.
+     */
+    private static List<DatacenterLocation> guessLocations(ClearCluster step, KubernetesSide side) {
+        return step.datacenters().stream()
+                .map(name -> new DatacenterLocation(side.home(), name, step.name(), List.of(name)))
+                .toList();
+    }
+
+    private static Outcome waitForOperator(String resource, List<String> pausingClusters) {
         return Outcome.waiting(
-                "Waiting for the operators to remove " + step.name()
-                        + (clustersWithPauses.isEmpty()
+                "Waiting for the operators to remove " + resource
+                        + (pausingClusters.isEmpty()
                                 ? ""
-                                : ". If they are paused for " + String.join(", ", clustersWithPauses)
-                                        + ", the removal continues when they resume"),
+                                : ". They are paused for " + String.join(", ", pausingClusters)
+                                        + ", and continue when they resume"),
                 POLL_INTERVAL);
     }
 }

@@ -6,10 +6,12 @@ import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
+import io.convoy.plan.model.KubernetesStep.DatacenterLocation;
 import io.convoy.plan.model.KubernetesStep.DeleteCluster;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -42,9 +44,9 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
     @Override
     public Outcome advance(DeleteCluster step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side =
+            KubernetesSide side =
                     KubernetesSides.of(context.cluster(), kubernetesClients).target();
-            List<Resource> remaining = listRemainingResources(step.name(), side);
+            List<Resource> remaining = listRemainingResources(step, side);
             if (remaining.isEmpty()) {
                 return Outcome.done("Nothing is left of the K8ssandraCluster " + step.name());
             }
@@ -70,13 +72,23 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
         });
     }
 
-    private static List<Resource> listRemainingResources(String name, KubernetesSides.KubernetesSide side) {
-        List<Resource> datacenters = side.api()
-                .list(
-                        ResourceKind.CASSANDRA_DATACENTER,
-                        side.location().namespace(),
-                        Map.of(K8ssandraCluster.CLUSTER_LABEL, name));
-        return Stream.concat(side.find(ResourceKind.K8SSANDRA_CLUSTER, name).stream(), datacenters.stream())
+    private static List<Resource> listRemainingResources(DeleteCluster step, KubernetesSide side) {
+        Stream<Resource> datacenters = step.locations()
+                .map(locations ->
+                        locations.stream().map(DatacenterLocation::place).distinct())
+                .orElseGet(() -> Stream.of(side.home()))
+                .flatMap(place -> side
+                        .apiAt(place)
+                        .list(
+                                ResourceKind.CASSANDRA_DATACENTER,
+                                place.namespace(),
+                                Map.of(K8ssandraCluster.CLUSTER_LABEL, step.name()))
+                        .stream())
+                .filter(datacenter -> datacenter
+                        .findLabel(K8ssandraCluster.NAMESPACE_LABEL)
+                        .map(side.location().namespace()::equals)
+                        .orElse(true));
+        return Stream.concat(side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name()).stream(), datacenters)
                 .toList();
     }
 }

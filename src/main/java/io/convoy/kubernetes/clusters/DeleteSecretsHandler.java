@@ -6,12 +6,10 @@ import io.convoy.execution.run.StepContext;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesSides;
-import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.DeleteSecrets;
 import jakarta.inject.Singleton;
-import java.util.List;
 
-/** Deletes the secrets that Convoy copied to the new namespace. */
+/** Deletes the secrets that Convoy copied to the new namespace, unless another cluster uses them. */
 @Singleton
 final class DeleteSecretsHandler implements StatelessHandler<DeleteSecrets> {
 
@@ -29,19 +27,10 @@ final class DeleteSecretsHandler implements StatelessHandler<DeleteSecrets> {
     @Override
     public Outcome advance(DeleteSecrets step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side =
-                    KubernetesSides.of(context.cluster(), kubernetesClients).target();
-            List<String> copies = step.secrets().stream()
-                    .filter(name -> side.find(ResourceKind.SECRET, name)
-                            .filter(CopySecretsHandler::isCopy)
-                            .isPresent())
-                    .toList();
-            copies.forEach(name ->
-                    side.api().delete(ResourceKind.SECRET, side.location().namespace(), name));
-            return Outcome.done(
-                    copies.isEmpty()
-                            ? "There was no copy of a secret to delete"
-                            : "Deleted the copies of " + String.join(", ", copies));
+            KubernetesSides sides = KubernetesSides.of(context.cluster(), kubernetesClients);
+            return new Outcome.Done(CopySecretsHandler.toCopies(step.secrets(), sides)
+                    .map(new ResourceCopier(sides)::release)
+                    .toList());
         });
     }
 }

@@ -5,7 +5,10 @@ import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
+import io.convoy.kubernetes.model.DatacenterSpecBuilder;
+import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.DetachCluster;
@@ -15,10 +18,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Removes the old datacenters and their seeds from the new K8ssandraCluster, and waits until its operator has observed
- * the change.
+ * Removes the old datacenters and their seeds from the new K8ssandraCluster.
+ *
+ * <p>It does not wait for {@code status.observedGeneration}, which k8ssandra-operator sets only after a pass without an error. From now on every pass tries to remove the old datacenters from {@code system_auth}, and Cassandra 4.1 and later refuse that until their nodes have left.
  */
 @Singleton
 final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
@@ -41,41 +46,49 @@ final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
     @Override
     public Outcome advance(DetachCluster step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side =
+            KubernetesSide side =
                     KubernetesSides.of(context.cluster(), kubernetesClients).target();
             Optional<Resource> existing = side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name());
             if (existing.isEmpty()) {
                 return Outcome.giveUp("There is no K8ssandraCluster " + step.name() + " on the new side any more");
             }
             Resource cluster = existing.get();
-            List<String> externalDatacenters = cluster.textsAt("spec", EXTERNAL_DATACENTERS);
-            if (!externalDatacenters.isEmpty()
-                    || !cluster.textsAt("spec", "cassandra", ADDITIONAL_SEEDS).isEmpty()) {
-                side.api()
-                        .patch(
-                                ResourceKind.K8SSANDRA_CLUSTER,
-                                side.location().namespace(),
-                                step.name(),
-                                buildDetachPatch());
-                return Outcome.waiting(
-                        "Took " + String.join(", ", externalDatacenters) + " out of " + step.name(), POLL_INTERVAL);
+            List<Resource> datacenters = cluster.listAt("spec", "cassandra", "datacenters");
+            // The manifests of earlier releases switch the creation of roles off for good.
+            List<Map<String, Object>> withUserCreation = datacenters.stream()
+                    .map(DatacenterSpecBuilder::withUserCreation)
+                    .toList();
+            boolean skipsUsers = !withUserCreation.equals(
+                    datacenters.stream().map(Resource::tree).toList());
+            if (!skipsUsers
+                    && cluster.textsAt("spec", EXTERNAL_DATACENTERS).isEmpty()
+                    && cluster.textsAt("spec", "cassandra", ADDITIONAL_SEEDS).isEmpty()) {
+                return new Outcome.Done(Stream.concat(
+                                Stream.of(step.name() + " names no datacenter and no seed outside of itself"),
+                                new K8ssandraCluster(cluster)
+                                                .error()
+                                                .map(error ->
+                                                        "k8ssandra-operator reports an error, as it does until the old nodes have left: "
+                                                                + error)
+                                                .stream())
+                        .toList());
             }
-            int generation = cluster.intAt("metadata", "generation").orElse(0);
-            int observedGeneration =
-                    cluster.intAt("status", "observedGeneration").orElse(generation);
-            return observedGeneration < generation
-                    ? Outcome.waiting(
-                            "k8ssandra-operator has not seen the change of " + step.name() + " yet", POLL_INTERVAL)
-                    : Outcome.done(step.name() + " names no datacenter and no seed outside of itself");
+            Map<String, Object> cassandra = new HashMap<>();
+            cassandra.put(ADDITIONAL_SEEDS, null);
+            if (skipsUsers) {
+                cassandra.put("datacenters", withUserCreation);
+            }
+            Map<String, Object> spec = new HashMap<>();
+            spec.put(EXTERNAL_DATACENTERS, null);
+            spec.put("cassandra", cassandra);
+            Map<String, Object> patch = Map.of("spec", spec);
+            side.api()
+                    .patch(
+                            ResourceKind.K8SSANDRA_CLUSTER,
+                            side.location().namespace(),
+                            step.name(),
+                            skipsUsers ? cluster.lockVersion(patch) : patch);
+            return Outcome.waiting("Took the old datacenters out of " + step.name(), POLL_INTERVAL);
         });
-    }
-
-    private static Map<String, Object> buildDetachPatch() {
-        Map<String, Object> cassandra = new HashMap<>();
-        cassandra.put(ADDITIONAL_SEEDS, null);
-        Map<String, Object> spec = new HashMap<>();
-        spec.put(EXTERNAL_DATACENTERS, null);
-        spec.put("cassandra", cassandra);
-        return Map.of("spec", spec);
     }
 }

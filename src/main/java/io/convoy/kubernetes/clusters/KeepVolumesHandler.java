@@ -7,10 +7,12 @@ import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.KeepVolumes;
+import io.convoy.plan.model.KubernetesStep.Place;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Map;
@@ -40,21 +42,23 @@ final class KeepVolumesHandler implements StatelessHandler<KeepVolumes> {
                 step, KubernetesSides.of(context.cluster(), kubernetesClients).source()));
     }
 
-    private static Outcome annotateDatacenters(KeepVolumes step, KubernetesSides.KubernetesSide side) {
-        for (String name : step.datacenters()) {
+    private static Outcome annotateDatacenters(KeepVolumes step, KubernetesSide side) {
+        for (int i = 0; i < step.datacenters().size(); i++) {
+            String name = step.datacenters().get(i);
+            Place place =
+                    step.locations().isPresent() ? step.locations().get().get(i).place() : side.home();
             Optional<CassandraDatacenter> datacenter =
-                    side.find(ResourceKind.CASSANDRA_DATACENTER, name).map(CassandraDatacenter::new);
+                    side.find(ResourceKind.CASSANDRA_DATACENTER, place, name).map(CassandraDatacenter::new);
             if (datacenter.isEmpty() && step.kept()) {
-                return Outcome.giveUp("There is no CassandraDatacenter " + name + " in "
-                        + side.location().namespace() + ": plan again");
+                return Outcome.giveUp("There is no CassandraDatacenter " + name + " in " + place + ": plan again");
             }
             if (datacenter.isPresent() && datacenter.get().keepsVolumes() != step.kept()) {
                 Map<String, String> annotation =
                         singletonMap(CassandraDatacenter.DELETE_VOLUMES_ANNOTATION, step.kept() ? "false" : null);
-                side.api()
+                side.apiAt(place)
                         .patch(
                                 ResourceKind.CASSANDRA_DATACENTER,
-                                side.location().namespace(),
+                                place.namespace(),
                                 name,
                                 Map.of("metadata", Map.of("annotations", annotation)));
             }

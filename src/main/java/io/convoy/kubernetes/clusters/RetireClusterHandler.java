@@ -5,20 +5,21 @@ import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
-import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
+import io.convoy.plan.model.KubernetesStep.DatacenterLocation;
 import io.convoy.plan.model.KubernetesStep.RetireCluster;
 import io.convoy.provision.NodeDeletionGuard;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 
 /**
- * Requests the deletion of the old K8ssandraCluster, provided that all its nodes have left the ring. An earlier step
- * has scaled the Kubernetes operators that manage it to zero. When these start again, they see the deletion first and
- * do not recreate the nodes.
+ * Requests the deletion of the old K8ssandraCluster and its datacenters, provided that all its nodes have left the ring. Their operators are paused. When these run again, they see the deletion first and do not restart the nodes.
+ *
+ * <p>The datacenters are marked as well, because cass-operator resumes at once, whereas other migrations may keep k8ssandra-operator paused for days.
  */
 @Singleton
 final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
@@ -41,11 +42,18 @@ final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
     @Override
     public Outcome advance(RetireCluster step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side =
+            KubernetesSide side =
                     KubernetesSides.of(context.cluster(), kubernetesClients).source();
-            Optional<Resource> cluster = side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name());
-            if (cluster.isEmpty() || cluster.get().isBeingDeleted()) {
-                return Outcome.done("The K8ssandraCluster " + step.name() + " is marked for deletion");
+            boolean isClusterUnmarked = side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name())
+                    .filter(cluster -> !cluster.isBeingDeleted())
+                    .isPresent();
+            List<DatacenterLocation> unmarkedDatacenters = step.locations().orElse(List.of()).stream()
+                    .filter(location -> side.findDatacenter(location)
+                            .filter(datacenter -> !datacenter.resource().isBeingDeleted())
+                            .isPresent())
+                    .toList();
+            if (!isClusterUnmarked && unmarkedDatacenters.isEmpty()) {
+                return Outcome.done("The old cluster " + step.name() + " is marked for deletion");
             }
             return step.nodes().entrySet().stream()
                     .map(datacenter ->
@@ -53,11 +61,18 @@ final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
                     .flatMap(nodes -> guard.checkStep(nodes, context).stream())
                     .findFirst()
                     .orElseGet(() -> {
-                        side.api()
+                        if (isClusterUnmarked) {
+                            side.api()
+                                    .delete(
+                                            ResourceKind.K8SSANDRA_CLUSTER,
+                                            side.location().namespace(),
+                                            step.name());
+                        }
+                        unmarkedDatacenters.forEach(location -> side.apiAt(location.place())
                                 .delete(
-                                        ResourceKind.K8SSANDRA_CLUSTER,
-                                        side.location().namespace(),
-                                        step.name());
+                                        ResourceKind.CASSANDRA_DATACENTER,
+                                        location.place().namespace(),
+                                        location.name()));
                         return Outcome.waiting("Asked for the deletion of " + step.name(), POLL_INTERVAL);
                     });
         });

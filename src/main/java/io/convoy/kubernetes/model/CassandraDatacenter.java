@@ -1,5 +1,6 @@
 package io.convoy.kubernetes.model;
 
+import io.convoy.inventory.model.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +20,45 @@ public record CassandraDatacenter(Resource resource) {
     /** The label on the resources that cass-operator creates for a datacenter. */
     public static final String DATACENTER_LABEL = "cassandra.datastax.com/datacenter";
 
-    /** A pod with a Cassandra node that has an address. */
-    public record PodNode(String pod, String address, String rack) {}
+    /** The label with the Cassandra cluster's name on the same resources. */
+    public static final String CLUSTER_LABEL = "cassandra.datastax.com/cluster";
+
+    private static final int MANAGEMENT_PORT = 8080;
+
+    /**
+     * A pod with a Cassandra node that has an address.
+     *
+     * @param address the address by which the ring knows the node
+     * @param managementApi the pod's own address, which differs with NodePorts, and the port of its Management API
+     */
+    public record PodNode(String pod, String address, String rack, Endpoint managementApi) {
+
+        /** Reads the node of a pod; empty if the pod has no address or is terminating. */
+        public static Optional<PodNode> fromPod(Resource pod, boolean usesNodePorts) {
+            int port = pod.listAt("spec", "containers").stream()
+                    .flatMap(container -> container.listAt("ports").stream())
+                    .filter(candidate -> candidate.textAt("name").equals(Optional.of("mgmt-api-http")))
+                    .mapToInt(candidate -> candidate.intAt("containerPort").orElse(MANAGEMENT_PORT))
+                    .findFirst()
+                    .orElse(MANAGEMENT_PORT);
+            return pod.textAt("status", "podIP")
+                    .filter(address -> !pod.isBeingDeleted())
+                    .map(address -> new PodNode(
+                            pod.name(),
+                            usesNodePorts ? pod.textAt("status", "hostIP").orElse(address) : address,
+                            pod.findLabel("cassandra.datastax.com/rack").orElse("default"),
+                            new Endpoint(address, port)));
+        }
+    }
+
+    /** Returns the cluster's name in Cassandra. */
+    public String clusterName() {
+        return resource.textAt("spec", "clusterName").orElse("");
+    }
+
+    public boolean belongsToK8ssandraCluster() {
+        return resource.findLabel(K8ssandraCluster.CLUSTER_LABEL).isPresent();
+    }
 
     public String name() {
         return resource.name();
@@ -39,12 +77,15 @@ public record CassandraDatacenter(Resource resource) {
         return resource.findAnnotation(DELETE_VOLUMES_ANNOTATION).equals(Optional.of("false"));
     }
 
-    /** Returns the nodes that have an address, ordered by pod name. */
+    /** Returns the nodes whose address the status lists, ordered by pod name. Older operators list none. */
     public List<PodNode> nodes() {
         List<PodNode> nodes = new ArrayList<>();
         resource.entriesAt("status", "nodeStatuses").forEach((pod, status) -> status.textAt("ip")
-                .ifPresent(address -> nodes.add(
-                        new PodNode(pod, address, status.textAt("rack").orElse("default")))));
+                .ifPresent(address -> nodes.add(new PodNode(
+                        pod,
+                        address,
+                        status.textAt("rack").orElse("default"),
+                        new Endpoint(address, MANAGEMENT_PORT)))));
         nodes.sort(java.util.Comparator.comparing(PodNode::pod));
         return nodes;
     }

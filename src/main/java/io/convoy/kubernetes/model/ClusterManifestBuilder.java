@@ -2,6 +2,7 @@ package io.convoy.kubernetes.model;
 
 import io.convoy.inventory.model.KubernetesAccess;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,16 @@ public record ClusterManifestBuilder(
         cassandra.put("additionalSeeds", seeds);
         cassandra.put(
                 "datacenters",
-                datacenters.stream().map(DatacenterSpecBuilder::buildSpec).toList());
+                datacenters.stream()
+                        .map(datacenter -> MergePatch.apply(
+                                datacenter.buildSpec(location),
+                                findDatacenterTemplate(
+                                        template, datacenter.planned().name())))
+                        .toList());
+        // The old cluster's rebuild source names an old datacenter, which the new operator would wait for.
+        if (cassandra.get("rebuild") instanceof Map<?, ?> rebuild) {
+            cassandra.put("rebuild", MergePatch.apply(rebuild, Collections.singletonMap("sourceDc", null)));
+        }
         Map<String, Object> spec =
                 new LinkedHashMap<>(sourceCluster.resource().childAt("spec").tree());
         spec.put("externalDatacenters", externalDatacenters);
@@ -91,6 +101,45 @@ public record ClusterManifestBuilder(
     /** Returns the template's {@code spec} including its null values, which remove settings of the old cluster. */
     private static Map<String, Object> extractSpec(Resource template) {
         Object spec = template.tree().get("spec");
+        if (spec instanceof Map<?, ?> specMap
+                && specMap.get("cassandra") instanceof Map<?, ?> cassandra
+                && cassandra.get("datacenters") instanceof Map) {
+            Map<Object, Object> cassandraWithoutDatacenters = new LinkedHashMap<>(cassandra);
+            cassandraWithoutDatacenters.remove("datacenters");
+            Map<Object, Object> remainingSpec = new LinkedHashMap<>(specMap);
+            remainingSpec.put("cassandra", cassandraWithoutDatacenters);
+            return Map.of("spec", remainingSpec);
+        }
         return spec == null ? Map.of() : Map.of("spec", spec);
+    }
+
+    /** Returns the template's changes to one datacenter, if it has a mapping by name in place of the list of datacenters. */
+    private static Map<?, ?> findDatacenterTemplate(Resource template, String datacenter) {
+        return template.valueAt("spec", "cassandra", "datacenters", datacenter).orElse(Map.of())
+                        instanceof Map<?, ?> changes
+                ? changes
+                : Map.of();
+    }
+
+    /**
+     * Returns the form of a manifest from which a plan's binding digest is computed. It has the annotation and the limit of three seeds of earlier releases, so that the plans that they approved stay valid.
+     */
+    public static Resource toDigestForm(Resource manifest) {
+        Resource cassandra = manifest.childAt("spec", "cassandra");
+        return new Resource(MergePatch.apply(
+                manifest.tree(),
+                Map.of(
+                        "spec",
+                        Map.of(
+                                "cassandra",
+                                Map.of(
+                                        "additionalSeeds",
+                                                cassandra.textsAt("additionalSeeds").stream()
+                                                        .limit(3)
+                                                        .toList(),
+                                        "datacenters",
+                                                cassandra.listAt("datacenters").stream()
+                                                        .map(DatacenterSpecBuilder::withoutUserCreation)
+                                                        .toList())))));
     }
 }

@@ -2,9 +2,7 @@ package io.convoy.kubernetes.model;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /** A typed view of a K8ssandraCluster resource, with the defaults that its operator applies. */
 public record K8ssandraCluster(Resource resource) {
@@ -12,14 +10,11 @@ public record K8ssandraCluster(Resource resource) {
     /** The label with the cluster's name on the resources that k8ssandra-operator creates. */
     public static final String CLUSTER_LABEL = "k8ssandra.io/cluster-name";
 
+    /** The label with the cluster's namespace on the same resources. */
+    public static final String NAMESPACE_LABEL = "k8ssandra.io/cluster-namespace";
+
     /** The annotation that names the datacenter that the operator is currently rebuilding. */
     public static final String REBUILD_ANNOTATION = "k8ssandra.io/rebuild-dc";
-
-    /**
-     * The keys in {@code managementApiAuth} whose value is a secret's name. All other keys that refer to a secret end
-     * in {@code SecretRef}.
-     */
-    private static final List<String> SECRET_KEYS = List.of("clientSecretName", "serverSecretName");
 
     public String name() {
         return resource.name();
@@ -33,7 +28,8 @@ public record K8ssandraCluster(Resource resource) {
     public List<K8ssandraDatacenter> datacenters() {
         Resource clusterSpec = resource.childAt("spec", "cassandra");
         return clusterSpec.listAt("datacenters").stream()
-                .map(datacenterSpec -> new K8ssandraDatacenter(datacenterSpec, clusterSpec, resource.namespace()))
+                .map(datacenterSpec ->
+                        new K8ssandraDatacenter(datacenterSpec, clusterSpec, resource.namespace(), cassandraName()))
                 .toList();
     }
 
@@ -47,16 +43,68 @@ public record K8ssandraCluster(Resource resource) {
      * Returns the name of the superuser's secret: the configured name, or the default derived from the cluster's name.
      */
     public String superuserSecret() {
-        return resource.textAt("spec", "cassandra", "superuserSecretRef", "name")
-                .orElseGet(() -> toResourceName(cassandraName()) + "-superuser");
+        return findSecretName("cassandra", "superuserSecretRef", "-superuser");
     }
 
-    /** Returns the names of all secrets that the resource refers to, except the superuser's. */
-    public List<String> otherSecrets() {
-        TreeSet<String> names = new TreeSet<>();
-        collectSecretNames(resource.childAt("spec"), names);
-        names.remove(superuserSecret());
-        return List.copyOf(names);
+    /**
+     * Returns the secrets with the logins of the superuser, Reaper and Medusa, which k8ssandra-operator generates unless they exist. It reads them in the control plane and replicates them to the data planes.
+     */
+    public List<String> loginSecrets() {
+        if (usesExternalSecrets()) {
+            return List.of();
+        }
+        List<String> names = new ArrayList<>(List.of(superuserSecret()));
+        if (hasOwnReaper() && isAuthenticationEnabled()) {
+            names.add(findSecretName("reaper", "cassandraUserSecretRef", "-reaper"));
+            // A reference with an empty name switches the login of Reaper's web interface off.
+            if (!resource.hasValueAt("spec", "reaper", "uiUserSecretRef")
+                    || resource.textAt("spec", "reaper", "uiUserSecretRef", "name")
+                            .isPresent()) {
+                names.add(findSecretName("reaper", "uiUserSecretRef", "-reaper-ui"));
+            }
+        }
+        if (hasMedusa()) {
+            names.add(findSecretName("medusa", "cassandraUserSecretRef", "-medusa"));
+        }
+        return names.stream().distinct().toList();
+    }
+
+    /** Returns whether the cluster needs a resource of this kind and name, in any of its namespaces. */
+    public boolean refersTo(ResourceKind kind, String name) {
+        if (kind == ResourceKind.MEDUSA_CONFIGURATION) {
+            return medusaConfiguration().equals(Optional.of(name));
+        }
+        return (kind == ResourceKind.SECRET && loginSecrets().contains(name))
+                || ResourceReference.listIn(resource.childAt("spec")).stream()
+                        .anyMatch(reference ->
+                                reference.kind() == kind && reference.name().equals(name));
+    }
+
+    /** Returns the name of the MedusaConfiguration, which the operator reads in the cluster's namespace. */
+    public Optional<String> medusaConfiguration() {
+        return resource.textAt("spec", "medusa", "medusaConfigurationRef", "name");
+    }
+
+    private String findSecretName(String section, String key, String defaultSuffix) {
+        return resource.textAt("spec", section, key, "name")
+                .orElseGet(() -> OperatorNames.toResourceName(cassandraName()) + defaultSuffix);
+    }
+
+    private boolean usesExternalSecrets() {
+        return resource.textAt("spec", "secretsProvider").equals(Optional.of("external"));
+    }
+
+    /** Returns whether JMX asks for a Cassandra role, which the operator sets up when Reaper connects over JMX. */
+    public boolean requiresRoleForJmx() {
+        return resource.hasValueAt("spec", "reaper")
+                && !resource.isTrueAt("spec", "reaper", "httpManagement", "enabled")
+                && isAuthenticationEnabled()
+                && !usesExternalSecrets();
+    }
+
+    /** Returns whether this is a real K8ssandraCluster, and not the equivalent of plain CassandraDatacenters. */
+    public boolean existsAsResource() {
+        return !resource.textAt("kind").equals(Optional.of(ResourceKind.CASSANDRA_DATACENTER.kindName()));
     }
 
     public boolean hasMedusa() {
@@ -84,30 +132,5 @@ public record K8ssandraCluster(Resource resource) {
      */
     public Optional<String> rebuildingDatacenter() {
         return resource.findAnnotation(REBUILD_ANNOTATION);
-    }
-
-    private static void collectSecretNames(Resource part, TreeSet<String> names) {
-        part.tree().forEach((key, value) -> {
-            if (key.endsWith("SecretRef")) {
-                part.textAt(key, "name").or(() -> part.textAt(key)).ifPresent(names::add);
-            } else if (SECRET_KEYS.contains(key)) {
-                names.add(String.valueOf(value));
-            } else if (value instanceof List<?>) {
-                part.listAt(key).forEach(item -> collectSecretNames(item, names));
-            } else {
-                collectSecretNames(part.childAt(key), names);
-            }
-        });
-    }
-
-    /**
-     * Converts a Cassandra cluster name into a valid resource name, which cannot contain capitals, spaces or
-     * underscores.
-     */
-    public static String toResourceName(String name) {
-        List<String> segments = new ArrayList<>(List.of(
-                name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9-]", "").split("-+")));
-        segments.removeIf(String::isEmpty);
-        return String.join("-", segments);
     }
 }

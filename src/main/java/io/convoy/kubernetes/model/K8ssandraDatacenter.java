@@ -1,8 +1,12 @@
 package io.convoy.kubernetes.model;
 
 import io.convoy.base.ByteSize;
+import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.plan.model.KubernetesStep.DatacenterLocation;
+import io.convoy.plan.model.KubernetesStep.Place;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One datacenter of a K8ssandraCluster. It inherits the options that it does not set from the cluster.
@@ -10,8 +14,10 @@ import java.util.Optional;
  * @param datacenterSpec the datacenter's entry in {@code spec.cassandra.datacenters}
  * @param clusterSpec the cluster's {@code spec.cassandra}
  * @param clusterNamespace the namespace that applies unless the datacenter sets its own
+ * @param clusterName the cluster's name in Cassandra
  */
-public record K8ssandraDatacenter(Resource datacenterSpec, Resource clusterSpec, String clusterNamespace) {
+public record K8ssandraDatacenter(
+        Resource datacenterSpec, Resource clusterSpec, String clusterNamespace, String clusterName) {
 
     /** Returns the name of its CassandraDatacenter resource. */
     public String resourceName() {
@@ -33,6 +39,38 @@ public record K8ssandraDatacenter(Resource datacenterSpec, Resource clusterSpec,
      */
     public Optional<String> context() {
         return datacenterSpec.textAt("k8sContext");
+    }
+
+    /** Returns where the datacenter runs; empty if the inventory does not map its {@code k8sContext}. */
+    public Optional<DatacenterLocation> findLocation(KubernetesAccess access) {
+        Optional<String> kubeconfigContext = context().map(access.contexts()::get);
+        if (context().isPresent() && kubeconfigContext.isEmpty()) {
+            return Optional.empty();
+        }
+        // The label holds Cassandra's name up to cass-operator 1.22, and the resource's name since.
+        List<String> labels = Stream.of(resourceName(), cassandraName())
+                .map(OperatorNames::toLabelValue)
+                .distinct()
+                .toList();
+        Place place =
+                new Place(kubeconfigContext.filter(name -> !access.context().equals(Optional.of(name))), namespace());
+        return Optional.of(
+                new DatacenterLocation(place, resourceName(), OperatorNames.toLabelValue(clusterName), labels));
+    }
+
+    /** Returns whether the nodes are reached through NodePorts, and are known by the addresses of their hosts. */
+    public boolean usesNodePorts() {
+        return datacenterSpec.hasValueAt("networking", "nodePort") || clusterSpec.hasValueAt("networking", "nodePort");
+    }
+
+    /** Returns the port on which the nodes accept CQL. */
+    public int nativePort() {
+        return findText("networking", "nodePort", "native")
+                .or(() -> findText("networking", "nodePort", "nativeSSL"))
+                .or(() -> findText("config", "cassandraYaml", "native_transport_port"))
+                .filter(port -> port.matches("[1-9]\\d{0,4}"))
+                .map(Integer::parseInt)
+                .orElse(9042);
     }
 
     public int size() {

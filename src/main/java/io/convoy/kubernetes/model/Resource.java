@@ -112,6 +112,14 @@ public record Resource(Map<String, Object> tree) {
         return hasValueAt("metadata", "deletionTimestamp");
     }
 
+    /** Adds this resource's version to a merge patch, so that the API server rejects it if the resource has changed. */
+    public Map<String, Object> lockVersion(Map<String, Object> patch) {
+        Map<String, Object> lockedPatch = new LinkedHashMap<>(patch);
+        textAt("metadata", "resourceVersion")
+                .ifPresent(version -> lockedPatch.put("metadata", Map.of("resourceVersion", version)));
+        return lockedPatch;
+    }
+
     /** Returns the status condition of this type, if there is one. */
     public Optional<Resource> findCondition(String type) {
         return listAt("status", "conditions").stream()

@@ -1,5 +1,7 @@
 package io.convoy.kubernetes.model;
 
+import java.util.stream.Stream;
+
 /** The kinds of resources that Convoy reads or changes. */
 public enum ResourceKind {
     K8SSANDRA_CLUSTER("k8ssandra.io", "v1alpha1", "K8ssandraCluster", "k8ssandraclusters"),
@@ -7,6 +9,9 @@ public enum ResourceKind {
     CASSANDRA_TASK("control.k8ssandra.io", "v1alpha1", "CassandraTask", "cassandratasks"),
     MEDUSA_BACKUP_JOB("medusa.k8ssandra.io", "v1alpha1", "MedusaBackupJob", "medusabackupjobs"),
     MEDUSA_BACKUP("medusa.k8ssandra.io", "v1alpha1", "MedusaBackup", "medusabackups"),
+    MEDUSA_BACKUP_SCHEDULE("medusa.k8ssandra.io", "v1alpha1", "MedusaBackupSchedule", "medusabackupschedules"),
+    MEDUSA_CONFIGURATION("medusa.k8ssandra.io", "v1alpha1", "MedusaConfiguration", "medusaconfigurations"),
+    REAPER("reaper.k8ssandra.io", "v1alpha1", "Reaper", "reapers"),
     /** Strimzi's Kafka resource in API version v1, since Strimzi 0.49. */
     KAFKA("kafka.strimzi.io", "v1", "Kafka", "kafkas"),
     KAFKA_NODE_POOL("kafka.strimzi.io", "v1", "KafkaNodePool", "kafkanodepools"),
@@ -16,7 +21,10 @@ public enum ResourceKind {
     DEPLOYMENT("apps", "v1", "Deployment", "deployments"),
     STATEFUL_SET("apps", "v1", "StatefulSet", "statefulsets"),
     PORT_FORWARD("", "v1", "PodPortForwardOptions", "pods/portforward"),
+    POD("", "v1", "Pod", "pods"),
     SECRET("", "v1", "Secret", "secrets"),
+    CONFIG_MAP("", "v1", "ConfigMap", "configmaps"),
+    SERVICE_ACCOUNT("", "v1", "ServiceAccount", "serviceaccounts"),
     VOLUME_CLAIM("", "v1", "PersistentVolumeClaim", "persistentvolumeclaims"),
     STORAGE_CLASS("storage.k8s.io", "v1", "StorageClass", "storageclasses");
 
@@ -30,6 +38,14 @@ public enum ResourceKind {
         this.version = version;
         this.kindName = kindName;
         this.plural = plural;
+    }
+
+    /** Returns the kind with this value in its {@code kind} field. */
+    public static ResourceKind named(String kindName) {
+        return Stream.of(values())
+                .filter(kind -> kind.kindName.equals(kindName))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("Convoy knows no Kubernetes kind " + kindName));
     }
 
     public String group() {

@@ -5,7 +5,7 @@ import io.convoy.base.RunId;
 import io.convoy.plan.model.KubernetesStep.Operator;
 
 /**
- * Records that a run needs a Kubernetes operator to be paused, that is, its Deployment scaled to zero. Several runs may
+ * Records that a run needs a Kubernetes operator to be paused. Several runs may
  * pause the same operator.
  *
  * @param deploymentUid the uid of the operator's Deployment

@@ -15,7 +15,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Lets the background job that maintains temporary settings (leases) manage paused Kubernetes operators. An operator is
- * kept at zero replicas while a run needs that, and is scaled up again when no run does.
+ * kept paused while a run needs that, and is resumed when no run does.
  */
 @Singleton
 class OperatorPauseLeases implements LeaseKind<OperatorPause> {
@@ -58,12 +58,15 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
                 .toList();
     }
 
-    /** Scales the operator back to zero if it was scaled up during the pause, and logs a warning. */
+    /** Pauses the operator again if another tool has ended the pause, and logs a warning. */
     @Override
     public void apply(Cluster cluster, OperatorPause pause, Optional<Position> position) {
         pauseManager
                 .enforcePause(
-                        KubernetesSides.of(cluster, kubernetesClients).source().api(), pause)
+                        KubernetesSides.of(cluster, kubernetesClients)
+                                .source()
+                                .apiAt(pause.operator().place()),
+                        pause)
                 .ifPresent(change -> LOG.warnf(
                         "%s while cluster %s is moving, and is paused again. Find out what scaled it: Argo CD and Flux do"
                                 + " so automatically unless they are configured to ignore its replicas",
@@ -77,7 +80,11 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
     @Override
     public Optional<String> restore(Cluster cluster, OperatorPause pause, BooleanSupplier isStillAbandoned) {
         OperatorPauseManager.ScalingStatus result = pauseManager.resumeOperator(
-                KubernetesSides.of(cluster, kubernetesClients).source().api(), pause.operator(), pause.run());
+                KubernetesSides.of(cluster, kubernetesClients)
+                        .source()
+                        .apiAt(pause.operator().place()),
+                pause.operator(),
+                pause.run());
         return ledger.findPauses(pause.deploymentUid()).contains(pause)
                 ? Optional.of(result.description())
                 : Optional.empty();

@@ -1,9 +1,10 @@
 package io.convoy.kubernetes.operators;
 
 import io.convoy.base.ClusterName;
-import io.convoy.base.Plurals;
 import io.convoy.base.RunId;
 import io.convoy.kubernetes.client.KubernetesApi;
+import io.convoy.kubernetes.client.RbacPermission;
+import io.convoy.kubernetes.model.InstalledOperator;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.KubernetesStep.Operator;
@@ -14,8 +15,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Scales Kubernetes operators to zero while any run needs them paused, and restores the replica count that they had
- * before the first of these runs.
+ * Pauses Kubernetes operators while any run needs that, and restores the state that they had before the first of these runs.
  *
  * <p>Every call reads the current state first. Any Convoy instance may repeat it, even after a crash in the middle of
  * it.
@@ -37,7 +37,7 @@ public class OperatorPauseManager {
      */
     public record ScalingStatus(boolean isComplete, String description) {}
 
-    /** Records the pause and scales the operator to zero. The caller repeats the call until the status is complete. */
+    /** Records the pause and applies it. The caller repeats the call until the status is complete. */
     public ScalingStatus pauseOperator(KubernetesApi api, Operator operator, RunId run, ClusterName cluster) {
         Optional<Resource> deployment = findDeployment(api, operator);
         if (deployment.isEmpty()) {
@@ -51,24 +51,46 @@ public class OperatorPauseManager {
     private ScalingStatus pauseLocked(
             KubernetesApi api, Operator operator, String uid, RunId run, ClusterName cluster) {
         Resource deployment = findDeployment(api, operator).orElse(Resource.EMPTY);
-        int originalReplicas = ledger.findPauses(uid).stream()
+        List<OperatorPause> pauses = findPausesLike(operator, uid);
+        if (operator.keepsRunning() && pauses.isEmpty() && PauseMethod.isInDataPlaneMode(deployment)) {
+            // A recorded pause would end by making it a control plane, which it never was.
+            return new ScalingStatus(true, operator + " runs in data-plane mode anyway");
+        }
+        int originalReplicas = pauses.stream()
                 .findFirst()
                 .map(OperatorPause::originalReplicas)
-                .orElseGet(() -> desiredReplicas(deployment));
+                .orElseGet(() -> PauseMethod.desiredReplicas(deployment));
         ledger.save(new OperatorPause(run, uid, cluster, operator, originalReplicas));
-        if (desiredReplicas(deployment) != 0) {
-            scaleDeployment(api, operator, 0);
+        PauseMethod method = PauseMethod.of(operator);
+        boolean wasPaused = method.findViolation(deployment).isEmpty();
+        if (!wasPaused) {
+            patchDeployment(api, operator, method.buildPausePatch(deployment));
         }
-        int runningReplicas = deployment.intAt("status", "replicas").orElse(0);
-        return desiredReplicas(deployment) == 0 && runningReplicas == 0
-                ? new ScalingStatus(true, operator + " is at zero replicas; before it had " + originalReplicas)
-                : new ScalingStatus(
-                        false,
-                        operator + " is scaling down from " + Math.max(runningReplicas, desiredReplicas(deployment)));
+        if (!wasPaused || !method.hasTakenEffect(deployment)) {
+            return new ScalingStatus(
+                    false,
+                    operator
+                            + (operator.keepsRunning()
+                                    ? " is restarting in data-plane mode"
+                                    : " is scaling down from " + originalReplicas));
+        }
+        return new ScalingStatus(
+                true,
+                operator
+                        + (operator.keepsRunning()
+                                ? " runs in data-plane mode"
+                                : " is at zero replicas; before it had " + originalReplicas));
+    }
+
+    /** Returns the Deployment's pauses that use the same method. The two methods change different fields. */
+    private List<OperatorPause> findPausesLike(Operator operator, String uid) {
+        return ledger.findPauses(uid).stream()
+                .filter(pause -> pause.operator().keepsRunning() == operator.keepsRunning())
+                .toList();
     }
 
     /**
-     * Scales the operator down again if it was scaled up while a run needs it paused. Returns a description if that
+     * Pauses the operator again if another tool has ended a pause that a run still needs. Returns a description if that
      * happened.
      */
     public Optional<String> enforcePause(KubernetesApi api, OperatorPause pause) {
@@ -77,22 +99,20 @@ public class OperatorPauseManager {
     }
 
     private Optional<String> enforcePauseLocked(KubernetesApi api, OperatorPause pause) {
-        Optional<Resource> scaledUpDeployment = findDeployment(api, pause.operator())
-                .filter(deployment -> uidOf(deployment).equals(pause.deploymentUid()))
-                .filter(deployment -> desiredReplicas(deployment) != 0);
+        PauseMethod method = PauseMethod.of(pause.operator());
+        Optional<Resource> deployment = findDeployment(api, pause.operator())
+                .filter(found -> uidOf(found).equals(pause.deploymentUid()));
+        Optional<String> violation = deployment.flatMap(method::findViolation);
         // The pause is read again under the lock, because the run may have ended it since the caller loaded it.
-        if (scaledUpDeployment.isEmpty()
-                || !ledger.findPauses(pause.deploymentUid()).contains(pause)) {
+        if (violation.isEmpty() || !ledger.findPauses(pause.deploymentUid()).contains(pause)) {
             return Optional.empty();
         }
-        scaleDeployment(api, pause.operator(), 0);
-        return Optional.of(pause.operator() + " had been scaled to "
-                + Plurals.format(desiredReplicas(scaledUpDeployment.get()), "replica"));
+        patchDeployment(api, pause.operator(), method.buildPausePatch(deployment.orElseThrow()));
+        return Optional.of(pause.operator() + " had been " + violation.get());
     }
 
     /**
-     * Records that this run no longer needs the Kubernetes operator scaled to zero. If no other run needs that either,
-     * restores its original replica count.
+     * Records that this run no longer needs the Kubernetes operator paused. If no other run needs that either, restores its original state.
      */
     public ScalingStatus resumeOperator(KubernetesApi api, Operator operator, RunId run) {
         Optional<Resource> deployment = findDeployment(api, operator);
@@ -105,7 +125,7 @@ public class OperatorPauseManager {
     }
 
     private ScalingStatus resumeLocked(KubernetesApi api, Operator operator, String uid, RunId run) {
-        List<OperatorPause> pauses = ledger.findPauses(uid);
+        List<OperatorPause> pauses = findPausesLike(operator, uid);
         Optional<OperatorPause> ownPause =
                 pauses.stream().filter(pause -> pause.run().equals(run)).findFirst();
         String otherClusters = pauses.stream()
@@ -121,16 +141,31 @@ public class OperatorPauseManager {
             return new ScalingStatus(true, operator + " stays paused for " + otherClusters);
         }
         int originalReplicas = ownPause.get().originalReplicas();
-        if (desiredReplicas(findDeployment(api, operator).orElse(Resource.EMPTY)) < originalReplicas) {
-            scaleDeployment(api, operator, originalReplicas);
-        }
+        findDeployment(api, operator)
+                .flatMap(deployment -> PauseMethod.of(operator).buildResumePatch(deployment, originalReplicas))
+                .ifPresent(patch -> patchDeployment(api, operator, patch));
         ledger.deletePause(run, uid);
-        return new ScalingStatus(true, operator + " has " + originalReplicas + " replicas again");
+        return new ScalingStatus(
+                true,
+                operator
+                        + (operator.keepsRunning()
+                                ? " is a control plane again"
+                                : " has " + originalReplicas + " replicas again"));
     }
 
-    /** Lists the clusters whose migration has paused a Kubernetes operator. */
-    public List<String> clustersWithPauses() {
+    /** Lists the clusters for whose migration an operator of this Kubernetes cluster that watches the namespace is paused. */
+    public List<String> listClustersThatPause(KubernetesApi api, String software, String namespace) {
         return ledger.listAllPauses().stream()
+                .filter(pause -> api.isAllowed(new RbacPermission(
+                        "get",
+                        ResourceKind.DEPLOYMENT,
+                        pause.operator().namespace(),
+                        pause.operator().deployment())))
+                .filter(pause -> findDeployment(api, pause.operator())
+                        .filter(deployment -> uidOf(deployment).equals(pause.deploymentUid()))
+                        .flatMap(deployment -> InstalledOperator.detect(deployment, Optional.empty()))
+                        .filter(operator -> operator.software().equals(software) && operator.watches(namespace))
+                        .isPresent())
                 .map(pause -> pause.cluster().value())
                 .distinct()
                 .toList();
@@ -140,17 +175,8 @@ public class OperatorPauseManager {
         return api.find(ResourceKind.DEPLOYMENT, operator.namespace(), operator.deployment());
     }
 
-    private static void scaleDeployment(KubernetesApi api, Operator operator, int replicas) {
-        api.patch(
-                ResourceKind.DEPLOYMENT,
-                operator.namespace(),
-                operator.deployment(),
-                Map.of("spec", Map.of("replicas", replicas)));
-    }
-
-    /** Returns the Deployment's {@code spec.replicas}, which defaults to one. */
-    static int desiredReplicas(Resource deployment) {
-        return deployment.intAt("spec", "replicas").orElse(1);
+    private static void patchDeployment(KubernetesApi api, Operator operator, Map<String, Object> patch) {
+        api.patch(ResourceKind.DEPLOYMENT, operator.namespace(), operator.deployment(), patch);
     }
 
     private static String uidOf(Resource deployment) {

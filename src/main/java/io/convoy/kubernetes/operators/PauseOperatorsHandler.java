@@ -10,7 +10,7 @@ import io.convoy.plan.model.KubernetesStep.PauseOperators;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** Pauses the step's Kubernetes operators in the old Kubernetes cluster by scaling their Deployments to zero. */
+/** Pauses the step's Kubernetes operators on the old side. */
 @Singleton
 final class PauseOperatorsHandler implements StatelessHandler<PauseOperators> {
 
@@ -33,7 +33,7 @@ final class PauseOperatorsHandler implements StatelessHandler<PauseOperators> {
             KubernetesSides sides = KubernetesSides.of(context.cluster(), kubernetesClients);
             List<OperatorPauseManager.ScalingStatus> statuses = step.operators().stream()
                     .map(operator -> pauseManager.pauseOperator(
-                            sides.source().api(),
+                            sides.source().apiAt(operator.place()),
                             operator,
                             context.run(),
                             context.cluster().name()))

@@ -10,9 +10,11 @@ import jakarta.persistence.IdClass;
 import jakarta.persistence.Table;
 import java.io.Serializable;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
-/** Records that one migration run needs a Kubernetes operator paused, that is, its Deployment scaled to zero. */
+/** Records that one migration run needs a Kubernetes operator paused. */
 @Entity
 @Table(name = "operator_pause")
 @IdClass(PauseRow.Key.class)
@@ -38,6 +40,15 @@ class PauseRow {
     @Column
     String deployment;
 
+    /** The kubeconfig context of a data plane; null for the control plane. */
+    @Column
+    @Nullable
+    String context;
+
+    @Column(name = "data_plane_mode")
+    @Nullable
+    Boolean dataPlaneMode;
+
     /** The Deployment's replica count before the first run paused it, which is restored afterwards. */
     @Column
     int replicas;
@@ -54,12 +65,18 @@ class PauseRow {
         this.cluster = pause.cluster().value();
         this.namespace = pause.operator().namespace();
         this.deployment = pause.operator().deployment();
+        this.context = pause.operator().context().orElse(null);
+        this.dataPlaneMode = pause.operator().dataPlaneMode().orElse(null);
         this.replicas = pause.originalReplicas();
         this.since = pausedAt;
     }
 
     OperatorPause toPause() {
         return new OperatorPause(
-                new RunId(run), deploymentUid, new ClusterName(cluster), new Operator(namespace, deployment), replicas);
+                new RunId(run),
+                deploymentUid,
+                new ClusterName(cluster),
+                new Operator(namespace, deployment, Optional.ofNullable(context), Optional.ofNullable(dataPlaneMode)),
+                replicas);
     }
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Stores in PostgreSQL which migration runs need which Kubernetes operators paused, that is, scaled to zero, and audits
+ * Stores in PostgreSQL which migration runs need which Kubernetes operators paused, and audits
  * each change. Each call commits its own transaction, so that a pause is recorded before the operator is scaled down.
  */
 @ApplicationScoped

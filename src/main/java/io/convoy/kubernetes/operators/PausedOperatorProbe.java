@@ -1,12 +1,11 @@
 package io.convoy.kubernetes.operators;
 
-import io.convoy.base.Plurals;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.DriftProbe;
 import io.convoy.execution.run.Position;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.ChangePlan;
@@ -15,9 +14,10 @@ import io.convoy.plan.model.KubernetesStep.PauseOperators;
 import io.convoy.plan.model.KubernetesStep.ResumeOperators;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Optional;
 
 /**
- * Reports an unplanned change (drift) if a Kubernetes operator was scaled up while a run needs it at zero replicas. A
+ * Reports an unplanned change (drift) if a Kubernetes operator runs while a run needs it paused. A
  * running operator would revert the run's changes to the Cassandra cluster.
  */
 @Singleton
@@ -42,26 +42,22 @@ final class PausedOperatorProbe implements DriftProbe {
         List<Operator> pausedOperators = position.completedSteps(PauseOperators.class)
                 .flatMap(step -> step.operators().stream())
                 .toList();
-        return pausedOperators.isEmpty()
-                ? List.of()
-                : findScaledUpOperators(
-                        KubernetesSides.of(cluster, kubernetesClients).source().api(), pausedOperators);
-    }
-
-    private static List<Difference> findScaledUpOperators(KubernetesApi api, List<Operator> pausedOperators) {
         return pausedOperators.stream()
                 .flatMap(operator ->
-                        api.find(ResourceKind.DEPLOYMENT, operator.namespace(), operator.deployment()).stream()
-                                .map(OperatorPauseManager::desiredReplicas)
-                                .filter(replicas -> replicas > 0)
-                                .map(replicas -> toDifference(operator, replicas)))
+                        findViolation(
+                                KubernetesSides.of(cluster, kubernetesClients).source(), operator)
+                                .stream())
                 .toList();
     }
 
-    private static Difference toDifference(Operator operator, int replicas) {
-        return new Difference(
-                "operator " + operator,
-                "scaled to " + Plurals.format(replicas, "replica"),
-                "zero until its cluster has moved (does Argo CD or Flux scale it?)");
+    private static Optional<Difference> findViolation(KubernetesSide side, Operator operator) {
+        return side.find(ResourceKind.DEPLOYMENT, operator.place(), operator.deployment())
+                .flatMap(PauseMethod.of(operator)::findViolation)
+                .map(violation -> new Difference(
+                        "operator " + operator,
+                        violation,
+                        operator.keepsRunning()
+                                ? "data-plane mode until its cluster has moved (does Argo CD or Flux revert it?)"
+                                : "zero until its cluster has moved (does Argo CD or Flux scale it?)"));
     }
 }

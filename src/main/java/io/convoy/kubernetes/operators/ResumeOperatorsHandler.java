@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Resumes the paused Kubernetes operators in the old Kubernetes cluster by restoring their original replica counts. */
+/** Resumes the paused Kubernetes operators on the old side. */
 @Singleton
 final class ResumeOperatorsHandler implements StatelessHandler<ResumeOperators> {
 
@@ -36,7 +36,8 @@ final class ResumeOperatorsHandler implements StatelessHandler<ResumeOperators> 
         return ApiErrorPolicy.runPoll(() -> {
             KubernetesSides sides = KubernetesSides.of(context.cluster(), kubernetesClients);
             return toOutcome(step.operators().stream()
-                    .map(operator -> pauseManager.resumeOperator(sides.source().api(), operator, context.run()))
+                    .map(operator -> pauseManager.resumeOperator(
+                            sides.source().apiAt(operator.place()), operator, context.run()))
                     .toList());
         });
     }

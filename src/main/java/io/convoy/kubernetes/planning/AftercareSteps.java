@@ -1,16 +1,20 @@
 package io.convoy.kubernetes.planning;
 
 import io.convoy.kubernetes.model.K8ssandraCluster;
+import io.convoy.kubernetes.model.K8ssandraDatacenter;
+import io.convoy.plan.model.KubernetesStep.AwaitCluster;
 import io.convoy.plan.model.KubernetesStep.AwaitReaper;
 import io.convoy.plan.model.KubernetesStep.BackUpDatacenter;
 import io.convoy.plan.model.KubernetesStep.Release;
 import io.convoy.plan.model.KubernetesStep.ReportReleases;
+import io.convoy.plan.model.KubernetesStep.ScheduleBackups;
 import io.convoy.plan.model.KubernetesStep.ScrapeMetrics;
 import io.convoy.plan.model.Step;
 import io.convoy.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +31,16 @@ final class AftercareSteps {
     static List<StepDraft> of(KubernetesMigration migration) {
         List<StepDraft> steps = new ArrayList<>();
         migration.manifest().map(K8ssandraCluster::new).ifPresent(cluster -> {
+            steps.add(aftercareStep(
+                            "await-cluster",
+                            "Wait until the operator reports no error for " + cluster.name(),
+                            new AwaitCluster(cluster.name()))
+                    .withReason(
+                            "It has failed to change system_auth for as long as the old nodes were in the ring. Only a pass without an error sets up Reaper, Stargate and monitoring.")
+                    .withTimeLimit(Duration.ofHours(1)));
             if (cluster.hasMedusa()) {
+                cluster.datacenters().forEach(datacenter -> scheduleStep(migration, datacenter)
+                        .ifPresent(steps::add));
                 cluster.datacenters().forEach(datacenter -> steps.add(backupStep(datacenter.cassandraName())));
             }
             if (cluster.hasOwnReaper()) {
@@ -53,6 +66,17 @@ final class AftercareSteps {
         return steps;
     }
 
+    private static Optional<StepDraft> scheduleStep(KubernetesMigration migration, K8ssandraDatacenter datacenter) {
+        String name = datacenter.cassandraName();
+        return Optional.of(migration.backupSchedules(datacenter))
+                .filter(schedules -> !schedules.isEmpty())
+                .map(schedules -> aftercareStep(
+                                "schedule-backups-" + name,
+                                "Schedule the backups of " + name,
+                                new ScheduleBackups(name, schedules))
+                        .withReason("The old schedules name the old datacenter, and end with it."));
+    }
+
     private static StepDraft backupStep(String datacenter) {
         return aftercareStep(
                         "back-up-" + datacenter,
@@ -69,7 +93,7 @@ final class AftercareSteps {
                                 .flatMap(cluster -> cluster.resource().helmRelease())
                                 .stream(),
                         migration.snapshot().stream()
-                                .flatMap(snapshot -> snapshot.source().operators().stream())
+                                .flatMap(snapshot -> snapshot.source().allOperators().stream())
                                 .flatMap(operator -> operator.release().stream()))
                 .distinct()
                 .toList();

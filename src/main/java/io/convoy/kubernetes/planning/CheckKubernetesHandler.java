@@ -10,7 +10,6 @@ import io.convoy.plan.model.KubernetesStep.CheckKubernetes;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** Repeats the planning checks on both Kubernetes clusters. A blocking finding stops the run until it is resolved. */
 @Singleton
@@ -32,9 +31,10 @@ final class CheckKubernetesHandler implements StatelessHandler<CheckKubernetes> 
     @Override
     public Outcome advance(CheckKubernetes step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSnapshot snapshot = stateReader.readSnapshot(context.cluster());
-            List<Finding> findings = KubernetesFindings.of(new KubernetesMigration(
-                    context.cluster(), Optional.of(snapshot), K8ssandraPlanner.loadTemplate(context.cluster())));
+            KubernetesMigration migration =
+                    stateReader.readMigration(context.cluster(), K8ssandraPlanner.loadTemplate(context.cluster()));
+            KubernetesSnapshot snapshot = migration.snapshot().orElseThrow();
+            List<Finding> findings = KubernetesFindings.of(migration);
             String blockers = KubernetesFindings.describeBlockers(findings);
             return blockers.isEmpty()
                     ? Outcome.done("Saw " + describeSide(snapshot.source()) + " and " + describeSide(snapshot.target())
@@ -47,7 +47,7 @@ final class CheckKubernetesHandler implements StatelessHandler<CheckKubernetes> 
         return "Kubernetes " + side.version() + " with "
                 + String.join(
                         ", ",
-                        side.operators().stream()
+                        side.allOperators().stream()
                                 .map(InstalledOperator::toString)
                                 .toList());
     }

@@ -65,8 +65,7 @@ final class K8ssandraPlanner implements Planner {
     private PlatformPhases buildPhases(Cluster cluster) {
         KubernetesSides.requireAccessSettings(cluster);
         try {
-            return KubernetesPhases.of(new KubernetesMigration(
-                    cluster, Optional.of(stateReader.readSnapshot(cluster)), loadTemplate(cluster)));
+            return KubernetesPhases.of(stateReader.readMigration(cluster, loadTemplate(cluster)));
         } catch (KubernetesException e) {
             return addUnreachableBlocker(
                     KubernetesPhases.of(new KubernetesMigration(cluster, Optional.empty(), Resource.EMPTY)), e);
@@ -88,7 +87,9 @@ final class K8ssandraPlanner implements Planner {
                 phases.datacenters(),
                 phases.prepareSteps(),
                 phases.startSteps(),
+                phases.needsRolesForJmx(),
                 phases.detachSteps(),
+                phases.beforeDecommissionSteps(),
                 phases.retireSteps(),
                 phases.aftercareSteps(),
                 phases.rebuildPlanner());

@@ -1,19 +1,21 @@
 package io.convoy.kubernetes.planning;
 
 import io.convoy.base.Plurals;
+import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.GitOpsOwner;
-import io.convoy.kubernetes.model.InstalledOperator;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
+import io.convoy.kubernetes.model.PlainDatacenterConverter;
 import io.convoy.kubernetes.model.Resource;
+import io.convoy.kubernetes.planning.KubernetesSnapshot.DatacenterSnapshot;
 import io.convoy.kubernetes.planning.KubernetesSnapshot.SideSnapshot;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Finding.Severity;
+import io.convoy.plan.model.KubernetesStep.Place;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -45,9 +47,10 @@ final class KubernetesFindings {
         migration.snapshot().ifPresent(snapshot -> {
             checks.checkPermissions(snapshot.source(), migration.sourceAccess() + "");
             checks.checkPermissions(snapshot.target(), migration.targetAccess() + "");
-            checks.checkOperators(snapshot);
+            checks.findings.addAll(OperatorChecks.findProblems(migration, snapshot));
             checks.checkSourceCluster();
             checks.checkTargetSide(snapshot);
+            checks.findings.addAll(snapshot.prerequisites().findings());
         });
         return List.copyOf(checks.findings);
     }
@@ -61,53 +64,12 @@ final class KubernetesFindings {
         }
     }
 
-    private void checkOperators(KubernetesSnapshot snapshot) {
-        if (snapshot.source().operators().isEmpty()) {
-            addBlocker(
-                    "operators",
-                    "Convoy sees no operator of K8ssandra on the old side, so it cannot pause it. It would undo the"
-                            + " changes of this plan.",
-                    "Let Convoy list Deployments in the operators' namespace (k8s/rbac), or in all.");
-        }
-        if (snapshot.target().operators().stream()
-                .noneMatch(operator ->
-                        operator.software().equals(InstalledOperator.K8SSANDRA_OPERATOR) && operator.replicas() > 0)) {
-            addBlocker(
-                    "operators",
-                    "Convoy sees no running k8ssandra-operator on the new side.",
-                    "Install k8ssandra-operator there, with cass-operator, or let Convoy list Deployments in its"
-                            + " namespace.");
-        }
-        String gitOpsTools = snapshot.source().operators().stream()
-                .flatMap(operator -> operator.gitOpsOwner().stream())
-                .map(GitOpsOwner::toString)
-                .distinct()
-                .collect(Collectors.joining(" and "));
-        if (!gitOpsTools.isEmpty()) {
-            addWarning(
-                    "operators",
-                    gitOpsTools
-                            + " may scale the old operators up again while they are paused. They would undo changes of"
-                            + " this run until Convoy pauses them anew.",
-                    "Switch its automatic sync off, or have it ignore their replicas, until the run has ended.");
-        }
-        if (!snapshot.source().otherClusters().isEmpty()) {
-            addWarning(
-                    "operators",
-                    "The old operators also look after "
-                            + String.join(", ", snapshot.source().otherClusters())
-                            + ". While they are paused, nobody restarts failed nodes of these clusters, and changes of"
-                            + " their resources are refused.",
-                    "Move clusters that share operators in one wave, one after the other, so that the time is short.");
-        }
-    }
-
     private void checkSourceCluster() {
         Optional<K8ssandraCluster> sourceCluster = migration.sourceCluster();
         if (sourceCluster.isEmpty()) {
             addBlocker(
                     "cluster " + migration.sourceAccess(),
-                    "There is no such K8ssandraCluster.",
+                    "There is no such K8ssandraCluster, and no CassandraDatacenter of a cluster of that name.",
                     "Correct access.kubernetes in the inventory.");
             return;
         }
@@ -148,18 +110,18 @@ final class KubernetesFindings {
                         "Its operator reports: " + error,
                         "Solve that first: paused, the operator will not."));
         cluster.datacenters().forEach(this::checkSourceDatacenter);
+        checkContexts(cluster, migration.sourceAccess(), "access.kubernetes.contexts");
         migration.sourceDatacenters().forEach(this::checkDatacenterReady);
+        if (!cluster.existsAsResource()) {
+            migration.sourceDatacenters().stream()
+                    .flatMap(datacenter -> datacenter.resource().stream())
+                    .forEach(this::checkConversion);
+        }
         checkCarriedOverFeatures(cluster);
     }
 
     private void checkSourceDatacenter(K8ssandraDatacenter datacenter) {
         String subject = "datacenter " + datacenter.cassandraName();
-        datacenter
-                .context()
-                .ifPresent(context -> addBlocker(
-                        subject,
-                        "It is on another Kubernetes cluster, context '" + context + "' of its operator.",
-                        "Convoy does not reach datacenters of several Kubernetes clusters in one plan yet."));
         if (datacenter.isStopped()) {
             addBlocker(subject, "It is stopped.", "Start it, or remove it from the K8ssandraCluster.");
         }
@@ -187,18 +149,58 @@ final class KubernetesFindings {
         }
     }
 
-    private void checkDatacenterReady(CassandraDatacenter datacenter) {
+    private void checkContexts(K8ssandraCluster cluster, KubernetesAccess access, String key) {
+        cluster.datacenters().stream()
+                .filter(datacenter -> datacenter.findLocation(access).isEmpty())
+                .forEach(datacenter -> addBlocker(
+                        "datacenter " + datacenter.cassandraName(),
+                        "It has the k8sContext '" + datacenter.context().orElse("")
+                                + "', and the inventory does not say which Kubernetes cluster that is.",
+                        "Add it to " + key + ", with its context in Convoy's kubeconfig."));
+    }
+
+    private void checkDatacenterReady(DatacenterSnapshot datacenter) {
+        String subject = "datacenter " + datacenter.spec().cassandraName();
+        if (datacenter.resource().isEmpty()) {
+            addBlocker(
+                    subject,
+                    "Convoy sees no CassandraDatacenter "
+                            + datacenter.location().name() + " in "
+                            + datacenter.location().place() + ".",
+                    "Correct access.kubernetes.contexts in the inventory.");
+            return;
+        }
         datacenter
+                .resource()
+                .get()
                 .findNotReadyReason()
                 .ifPresent(reason -> addBlocker(
-                        "datacenter " + datacenter.cassandraName(),
+                        subject,
                         "It is not ready: " + reason + ".",
                         "Wait until its operator is done, or correct what holds it up."));
         if (datacenter.nodes().isEmpty()) {
             addBlocker(
-                    "datacenter " + datacenter.cassandraName(),
-                    "cass-operator names no address of its nodes.",
-                    "Check status.nodeStatuses of the CassandraDatacenter.");
+                    subject,
+                    "Convoy sees no pod of it with an address.",
+                    "Let Convoy list pods in " + datacenter.location().place() + " (k8s/rbac).");
+        }
+    }
+
+    /** Reports the settings of a plain CassandraDatacenter that the new K8ssandraCluster does not get. */
+    private void checkConversion(CassandraDatacenter datacenter) {
+        String subject = "datacenter " + datacenter.cassandraName();
+        List<String> settings = PlainDatacenterConverter.listUnconvertedSettings(datacenter);
+        if (settings.contains("configSecret")) {
+            addBlocker(
+                    subject,
+                    "Its Cassandra settings are in a secret (configSecret), which a K8ssandraCluster cannot use.",
+                    "Move them to spec.config of the CassandraDatacenter, and plan again.");
+        } else if (!settings.isEmpty()) {
+            addWarning(
+                    subject,
+                    "The new K8ssandraCluster does not get these settings of its CassandraDatacenter: "
+                            + String.join(", ", settings) + ".",
+                    "Write those that the new nodes need into the template of target.access.kubernetes.");
         }
     }
 
@@ -261,7 +263,13 @@ final class KubernetesFindings {
                         "Roll back the run that created it, delete it, or choose another name in"
                                 + " target.access.kubernetes."));
         migration.manifest().ifPresent(manifest -> {
-            checkStorageClasses(snapshot, manifest);
+            checkContexts(
+                    new K8ssandraCluster(manifest), migration.targetAccess(), "target.access.kubernetes.contexts");
+            snapshot.target()
+                    .datacenters()
+                    .forEach(datacenter -> checkTargetDatacenter(
+                            datacenter, snapshot.target().cluster().isPresent()));
+            checkDatacenterKeys();
             findings.addAll(RingCompatibilityChecks.findIncompatibilities(
                     migration, migration.sourceCluster().orElseThrow(), new K8ssandraCluster(manifest)));
             if (migration.targetAccess().hasSameNamespaceAndContext(migration.sourceAccess())) {
@@ -288,23 +296,46 @@ final class KubernetesFindings {
                         + migration.chooseSeeds().stream().findFirst().orElse("ADDRESS") + " 7000");
     }
 
-    private void checkStorageClasses(KubernetesSnapshot snapshot, Resource manifest) {
-        Resource cassandra = manifest.childAt("spec", "cassandra");
-        cassandra.listAt("datacenters").stream()
-                .flatMap(datacenter -> new K8ssandraDatacenter(datacenter, cassandra, "").storageClass().stream())
-                .distinct()
-                .filter(name -> !snapshot.storageClasses().isEmpty()
-                        && !snapshot.storageClasses().contains(name))
-                .forEach(name -> addBlocker(
+    private void checkTargetDatacenter(DatacenterSnapshot datacenter, boolean clusterExists) {
+        Place place = datacenter.location().place();
+        List<String> storageClasses = datacenter.storageClasses();
+        datacenter
+                .spec()
+                .storageClass()
+                .filter(name -> !storageClasses.isEmpty() && !storageClasses.contains(name))
+                .ifPresent(name -> addBlocker(
                         "storage",
-                        "The new side has no storage class '" + name + "', but "
-                                + String.join(
-                                        ", ",
-                                        snapshot.storageClasses().stream()
-                                                .sorted()
-                                                .toList()) + ".",
-                        "Name one of them in a template: target.access.kubernetes.template with"
-                                + " spec.cassandra.storageConfig.cassandraDataVolumeClaimSpec.storageClassName."));
+                        "The new side"
+                                + place.context()
+                                        .map(context -> " (context " + context + ")")
+                                        .orElse("") + " has no storage class '" + name + "', but "
+                                + String.join(", ", storageClasses) + ".",
+                        "Name one of them in target.access.kubernetes.datacenters."
+                                + datacenter.spec().cassandraName() + ".storageClass."));
+        if (datacenter.resource().isPresent() && !clusterExists) {
+            addBlocker(
+                    "datacenter " + datacenter.spec().cassandraName(),
+                    "There is already a CassandraDatacenter "
+                            + datacenter.location().name() + " in " + place + ".",
+                    "Choose another 'resource' or 'namespace' for it in target.access.kubernetes.datacenters.");
+        }
+    }
+
+    /** Reports settings for a datacenter that the plan does not create, because a misspelled name would go unnoticed. */
+    private void checkDatacenterKeys() {
+        List<String> planned = migration.targetDatacenters().stream()
+                .map(target -> target.datacenter().name())
+                .toList();
+        Stream.concat(
+                        migration.targetAccess().datacenters().keySet().stream(),
+                        migration.template().entriesAt("spec", "cassandra", "datacenters").keySet().stream())
+                .distinct()
+                .filter(name -> !planned.contains(name))
+                .forEach(name -> addBlocker(
+                        "datacenter " + name,
+                        "target.access.kubernetes or its template has settings for it, but the new datacenters are "
+                                + String.join(", ", planned) + ".",
+                        "Correct the name; it is case-sensitive."));
     }
 
     private void addBlocker(String subject, String message, String remedy) {

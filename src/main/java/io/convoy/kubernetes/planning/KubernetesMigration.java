@@ -6,13 +6,13 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
-import io.convoy.kubernetes.model.CassandraDatacenter;
-import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.ClusterManifestBuilder;
 import io.convoy.kubernetes.model.DatacenterSpecBuilder;
 import io.convoy.kubernetes.model.K8ssandraCluster;
+import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceDiff;
+import io.convoy.kubernetes.planning.KubernetesSnapshot.DatacenterSnapshot;
 import io.convoy.plan.model.PlannedNode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,14 +29,14 @@ import java.util.stream.Stream;
  * The input of a K8ssandra plan. The source K8ssandraCluster is replaced by a new one on another Kubernetes cluster,
  * which joins the same Cassandra ring.
  *
- * @param snapshot the state of both Kubernetes clusters, or empty if either could not be read
+ * @param snapshot the state of both sides, or empty if an API server could not be read
  * @param template the user's overrides for the new K8ssandraCluster resource
  */
 record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapshot, Resource template) {
 
     static final String STRATEGY = "k8ssandra-new-cluster";
 
-    private static final int MAX_SEEDS = 3;
+    private static final int SEEDS_PER_DATACENTER = 3;
 
     /** Rejects a cluster whose target has no datacenters, or has one that replaces no source datacenter. */
     KubernetesMigration {
@@ -76,8 +77,37 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
         return snapshot.flatMap(observed -> observed.source().cluster());
     }
 
-    List<CassandraDatacenter> sourceDatacenters() {
-        return snapshot.map(KubernetesSnapshot::datacenters).orElse(List.of());
+    List<DatacenterSnapshot> sourceDatacenters() {
+        return snapshot.map(observed -> observed.source().datacenters()).orElse(List.of());
+    }
+
+    /** Returns the old datacenter that a new one replaces. */
+    Optional<DatacenterSnapshot> findReplaced(K8ssandraDatacenter newDatacenter) {
+        return targetDatacenters().stream()
+                .filter(target -> target.datacenter().name().equals(newDatacenter.cassandraName()))
+                .flatMap(target -> target.replaces().stream())
+                .flatMap(name -> sourceDatacenters().stream()
+                        .filter(old -> old.spec().cassandraName().equals(name)))
+                .findFirst();
+    }
+
+    /** Returns the {@code spec} of each backup schedule of a new datacenter by name, derived from those of the old one. */
+    Map<String, Object> backupSchedules(K8ssandraDatacenter newDatacenter) {
+        Map<String, Object> schedules = new TreeMap<>();
+        findReplaced(newDatacenter).stream()
+                .flatMap(old -> old.backupSchedules().stream())
+                .forEach(schedule -> {
+                    Map<String, Object> backup =
+                            new TreeMap<>(schedule.childAt("spec", "backupSpec").tree());
+                    backup.put("cassandraDatacenter", newDatacenter.resourceName());
+                    Map<String, Object> spec =
+                            new TreeMap<>(schedule.childAt("spec").tree());
+                    spec.put("backupSpec", backup);
+                    // Backups are named after their schedule, and a name must be unique among the datacenters that
+                    // share a bucket.
+                    schedules.put(schedule.name() + "-" + newDatacenter.resourceName(), spec);
+                });
+        return schedules;
     }
 
     /**
@@ -96,29 +126,35 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
     /** Returns the nodes of each replaced datacenter. A node is named after its pod. */
     Map<String, List<PlannedNode>> sourceNodesByDatacenter() {
         return sourceDatacenters().stream()
-                .filter(datacenter -> sourceDatacenterNames().contains(datacenter.cassandraName()))
-                .collect(Collectors.toMap(CassandraDatacenter::cassandraName, KubernetesMigration::toPlannedNodes));
+                .filter(datacenter ->
+                        sourceDatacenterNames().contains(datacenter.spec().cassandraName()))
+                .collect(Collectors.toMap(
+                        datacenter -> datacenter.spec().cassandraName(), KubernetesMigration::toPlannedNodes));
     }
 
-    private static List<PlannedNode> toPlannedNodes(CassandraDatacenter datacenter) {
+    private static List<PlannedNode> toPlannedNodes(DatacenterSnapshot datacenter) {
         return datacenter.nodes().stream()
                 .map(node -> new PlannedNode(
                         node.pod(), node.rack(), Optional.of(node.address()), Optional.empty(), Optional.empty()))
                 .toList();
     }
 
-    /** Chooses seed addresses, preferring nodes in different racks so that a seed survives the loss of one rack. */
+    /** Chooses seed addresses from every old datacenter, because a pod that restarts gets another address. */
     List<String> chooseSeeds() {
-        List<PodNode> nodes = sourceDatacenters().stream()
-                .flatMap(datacenter -> datacenter.nodes().stream())
+        return sourceDatacenters().stream()
+                .flatMap(KubernetesMigration::chooseSeeds)
                 .toList();
+    }
+
+    /** Prefers nodes in different racks, so that a seed survives the loss of one rack. */
+    private static Stream<String> chooseSeeds(DatacenterSnapshot datacenter) {
         Set<String> seenRacks = new LinkedHashSet<>();
         List<String> firstOfEachRack = new ArrayList<>();
         List<String> remainingAddresses = new ArrayList<>();
-        nodes.forEach(node -> (seenRacks.add(node.rack()) ? firstOfEachRack : remainingAddresses).add(node.address()));
+        datacenter.nodes().forEach(node -> (seenRacks.add(node.rack()) ? firstOfEachRack : remainingAddresses)
+                .add(node.address()));
         return Stream.concat(firstOfEachRack.stream(), remainingAddresses.stream())
-                .limit(MAX_SEEDS)
-                .toList();
+                .limit(SEEDS_PER_DATACENTER);
     }
 
     /**

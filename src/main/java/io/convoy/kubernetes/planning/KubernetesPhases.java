@@ -1,37 +1,49 @@
 package io.convoy.kubernetes.planning;
 
 import io.convoy.base.Plurals;
-import io.convoy.kubernetes.model.CassandraDatacenter;
+import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.kubernetes.model.ClusterManifestBuilder;
 import io.convoy.kubernetes.model.InstalledOperator;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
+import io.convoy.kubernetes.model.ResourceKind;
+import io.convoy.kubernetes.planning.KubernetesSnapshot.DatacenterSnapshot;
 import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.Fact.Weight;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.plan.model.KubernetesStep.CheckKubernetes;
 import io.convoy.plan.model.KubernetesStep.ClearCluster;
+import io.convoy.plan.model.KubernetesStep.CopyResources;
 import io.convoy.plan.model.KubernetesStep.CopySecrets;
+import io.convoy.plan.model.KubernetesStep.DatacenterLocation;
 import io.convoy.plan.model.KubernetesStep.DeleteCluster;
+import io.convoy.plan.model.KubernetesStep.DeleteCopies;
 import io.convoy.plan.model.KubernetesStep.DeleteSecrets;
 import io.convoy.plan.model.KubernetesStep.DetachCluster;
 import io.convoy.plan.model.KubernetesStep.KeepVolumes;
 import io.convoy.plan.model.KubernetesStep.Operator;
 import io.convoy.plan.model.KubernetesStep.PauseOperators;
+import io.convoy.plan.model.KubernetesStep.Place;
+import io.convoy.plan.model.KubernetesStep.ResourceCopy;
 import io.convoy.plan.model.KubernetesStep.ResumeOperators;
 import io.convoy.plan.model.KubernetesStep.RetireCluster;
 import io.convoy.plan.model.PlatformPhases;
 import io.convoy.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Builds the Kubernetes steps of a K8ssandra migration plan, without I/O. Three constraints determine their order:
  *
  * <ol>
- * <li>The source's Kubernetes operators are scaled to zero before any change that they would revert. They are scaled up
- * again after a complete rollback, or once the source K8ssandraCluster is marked for deletion.
+ * <li>The old control plane's k8ssandra-operator is paused before any change that it would revert, and each old cass-operator only before its datacenter's first decommission. They resume after a complete rollback, or once the old cluster is marked for deletion.
  * <li>The new K8ssandraCluster joins the same ring. Its operator never rebuilds the first datacenter of a
  * K8ssandraCluster, so Convoy does that.
  * <li>The source datacenters are removed from the new K8ssandraCluster's {@code externalDatacenters} before they are
@@ -45,6 +57,8 @@ final class KubernetesPhases {
     private static final String RETIREMENT = "retirement";
     private static final String AFTER_POINT_OF_NO_RETURN = "This step comes after the point of no return.";
 
+    private static final String ONLY_UNSHARED_COPIES =
+            "Only copies that Convoy made, and that no other cluster uses, are deleted.";
     private static final Duration SHORT_STEP_DURATION = Duration.ofSeconds(10);
     private static final Duration DURATION_PER_POD = Duration.ofMinutes(3);
 
@@ -59,13 +73,23 @@ final class KubernetesPhases {
         return new PlatformPhases(
                 KubernetesMigration.STRATEGY,
                 "The cluster moves from " + migration.sourceAccess() + " to " + migration.targetAccess()
-                        + " on Kubernetes. While it does, the operators of the old side are paused.",
+                        + " on Kubernetes. "
+                        + (phases.controlPlaneOperators().isEmpty()
+                                ? ""
+                                : "While it does, the old k8ssandra-operator is paused. ")
+                        + "The old cass-operator keeps replacing lost pods until the old nodes leave.",
                 KubernetesFindings.of(migration),
                 phases.facts(),
                 migration.knownDatacenters(),
                 phases.preparationSteps(),
                 phases.provisioningSteps(),
+                migration
+                        .manifest()
+                        .map(K8ssandraCluster::new)
+                        .filter(K8ssandraCluster::requiresRoleForJmx)
+                        .isPresent(),
                 List.of(phases.detachStep()),
+                phases.cassOperatorPauses(),
                 phases.retirementSteps(),
                 AftercareSteps.of(migration),
                 migration.targetAccess().standardRebuild()
@@ -81,9 +105,17 @@ final class KubernetesPhases {
         List<Fact> facts = new ArrayList<>();
         facts.add(new Fact("kubernetes.old", migration.sourceAccess().toString(), Weight.BINDING));
         facts.add(new Fact("kubernetes.new", migration.targetAccess().toString(), Weight.BINDING));
+        addContextsFact("kubernetes.old.contexts", migration.sourceAccess(), facts);
+        addContextsFact("kubernetes.new.contexts", migration.targetAccess(), facts);
         migration.snapshot().ifPresent(snapshot -> {
             facts.add(new Fact(
-                    "kubernetes.operators", String.join(", ", toOperatorNames(sourceOperators())), Weight.BINDING));
+                    "kubernetes.operators",
+                    String.join(
+                            ", ",
+                            snapshot.source().allOperators().stream()
+                                    .map(operator -> operator.operator().toString())
+                                    .toList()),
+                    Weight.BINDING));
             facts.add(new Fact("kubernetes.old.software", describeSoftware(snapshot.source()), Weight.INFORMATIVE));
             facts.add(new Fact("kubernetes.new.software", describeSoftware(snapshot.target()), Weight.INFORMATIVE));
         });
@@ -91,7 +123,11 @@ final class KubernetesPhases {
                 .manifest()
                 .ifPresent(manifest -> facts.add(new Fact(
                         "kubernetes.manifest",
-                        io.convoy.base.Digest.of(new ApplyCluster(manifest.tree(), List.of()).toString())
+                        io.convoy.base.Digest.of(new ApplyCluster(
+                                                ClusterManifestBuilder.toDigestForm(manifest)
+                                                        .tree(),
+                                                List.of())
+                                        .toString())
                                 .toString(),
                         Weight.BINDING)));
         return facts;
@@ -101,21 +137,56 @@ final class KubernetesPhases {
         return "Kubernetes " + side.version() + ", "
                 + String.join(
                         ", ",
-                        side.operators().stream()
+                        side.allOperators().stream()
                                 .map(InstalledOperator::toString)
+                                .distinct()
                                 .sorted()
                                 .toList());
     }
 
-    private List<Operator> sourceOperators() {
-        return migration.snapshot().stream()
-                .flatMap(snapshot -> snapshot.source().operators().stream())
-                .map(InstalledOperator::operator)
-                .toList();
+    private static void addContextsFact(String name, KubernetesAccess access, List<Fact> facts) {
+        if (!access.contexts().isEmpty()) {
+            facts.add(new Fact(name, access.contexts().toString(), Weight.BINDING));
+        }
     }
 
-    private static List<String> toOperatorNames(List<Operator> operators) {
-        return operators.stream().map(Operator::toString).toList();
+    private List<Operator> controlPlaneOperators() {
+        return migration
+                .snapshot()
+                .map(snapshot -> snapshot.source().listOperatorsToPause())
+                .orElse(List.of());
+    }
+
+    /** Returns the step that pauses the cass-operators of each old datacenter, unless an earlier datacenter has the same ones. */
+    private Map<String, List<StepDraft>> cassOperatorPauses() {
+        Map<String, List<StepDraft>> steps = new HashMap<>();
+        Set<Operator> paused = new HashSet<>();
+        for (String name : migration.sourceDatacenterNames()) {
+            List<Operator> operators = listCassOperators(migration.sourceDatacenters().stream()
+                    .filter(datacenter -> datacenter.spec().cassandraName().equals(name)));
+            if (paused.addAll(operators)) {
+                steps.put(
+                        name,
+                        List.of(StepDraft.of(
+                                        RETIREMENT,
+                                        "pause-cass-operator-" + name,
+                                        "Pause the cass-operator of " + name,
+                                        new PauseOperators(operators),
+                                        SHORT_STEP_DURATION.multipliedBy(3))
+                                .withReason(
+                                        "It would delete the pod of a node that has left the ring, and try to start the node again.")
+                                .notUndone(AFTER_POINT_OF_NO_RETURN)));
+            }
+        }
+        return steps;
+    }
+
+    private static List<Operator> listCassOperators(Stream<DatacenterSnapshot> datacenters) {
+        return datacenters
+                .flatMap(datacenter -> datacenter.cassOperators().stream())
+                .map(InstalledOperator::operator)
+                .distinct()
+                .toList();
     }
 
     private List<StepDraft> preparationSteps() {
@@ -128,40 +199,92 @@ final class KubernetesPhases {
                         SHORT_STEP_DURATION)
                 .withReason("A permission, an operator or a storage class that is missing would stop the run halfway.")
                 .notUndone("This step changes nothing."));
-        List<String> unprotectedDatacenters = findUnprotectedDatacenters();
-        if (!unprotectedDatacenters.isEmpty()) {
+        List<DatacenterLocation> unprotected = migration.sourceDatacenters().stream()
+                .filter(datacenter -> datacenter.canKeepVolumes() && !datacenter.keepsVolumes())
+                .map(DatacenterSnapshot::location)
+                .toList();
+        if (!unprotected.isEmpty()) {
+            KeepVolumes keepVolumes = KeepVolumes.of(unprotected, true);
             steps.add(StepDraft.of(
                             SAFETY,
                             "keep-volumes",
-                            "Protect the volumes of " + String.join(", ", unprotectedDatacenters),
-                            new KeepVolumes(unprotectedDatacenters, true),
+                            "Protect the volumes of " + String.join(", ", keepVolumes.datacenters()),
+                            keepVolumes,
                             SHORT_STEP_DURATION)
                     .withReason(
                             "By default the data goes with the resource: one 'kubectl delete' by mistake, and the way"
                                     + " back is lost.")
-                    .undoneBy(new KeepVolumes(unprotectedDatacenters, false), "The annotation is removed again."));
+                    .undoneBy(KeepVolumes.of(unprotected, false), "The annotation is removed again."));
         }
-        steps.add(StepDraft.of(
-                        SAFETY,
-                        "pause-operators",
-                        "Pause the operators of the old side",
-                        new PauseOperators(sourceOperators()),
-                        SHORT_STEP_DURATION.multipliedBy(3))
-                .withReason(
-                        "The old operator knows only its own datacenters, and takes every other one out of system_auth."
-                                + " Nobody could log in to the new nodes.")
-                .undoneBy(
-                        new ResumeOperators(sourceOperators()),
-                        "They get their replicas back; by then nothing is left that they would change."));
+        List<Operator> operators = controlPlaneOperators();
+        if (!operators.isEmpty()) {
+            steps.add(StepDraft.of(
+                            SAFETY,
+                            "pause-operators",
+                            "Pause the old k8ssandra-operator",
+                            new PauseOperators(operators),
+                            SHORT_STEP_DURATION.multipliedBy(3))
+                    .withReason(
+                            "The old operator knows only its own datacenters, and takes every other one out of system_auth."
+                                    + " Nobody could log in to the new nodes.")
+                    .undoneBy(
+                            new ResumeOperators(operators),
+                            "It runs as before; by then nothing is left that it would change."));
+        }
         return steps;
     }
 
-    /** Returns the source datacenters whose volumes are not yet protected from deletion. */
-    private List<String> findUnprotectedDatacenters() {
-        return migration.sourceDatacenters().stream()
-                .filter(datacenter -> !datacenter.keepsVolumes())
-                .map(CassandraDatacenter::name)
+    /** Returns the steps that copy the superuser's and other secrets between the control planes, and all remaining resources. */
+    private List<StepDraft> copySteps() {
+        List<ResourceCopy> copies = migration
+                .snapshot()
+                .map(snapshot -> snapshot.prerequisites().copies())
+                .orElse(List.of());
+        Optional<String> superuser =
+                migration.manifest().map(manifest -> new K8ssandraCluster(manifest).superuserSecret());
+        List<ResourceCopy> homeSecrets = copies.stream()
+                .filter(copy -> copy.kind().equals(ResourceKind.SECRET.kindName())
+                        && copy.from()
+                                .equals(new Place(
+                                        Optional.empty(),
+                                        migration.sourceAccess().namespace()))
+                        && copy.to()
+                                .equals(new Place(
+                                        Optional.empty(),
+                                        migration.targetAccess().namespace())))
                 .toList();
+        List<String> otherSecrets = homeSecrets.stream()
+                .map(ResourceCopy::name)
+                .filter(name -> !superuser.equals(Optional.of(name)))
+                .sorted()
+                .toList();
+        List<ResourceCopy> remaining = new ArrayList<>(copies);
+        List<StepDraft> steps = new ArrayList<>();
+        if (otherSecrets.size() < homeSecrets.size()) {
+            CopySecrets secrets = new CopySecrets(superuser.orElseThrow(), otherSecrets);
+            remaining.removeAll(homeSecrets);
+            steps.add(StepDraft.of(
+                            PROVISION,
+                            "copy-secrets",
+                            "Copy the secrets that the cluster uses",
+                            secrets,
+                            SHORT_STEP_DURATION)
+                    .withReason(
+                            "Both sides share one table of roles. With other secrets the new operator would change the roles of the running cluster.")
+                    .undoneBy(new DeleteSecrets(secrets.all()), ONLY_UNSHARED_COPIES));
+        }
+        if (!remaining.isEmpty()) {
+            steps.add(StepDraft.of(
+                            PROVISION,
+                            "copy-resources",
+                            "Copy what the new pods and Medusa need",
+                            new CopyResources(remaining),
+                            SHORT_STEP_DURATION)
+                    .withReason(
+                            "The new K8ssandraCluster refers to these resources, and its operator does not bring them along.")
+                    .undoneBy(new DeleteCopies(remaining), ONLY_UNSHARED_COPIES));
+        }
+        return steps;
     }
 
     private List<StepDraft> provisioningSteps() {
@@ -169,37 +292,27 @@ final class KubernetesPhases {
         int nodeCount = migration.targetDatacenters().stream()
                 .mapToInt(target -> target.datacenter().nodeCount())
                 .sum();
-        CopySecrets secrets = new CopySecrets(
-                migration.sourceCluster().map(K8ssandraCluster::superuserSecret).orElse(name + "-superuser"),
-                migration.sourceCluster().map(K8ssandraCluster::otherSecrets).orElse(List.of()));
-        return List.of(
-                StepDraft.of(
-                                PROVISION,
-                                "copy-secrets",
-                                "Copy the secrets that the cluster uses",
-                                secrets,
-                                SHORT_STEP_DURATION)
-                        .withReason(
-                                "Both sides share one table of roles. With another superuser's secret the new operator"
-                                        + " would change the roles of the running cluster.")
-                        .undoneBy(new DeleteSecrets(secrets.all()), "Only copies that Convoy made are deleted."),
-                StepDraft.of(
-                                PROVISION,
-                                "apply-" + name,
-                                "Create the K8ssandraCluster " + name + " with " + Plurals.format(nodeCount, "node"),
-                                new ApplyCluster(
-                                        migration.manifest().map(Resource::tree).orElse(java.util.Map.of()),
-                                        migration.manifestChanges()),
-                                DURATION_PER_POD.multipliedBy(nodeCount))
-                        .withReason(
-                                "Its nodes find the old ones by additionalSeeds and join their ring. It names the old"
-                                        + " datacenters in externalDatacenters, so that its operator leaves them their replicas"
-                                        + " of system_auth. The operator fills no datacenter that is the first of its cluster;"
-                                        + " Convoy does that later.")
-                        .undoneBy(
-                                new DeleteCluster(name),
-                                "Its operator stops the nodes and deletes their volumes. A later attempt begins"
-                                        + " empty."));
+        List<DatacenterLocation> locations = migration.snapshot().stream()
+                .flatMap(snapshot -> snapshot.target().datacenters().stream())
+                .map(DatacenterSnapshot::location)
+                .toList();
+        List<StepDraft> steps = new ArrayList<>(copySteps());
+        steps.add(StepDraft.of(
+                        PROVISION,
+                        "apply-" + name,
+                        "Create the K8ssandraCluster " + name + " with " + Plurals.format(nodeCount, "node"),
+                        new ApplyCluster(
+                                migration.manifest().map(Resource::tree).orElse(java.util.Map.of()),
+                                migration.manifestChanges()),
+                        DURATION_PER_POD.multipliedBy(nodeCount))
+                .withReason("Its nodes find the old ones by additionalSeeds and join their ring. It names the old"
+                        + " datacenters in externalDatacenters, so that its operator leaves them their replicas"
+                        + " of system_auth. The operator fills no datacenter that is the first of its cluster;"
+                        + " Convoy does that later.")
+                .undoneBy(
+                        new DeleteCluster(name, Optional.of(locations)),
+                        "Its operator stops the nodes and deletes their volumes. A later attempt begins" + " empty."));
+        return steps;
     }
 
     private StepDraft detachStep() {
@@ -221,7 +334,17 @@ final class KubernetesPhases {
 
     private List<StepDraft> retirementSteps() {
         String name = migration.sourceAccess().cluster();
-        List<String> datacenters = findUnprotectedDatacenters();
+        List<DatacenterLocation> locations = migration.sourceDatacenters().stream()
+                .map(DatacenterSnapshot::location)
+                .toList();
+        List<String> datacenters = migration.sourceDatacenters().stream()
+                .filter(datacenter -> !datacenter.keepsVolumes())
+                .map(datacenter -> datacenter.location().name())
+                .toList();
+        List<Operator> operators = Stream.concat(
+                        controlPlaneOperators().stream(),
+                        listCassOperators(migration.sourceDatacenters().stream()).stream())
+                .toList();
         String version = migration.sourceCluster().stream()
                 .flatMap(source -> source.datacenters().stream())
                 .flatMap(datacenter -> datacenter.version().stream())
@@ -231,8 +354,9 @@ final class KubernetesPhases {
                 StepDraft.of(
                                 RETIREMENT,
                                 "retire-" + name,
-                                "Mark the old K8ssandraCluster " + name + " for deletion",
-                                new RetireCluster(name, version, migration.sourceNodesByDatacenter()),
+                                "Mark the old cluster " + name + " for deletion",
+                                new RetireCluster(
+                                        name, version, migration.sourceNodesByDatacenter(), Optional.of(locations)),
                                 SHORT_STEP_DURATION)
                         .withReason(
                                 "Its operators are still paused, so the deletion waits for them. When they run again,"
@@ -243,7 +367,7 @@ final class KubernetesPhases {
                                 RETIREMENT,
                                 "resume-operators",
                                 "Let the operators of the old side run again",
-                                new ResumeOperators(sourceOperators()),
+                                new ResumeOperators(operators),
                                 SHORT_STEP_DURATION.multipliedBy(3))
                         .withReason("Only they can remove what they have made: a deletion waits for their finalizers.")
                         .notUndone(AFTER_POINT_OF_NO_RETURN),
@@ -251,10 +375,9 @@ final class KubernetesPhases {
                                 RETIREMENT,
                                 "clear-" + name,
                                 "Wait until nothing is left of " + name,
-                                new ClearCluster(name, datacenters),
+                                new ClearCluster(name, datacenters, Optional.of(locations)),
                                 DURATION_PER_POD)
-                        .withReason("The volumes were protected at the beginning. Their data is outdated now, and costs"
-                                + " money.")
+                        .withReason("The data of the old volumes is outdated now, and costs money.")
                         .notUndone(AFTER_POINT_OF_NO_RETURN)
                         .withTimeLimit(Duration.ofDays(7)));
     }

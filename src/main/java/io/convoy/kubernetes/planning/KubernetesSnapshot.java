@@ -1,56 +1,123 @@
 package io.convoy.kubernetes.planning;
 
 import io.convoy.kubernetes.model.CassandraDatacenter;
+import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.InstalledOperator;
 import io.convoy.kubernetes.model.K8ssandraCluster;
+import io.convoy.kubernetes.model.K8ssandraDatacenter;
+import io.convoy.kubernetes.model.Resource;
+import io.convoy.plan.model.Finding;
+import io.convoy.plan.model.KubernetesStep.DatacenterLocation;
+import io.convoy.plan.model.KubernetesStep.Operator;
+import io.convoy.plan.model.KubernetesStep.ResourceCopy;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The state of the source and target Kubernetes clusters at one moment.
- *
- * @param datacenters the CassandraDatacenter resources of the source cluster
- * @param storageClasses the names of the target's storage classes
- */
-record KubernetesSnapshot(
-        SideSnapshot source, SideSnapshot target, List<CassandraDatacenter> datacenters, Set<String> storageClasses) {
-
-    KubernetesSnapshot {
-        datacenters = List.copyOf(datacenters);
-        storageClasses = Set.copyOf(storageClasses);
-    }
+/** The state of the old (source) and the new (target) side at one moment. */
+record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, Prerequisites prerequisites) {
 
     /**
-     * The state of one Kubernetes cluster, source or target.
+     * The state of one side's control plane, and of its datacenters in the data planes.
      *
-     * @param version the version of the API server
-     * @param cluster the K8ssandraCluster that the inventory names, if it exists
-     * @param otherClusters the other K8ssandraClusters that the same operators manage
+     * @param version the version of the control plane's API server
+     * @param cluster the cluster that the inventory names, if it exists
+     * @param operators the control plane's k8ssandra-operators that watch the cluster's namespace
+     * @param otherClusters the other K8ssandraClusters that these operators manage
+     * @param datacenters the existing or planned datacenters whose {@code k8sContext} the inventory maps
      * @param missingPermissions descriptions of the permissions that Convoy lacks
      */
     record SideSnapshot(
             String version,
             Optional<K8ssandraCluster> cluster,
             List<InstalledOperator> operators,
-            List<String> otherClusters,
+            List<K8ssandraCluster> otherClusters,
+            List<DatacenterSnapshot> datacenters,
             List<String> missingPermissions) {
 
-        SideSnapshot {
-            operators = List.copyOf(operators);
-            otherClusters = List.copyOf(otherClusters);
-            missingPermissions = List.copyOf(missingPermissions);
+        static final SideSnapshot UNREAD =
+                new SideSnapshot("", Optional.empty(), List.of(), List.of(), List.of(), List.of());
+
+        /** Returns the control plane's operators. Where Cassandra pods depend on their webhook, they keep running if they can. */
+        List<Operator> listOperatorsToPause() {
+            return operators.stream()
+                    .map(installed -> {
+                        Operator operator = installed.operator();
+                        return hostsDatacenters()
+                                        && InstalledOperator.findControlPlaneSetting(installed.deployment())
+                                                .isPresent()
+                                ? new Operator(
+                                        operator.namespace(),
+                                        operator.deployment(),
+                                        operator.context(),
+                                        Optional.of(true))
+                                : operator;
+                    })
+                    .toList();
         }
 
-        SideSnapshot withMissingPermissions(List<String> additionalPermissions) {
-            return new SideSnapshot(
-                    version,
-                    cluster,
-                    operators,
-                    otherClusters,
-                    Stream.concat(missingPermissions.stream(), additionalPermissions.stream())
-                            .toList());
+        /** Returns whether a datacenter of this or another cluster runs in the control plane's own Kubernetes cluster. */
+        boolean hostsDatacenters() {
+            return datacenters.stream()
+                            .anyMatch(datacenter ->
+                                    datacenter.location().place().context().isEmpty())
+                    || otherClusters.stream()
+                            .flatMap(other -> other.datacenters().stream())
+                            .anyMatch(datacenter -> datacenter.context().isEmpty());
         }
+
+        /** Returns the operators of the control plane and the cass-operators of the data planes. */
+        List<InstalledOperator> allOperators() {
+            return Stream.concat(
+                            operators.stream(),
+                            datacenters.stream().flatMap(datacenter -> datacenter.cassOperators().stream()))
+                    .collect(Collectors.toMap(
+                            operator -> operator.operator().toString(),
+                            operator -> operator,
+                            (first, second) -> first,
+                            TreeMap::new))
+                    .values()
+                    .stream()
+                    .toList();
+        }
+    }
+
+    /**
+     * One datacenter in its data plane.
+     *
+     * @param resource the CassandraDatacenter at this location, of whatever cluster
+     * @param cassOperators the cass-operators that watch its namespace
+     * @param storageClasses the data plane's storage classes; read on the new side only
+     * @param backupSchedules the user's MedusaBackupSchedules for it; read on the old side only
+     */
+    record DatacenterSnapshot(
+            K8ssandraDatacenter spec,
+            DatacenterLocation location,
+            Optional<CassandraDatacenter> resource,
+            List<PodNode> nodes,
+            List<InstalledOperator> cassOperators,
+            List<String> storageClasses,
+            List<Resource> backupSchedules) {
+
+        boolean keepsVolumes() {
+            return resource.filter(CassandraDatacenter::keepsVolumes).isPresent();
+        }
+
+        /** Returns whether its cass-operator knows the annotation that keeps volumes, which came with version 1.25. */
+        boolean canKeepVolumes() {
+            return cassOperators.stream().noneMatch(operator -> operator.isOlderThan(25));
+        }
+    }
+
+    /**
+     * What the new cluster needs besides its own resource.
+     *
+     * @param copies the resources that exist on the old side and are copied
+     * @param findings what is missing on both sides, and the API server's objection to the manifest
+     */
+    record Prerequisites(List<ResourceCopy> copies, List<Finding> findings) {
+        static final Prerequisites NONE = new Prerequisites(List.of(), List.of());
     }
 }

@@ -1,27 +1,37 @@
 package io.convoy.kubernetes.planning;
 
+import static io.convoy.kubernetes.model.ResourceKind.CASSANDRA_DATACENTER;
+import static io.convoy.kubernetes.model.ResourceKind.CASSANDRA_TASK;
+import static io.convoy.kubernetes.model.ResourceKind.DEPLOYMENT;
+import static io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER;
+import static io.convoy.kubernetes.model.ResourceKind.MEDUSA_BACKUP;
+import static io.convoy.kubernetes.model.ResourceKind.MEDUSA_BACKUP_JOB;
+import static io.convoy.kubernetes.model.ResourceKind.MEDUSA_BACKUP_SCHEDULE;
+import static io.convoy.kubernetes.model.ResourceKind.STORAGE_CLASS;
+import static io.convoy.kubernetes.model.ResourceKind.VOLUME_CLAIM;
+
 import io.convoy.inventory.model.Cluster;
-import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
-import io.convoy.kubernetes.client.RbacPermission;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.InstalledOperator;
 import io.convoy.kubernetes.model.K8ssandraCluster;
+import io.convoy.kubernetes.model.K8ssandraDatacenter;
 import io.convoy.kubernetes.model.Resource;
-import io.convoy.kubernetes.model.ResourceKind;
+import io.convoy.kubernetes.planning.KubernetesSnapshot.DatacenterSnapshot;
+import io.convoy.kubernetes.planning.KubernetesSnapshot.Prerequisites;
 import io.convoy.kubernetes.planning.KubernetesSnapshot.SideSnapshot;
+import io.convoy.plan.model.KubernetesStep.DatacenterLocation;
+import io.convoy.plan.model.KubernetesStep.Place;
 import jakarta.inject.Singleton;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.BiFunction;
 
 /**
- * Reads the state of the source and target Kubernetes clusters without changing anything. Resources that Convoy may not
- * read are omitted, and the missing permissions are listed.
+ * Reads the control planes and data planes of both sides without changing anything, and checks the permissions that the plan needs there. The roles in {@code k8s/rbac} grant them. Resources that Convoy may not read are omitted.
  */
 @Singleton
 final class KubernetesStateReader {
@@ -33,113 +43,176 @@ final class KubernetesStateReader {
     }
 
     /**
-     * Reads both Kubernetes clusters, and throws {@link io.convoy.kubernetes.client.KubernetesException} if either does
-     * not respond.
+     * Reads the old side, derives the new cluster from it, and reads the places where that will run.
+     *
+     * @throws KubernetesException if an API server does not respond
      */
-    KubernetesSnapshot readSnapshot(Cluster cluster) {
+    KubernetesMigration readMigration(Cluster cluster, Resource template) {
         KubernetesSides sides = KubernetesSides.of(cluster, kubernetesClients);
-        SideSnapshot source = checkOperatorPermissions(
-                readSide(
-                        sides.source(),
-                        RequiredKubernetesPermissions.forSource(
-                                sides.source().location().namespace())),
-                sides.source().api());
-        SideSnapshot target = readSide(sides.target(), listTargetPermissions(sides.target(), source));
-        return new KubernetesSnapshot(
-                source,
-                target,
-                source.cluster()
-                        .map(sourceCluster -> readDatacenters(sourceCluster, sides.source()))
-                        .orElse(List.of()),
-                listResourceNames(sides.target().api(), ResourceKind.STORAGE_CLASS, KubernetesApi.ALL_NAMESPACES));
+        PermissionCheck source = new PermissionCheck(sides.source());
+        PermissionCheck target = new PermissionCheck(sides.target());
+        SideSnapshot sourceSnapshot = readSource(source);
+        KubernetesMigration draft = new KubernetesMigration(
+                cluster,
+                Optional.of(new KubernetesSnapshot(sourceSnapshot, SideSnapshot.UNREAD, Prerequisites.NONE)),
+                template);
+        SideSnapshot targetSnapshot = readTarget(target, draft);
+        Prerequisites prerequisites = draft.manifest()
+                .map(manifest -> new PrerequisiteReader(source, target, draft)
+                        .read(new K8ssandraCluster(manifest), targetSnapshot))
+                .orElse(Prerequisites.NONE);
+        return new KubernetesMigration(
+                cluster,
+                Optional.of(new KubernetesSnapshot(
+                        withMissingPermissions(sourceSnapshot, source),
+                        withMissingPermissions(targetSnapshot, target),
+                        prerequisites)),
+                template);
     }
 
-    private static List<RbacPermission> listTargetPermissions(
-            KubernetesSides.KubernetesSide target, SideSnapshot source) {
-        String namespace = target.location().namespace();
-        List<RbacPermission> requiredPermissions = new ArrayList<>(RequiredKubernetesPermissions.forTarget(namespace));
-        if (target.location().standardRebuild()) {
-            requiredPermissions.addAll(RequiredKubernetesPermissions.forRebuild(namespace));
+    private static SideSnapshot readSource(PermissionCheck access) {
+        KubernetesSide side = access.side();
+        Optional<K8ssandraCluster> cluster = access.require(side.home(), K8SSANDRA_CLUSTER, "get")
+                ? side.findClusterOrPlainDatacenters()
+                : Optional.empty();
+        List<InstalledOperator> operators = List.of();
+        if (cluster.map(K8ssandraCluster::existsAsResource).orElse(true)) {
+            access.require(side.home(), K8SSANDRA_CLUSTER, "delete");
+            List<InstalledOperator> watching = listOperators(access, side.home(), InstalledOperator.K8SSANDRA_OPERATOR);
+            List<InstalledOperator> controlPlanes = watching.stream()
+                    .filter(KubernetesStateReader::isControlPlane)
+                    .toList();
+            // The control plane's operator is in data-plane mode while another migration has paused it.
+            operators = controlPlanes.isEmpty() ? watching : controlPlanes;
         }
-        // The user's template, which overrides parts of the new K8ssandraCluster, may add Medusa even if the source has
-        // none.
-        if (target.location().template().isPresent()
-                || source.cluster().filter(K8ssandraCluster::hasMedusa).isPresent()) {
-            requiredPermissions.addAll(RequiredKubernetesPermissions.forBackup(namespace));
-        }
-        return requiredPermissions;
+        boolean hasMedusa = cluster.filter(K8ssandraCluster::hasMedusa).isPresent();
+        SideSnapshot snapshot = readSide(
+                access,
+                cluster,
+                operators,
+                mapDatacenters(
+                        cluster, side, (spec, location) -> readSourceDatacenter(access, spec, location, hasMedusa)));
+        snapshot.allOperators().stream()
+                .map(InstalledOperator::operator)
+                .forEach(operator ->
+                        access.requireOn(operator.place(), DEPLOYMENT, operator.deployment(), "get", "patch"));
+        return snapshot;
     }
 
-    /**
-     * Returns the snapshot with the RBAC permissions added that Convoy lacks for scaling this Kubernetes cluster's
-     * operators to zero. It is called only for the source, because the target's operators keep running.
-     */
-    private static SideSnapshot checkOperatorPermissions(SideSnapshot side, KubernetesApi api) {
-        List<RbacPermission> requiredPermissions = side.operators().stream()
-                .map(installedOperator -> installedOperator.operator().namespace())
-                .distinct()
-                .flatMap(namespace -> RequiredKubernetesPermissions.forOperators(namespace).stream())
-                .toList();
-        return side.withMissingPermissions(findMissingPermissions(api, requiredPermissions));
+    private static DatacenterSnapshot readSourceDatacenter(
+            PermissionCheck access, K8ssandraDatacenter spec, DatacenterLocation location, boolean hasMedusa) {
+        Place place = location.place();
+        access.require(place, CASSANDRA_DATACENTER, "patch", "delete");
+        access.require(place, VOLUME_CLAIM, "list", "delete");
+        Optional<CassandraDatacenter> resource =
+                access.find(CASSANDRA_DATACENTER, place, location.name()).map(CassandraDatacenter::new);
+        List<Resource> schedules = hasMedusa && access.require(place, MEDUSA_BACKUP_SCHEDULE, "list")
+                ? access.side().apiAt(place).listIfPossible(MEDUSA_BACKUP_SCHEDULE, place.namespace(), Map.of())
+                : List.of();
+        return new DatacenterSnapshot(
+                spec,
+                location,
+                resource,
+                resource.isPresent() ? access.side().listPods(spec) : List.of(),
+                listOperators(access, place, InstalledOperator.CASS_OPERATOR),
+                List.of(),
+                schedules.stream()
+                        .filter(schedule -> schedule.textAt("spec", "backupSpec", "cassandraDatacenter")
+                                .equals(Optional.of(location.name())))
+                        // The new operator creates its own schedule for purging old backups.
+                        .filter(schedule -> !schedule.name().endsWith("-medusa-purge"))
+                        .toList());
+    }
+
+    private static SideSnapshot readTarget(PermissionCheck access, KubernetesMigration draft) {
+        KubernetesSide side = access.side();
+        access.require(side.home(), K8SSANDRA_CLUSTER, "create", "patch", "delete");
+        Optional<K8ssandraCluster> existing = access.find(
+                        K8SSANDRA_CLUSTER, side.home(), side.location().cluster())
+                .map(K8ssandraCluster::new);
+        Optional<K8ssandraCluster> planned = draft.manifest().map(K8ssandraCluster::new);
+        boolean hasMedusa = planned.filter(K8ssandraCluster::hasMedusa).isPresent();
+        return readSide(
+                access,
+                existing,
+                listOperators(access, side.home(), InstalledOperator.K8SSANDRA_OPERATOR).stream()
+                        .filter(KubernetesStateReader::isControlPlane)
+                        .toList(),
+                mapDatacenters(planned, side, (spec, location) -> {
+                    if (hasMedusa) {
+                        access.require(location.place(), MEDUSA_BACKUP_JOB, "get", "create", "patch");
+                        access.require(location.place(), MEDUSA_BACKUP, "get");
+                        if (!draft.backupSchedules(spec).isEmpty()) {
+                            access.require(location.place(), MEDUSA_BACKUP_SCHEDULE, "get", "create", "patch");
+                        }
+                    }
+                    return readTargetDatacenter(access, spec, location);
+                }));
+    }
+
+    private static DatacenterSnapshot readTargetDatacenter(
+            PermissionCheck access, K8ssandraDatacenter spec, DatacenterLocation location) {
+        Place place = location.place();
+        access.require(place, CASSANDRA_DATACENTER, "list");
+        if (access.side().location().standardRebuild()) {
+            access.require(place, CASSANDRA_TASK, "get", "delete");
+        }
+        return new DatacenterSnapshot(
+                spec,
+                location,
+                access.find(CASSANDRA_DATACENTER, place, location.name()).map(CassandraDatacenter::new),
+                List.of(),
+                listOperators(access, place, InstalledOperator.CASS_OPERATOR),
+                access.listVisible(STORAGE_CLASS, place).stream()
+                        .map(Resource::name)
+                        .toList(),
+                List.of());
     }
 
     private static SideSnapshot readSide(
-            KubernetesSides.KubernetesSide side, List<RbacPermission> requiredPermissions) {
-        KubernetesApi api = side.api();
-        String namespace = side.location().namespace();
-        Optional<K8ssandraCluster> cluster =
-                canRead(api, ResourceKind.K8SSANDRA_CLUSTER, namespace, "get") ? side.findCluster() : Optional.empty();
-        List<InstalledOperator> operators = listVisibleResources(api, ResourceKind.DEPLOYMENT, namespace)
-                .flatMap(deployment -> InstalledOperator.detect(deployment).stream())
+            PermissionCheck access,
+            Optional<K8ssandraCluster> cluster,
+            List<InstalledOperator> operators,
+            List<DatacenterSnapshot> datacenters) {
+        KubernetesSide side = access.side();
+        List<K8ssandraCluster> otherClusters = access.listVisible(K8SSANDRA_CLUSTER, side.home()).stream()
+                .filter(other -> !other.namespace().equals(side.location().namespace())
+                        || !other.name().equals(side.location().cluster()))
+                .filter(other -> operators.stream().anyMatch(operator -> operator.watches(other.namespace())))
+                .map(K8ssandraCluster::new)
                 .toList();
+        return new SideSnapshot(side.api().version(), cluster, operators, otherClusters, datacenters, List.of());
+    }
+
+    private static SideSnapshot withMissingPermissions(SideSnapshot side, PermissionCheck access) {
         return new SideSnapshot(
-                api.version(),
-                cluster,
-                operators,
-                listVisibleResources(api, ResourceKind.K8SSANDRA_CLUSTER, namespace)
-                        .filter(other -> !other.namespace().equals(namespace)
-                                || !other.name().equals(side.location().cluster()))
-                        .map(other -> other.namespace() + "/" + other.name())
-                        .toList(),
-                findMissingPermissions(api, requiredPermissions));
+                side.version(),
+                side.cluster(),
+                side.operators(),
+                side.otherClusters(),
+                side.datacenters(),
+                access.listMissing());
     }
 
-    private static List<String> findMissingPermissions(KubernetesApi api, List<RbacPermission> requiredPermissions) {
-        return requiredPermissions.stream()
-                .filter(permission -> !api.isAllowed(permission))
-                .map(RbacPermission::toString)
+    private static List<DatacenterSnapshot> mapDatacenters(
+            Optional<K8ssandraCluster> cluster,
+            KubernetesSide side,
+            BiFunction<K8ssandraDatacenter, DatacenterLocation, DatacenterSnapshot> reader) {
+        return cluster.stream()
+                .flatMap(found -> found.datacenters().stream())
+                .flatMap(spec ->
+                        spec.findLocation(side.location()).map(location -> reader.apply(spec, location)).stream())
                 .toList();
     }
 
-    /** Lists resources in all namespaces if Convoy may, or else in the given namespace only. */
-    private static Stream<Resource> listVisibleResources(KubernetesApi api, ResourceKind kind, String namespace) {
-        if (canRead(api, kind, KubernetesApi.ALL_NAMESPACES, "list")) {
-            return api.list(kind, KubernetesApi.ALL_NAMESPACES).stream();
-        }
-        return canRead(api, kind, namespace, "list") ? api.list(kind, namespace).stream() : Stream.empty();
-    }
-
-    private static boolean canRead(KubernetesApi api, ResourceKind kind, String namespace, String verb) {
-        return api.isAllowed(new RbacPermission(verb, kind, namespace));
-    }
-
-    private static Set<String> listResourceNames(KubernetesApi api, ResourceKind kind, String namespace) {
-        return canRead(api, kind, namespace, "list")
-                ? api.list(kind, namespace).stream().map(Resource::name).collect(Collectors.toSet())
-                : Set.of();
-    }
-
-    private static List<CassandraDatacenter> readDatacenters(
-            K8ssandraCluster cluster, KubernetesSides.KubernetesSide side) {
-        return cluster.datacenters().stream()
-                .filter(datacenter -> datacenter.context().isEmpty())
-                .filter(datacenter ->
-                        canRead(side.api(), ResourceKind.CASSANDRA_DATACENTER, datacenter.namespace(), "get"))
-                .flatMap(datacenter -> side
-                        .api()
-                        .find(ResourceKind.CASSANDRA_DATACENTER, datacenter.namespace(), datacenter.resourceName())
-                        .stream())
-                .map(CassandraDatacenter::new)
+    private static List<InstalledOperator> listOperators(PermissionCheck access, Place place, String software) {
+        return access.listVisible(DEPLOYMENT, place).stream()
+                .flatMap(deployment -> InstalledOperator.detect(deployment, place.context()).stream())
+                .filter(operator -> operator.software().equals(software) && operator.watches(place.namespace()))
                 .toList();
+    }
+
+    private static boolean isControlPlane(InstalledOperator operator) {
+        return InstalledOperator.findControlPlaneSetting(operator.deployment()).orElse(true);
     }
 }

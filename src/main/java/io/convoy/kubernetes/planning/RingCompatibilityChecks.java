@@ -20,6 +20,9 @@ final class RingCompatibilityChecks {
             Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|[\\p{XDigit}.]*(:[\\p{XDigit}.]*){2,7}");
     private static final String TEMPLATE = "the template of target.access.kubernetes";
 
+    /** The lowest {@code num_tokens} at which k8ssandra-operator leaves the choice of tokens to Cassandra. */
+    private static final int MIN_RANDOM_TOKENS = 16;
+
     private RingCompatibilityChecks() {}
 
     static List<Finding> findIncompatibilities(
@@ -38,7 +41,8 @@ final class RingCompatibilityChecks {
                                 .orElse("Murmur3Partitioner")
                                 .replaceFirst(".*\\.", ""))),
                         checkExternalDatacenters(migration, target),
-                        checkSeeds(target),
+                        migration.chooseSeeds().isEmpty() ? Stream.<Finding>empty() : checkSeeds(target),
+                        checkTokenCollision(source, target),
                         migration.targetDatacenters().stream()
                                 .flatMap(plannedDatacenter -> checkReplacement(plannedDatacenter, source, target)))
                 .flatMap(findings -> findings)
@@ -88,6 +92,32 @@ final class RingCompatibilityChecks {
                 "Write addresses, or leave it out of " + TEMPLATE + ".");
     }
 
+    /** Both operators would start the first datacenter's tokens at the lowest token, because neither knows the other's. */
+    private static Stream<Finding> checkTokenCollision(K8ssandraCluster source, K8ssandraCluster target) {
+        return reportIf(
+                source.existsAsResource() && hasComputedTokens(source) && hasComputedTokens(target),
+                Severity.BLOCKER,
+                "num_tokens",
+                "Below " + MIN_RANDOM_TOKENS
+                        + ", k8ssandra-operator computes the tokens of the first nodes without regard to external datacenters. New nodes would get tokens that old nodes own, and could not join.",
+                "In " + TEMPLATE + ", set num_tokens to " + MIN_RANDOM_TOKENS
+                        + ", or give a new datacenter a perNodeConfigMapRef with its own initial_token values.");
+    }
+
+    /** Returns whether k8ssandra-operator assigns initial tokens, which it does for all datacenters of a cluster or none. */
+    private static boolean hasComputedTokens(K8ssandraCluster cluster) {
+        return cluster.datacenters().stream()
+                .allMatch(datacenter -> datacenter
+                                .datacenterSpec()
+                                .textAt("perNodeConfigMapRef", "name")
+                                .isEmpty()
+                        && datacenter
+                                .findText("config", "cassandraYaml", "num_tokens")
+                                .filter(count ->
+                                        count.matches("\\d{1,9}") && Integer.parseInt(count) < MIN_RANDOM_TOKENS)
+                                .isPresent());
+    }
+
     private static Stream<Finding> checkReplacement(
             TargetDatacenter plannedDatacenter, K8ssandraCluster source, K8ssandraCluster target) {
         String subject = "datacenter " + plannedDatacenter.datacenter().name();
@@ -97,12 +127,14 @@ final class RingCompatibilityChecks {
                 .map(targetDatacenter -> Stream.concat(
                         checkTokenCount(subject, sourceDatacenter, targetDatacenter),
                         checkVolumeSize(subject, sourceDatacenter, targetDatacenter)))
-                .orElseGet(() -> Stream.of(new Finding(
-                        Severity.BLOCKER,
-                        subject,
-                        "The new K8ssandraCluster would not have it.",
-                        "Leave spec.cassandra.datacenters out of " + TEMPLATE
-                                + ": a list there replaces the whole list.")));
+                .orElseGet(
+                        () -> Stream.of(
+                                new Finding(
+                                        Severity.BLOCKER,
+                                        subject,
+                                        "The new K8ssandraCluster would not have it.",
+                                        "In " + TEMPLATE
+                                                + ", write spec.cassandra.datacenters as a mapping by datacenter name: a list there replaces the whole list.")));
     }
 
     private static Stream<Finding> checkTokenCount(

@@ -3,9 +3,8 @@ package io.convoy.kubernetes.rebuild;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.convoy.inventory.model.Endpoint;
 import io.convoy.kubernetes.client.KubernetesException;
-import io.convoy.kubernetes.client.KubernetesSides;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.PodHttpClient;
 import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
@@ -20,7 +19,6 @@ import java.util.Optional;
  */
 record ManagementApiJobs(PodHttpClient http) {
 
-    private static final int PORT = 8080;
     private static final int NOT_FOUND = 404;
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -32,10 +30,11 @@ record ManagementApiJobs(PodHttpClient http) {
     record JobStatus(String status, String error) {}
 
     /** Creates a client that presents the same certificate as the datacenter's operator, if one is configured. */
-    static ManagementApiJobs of(KubernetesSides.KubernetesSide side, K8ssandraDatacenter datacenter) {
+    static ManagementApiJobs of(KubernetesSide side, K8ssandraDatacenter datacenter) {
         return new ManagementApiJobs(datacenter
                 .findText("managementApiAuth", "manual", "clientSecretName")
-                .map(name -> side.find(ResourceKind.SECRET, name)
+                .map(name -> side.find(
+                                ResourceKind.SECRET, side.locate(datacenter).place(), name)
                         .orElseThrow(() -> new KubernetesException("The new side has no secret " + name, true)))
                 .map(PodHttpClient::mutualTls)
                 .orElse(PodHttpClient.PLAIN));
@@ -48,7 +47,7 @@ record ManagementApiJobs(PodHttpClient http) {
     String startRebuild(PodNode pod, String source) {
         PodHttpClient.PodResponse response = send("POST", pod, "/api/v1/ops/node/rebuild?src_dc=", source);
         String id = response.text().strip();
-        if (!id.matches("[\\w-]{1,64}")) {
+        if (response.status() / 100 != 2 || !id.matches("[\\w-]{1,64}")) {
             throw unexpectedResponse(pod, response);
         }
         return id;
@@ -72,10 +71,7 @@ record ManagementApiJobs(PodHttpClient http) {
     }
 
     private PodHttpClient.PodResponse send(String method, PodNode pod, String path, String queryValue) {
-        return http.send(
-                method,
-                new Endpoint(pod.address(), PORT),
-                path + URLEncoder.encode(queryValue, StandardCharsets.UTF_8));
+        return http.send(method, pod.managementApi(), path + URLEncoder.encode(queryValue, StandardCharsets.UTF_8));
     }
 
     private static KubernetesException unexpectedResponse(PodNode pod, PodHttpClient.PodResponse response) {

@@ -1,6 +1,7 @@
 package io.convoy.kubernetes.rebuild;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
@@ -13,9 +14,13 @@ import java.util.Optional;
  * A request that k8ssandra-operator rebuild a datacenter. The request consists of annotations on the K8ssandraCluster,
  * to which the operator responds by creating one CassandraTask.
  */
-record OperatorRebuildRequest(KubernetesSides.KubernetesSide side, K8ssandraDatacenter datacenter) {
+record OperatorRebuildRequest(KubernetesSide side, K8ssandraDatacenter datacenter) {
 
     private static final String REPLICATION_ANNOTATION = "k8ssandra.io/dc-replication";
+
+    /** Operators before 1.31 read the source from this annotation, and their API server drops {@code sourceDc}. */
+    private static final String SOURCE_ANNOTATION = "k8ssandra.io/rebuild-src-dc";
+
     private static final JsonMapper JSON = new JsonMapper();
 
     static OperatorRebuildRequest of(KubernetesSides sides, String datacenter) {
@@ -47,7 +52,9 @@ record OperatorRebuildRequest(KubernetesSides.KubernetesSide side, K8ssandraData
                                         K8ssandraCluster.REBUILD_ANNOTATION,
                                         datacenter.resourceName(),
                                         REPLICATION_ANNOTATION,
-                                        replication)),
+                                        replication,
+                                        SOURCE_ANNOTATION,
+                                        source)),
                 "spec", Map.of("cassandra", Map.of("rebuild", Map.of("sourceDc", source)))));
     }
 
@@ -56,17 +63,18 @@ record OperatorRebuildRequest(KubernetesSides.KubernetesSide side, K8ssandraData
         Map<String, Object> removedAnnotations = new HashMap<>();
         removedAnnotations.put(K8ssandraCluster.REBUILD_ANNOTATION, null);
         removedAnnotations.put(REPLICATION_ANNOTATION, null);
+        removedAnnotations.put(SOURCE_ANNOTATION, null);
         patchCluster(Map.of("metadata", Map.of("annotations", removedAnnotations)));
     }
 
     Optional<RebuildTask> findTask() {
-        return side.api()
+        return side.apiOf(datacenter)
                 .find(ResourceKind.CASSANDRA_TASK, datacenter.namespace(), taskName())
                 .map(RebuildTask::new);
     }
 
     void deleteTask() {
-        side.api().delete(ResourceKind.CASSANDRA_TASK, datacenter.namespace(), taskName());
+        side.apiOf(datacenter).delete(ResourceKind.CASSANDRA_TASK, datacenter.namespace(), taskName());
     }
 
     String taskName() {

@@ -7,6 +7,7 @@ import io.convoy.execution.run.StepHandler;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
@@ -47,7 +48,7 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
     @Override
     public Outcome advance(RebuildPods step, StepContext context, StepMemory<PodJobs> memory) {
         return ApiErrorPolicy.runPoll(() -> {
-            KubernetesSides.KubernetesSide side =
+            KubernetesSide side =
                     KubernetesSides.of(context.cluster(), kubernetesClients).target();
             K8ssandraDatacenter datacenter = side.requireDatacenter(step.datacenter());
             List<PodNode> pods = side.listPods(datacenter);

@@ -7,13 +7,16 @@ import io.convoy.base.Plurals;
 import io.convoy.plan.form.StepDescription.ClientImpact;
 import io.convoy.plan.form.StepDescription.ResidualRisk;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
+import io.convoy.plan.model.KubernetesStep.AwaitCluster;
 import io.convoy.plan.model.KubernetesStep.AwaitReaper;
 import io.convoy.plan.model.KubernetesStep.BackUpDatacenter;
 import io.convoy.plan.model.KubernetesStep.CheckKubernetes;
 import io.convoy.plan.model.KubernetesStep.ClearCluster;
 import io.convoy.plan.model.KubernetesStep.ClearRebuildTask;
+import io.convoy.plan.model.KubernetesStep.CopyResources;
 import io.convoy.plan.model.KubernetesStep.CopySecrets;
 import io.convoy.plan.model.KubernetesStep.DeleteCluster;
+import io.convoy.plan.model.KubernetesStep.DeleteCopies;
 import io.convoy.plan.model.KubernetesStep.DeleteSecrets;
 import io.convoy.plan.model.KubernetesStep.DetachCluster;
 import io.convoy.plan.model.KubernetesStep.KeepVolumes;
@@ -23,8 +26,10 @@ import io.convoy.plan.model.KubernetesStep.RebuildByOperator;
 import io.convoy.plan.model.KubernetesStep.RebuildPods;
 import io.convoy.plan.model.KubernetesStep.Release;
 import io.convoy.plan.model.KubernetesStep.ReportReleases;
+import io.convoy.plan.model.KubernetesStep.ResourceCopy;
 import io.convoy.plan.model.KubernetesStep.ResumeOperators;
 import io.convoy.plan.model.KubernetesStep.RetireCluster;
+import io.convoy.plan.model.KubernetesStep.ScheduleBackups;
 import io.convoy.plan.model.KubernetesStep.ScrapeMetrics;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -40,8 +45,6 @@ import java.util.stream.Collectors;
  */
 final class KubernetesStepDescriptions {
 
-    private static final String DELETE_VOLUMES_ANNOTATION = "cassandra.datastax.com/delete-pvc";
-
     static final List<StepDescription<?>> ALL = List.of(
             new StepDescription<>(
                     CheckKubernetes.class,
@@ -56,24 +59,38 @@ final class KubernetesStepDescriptions {
                     s -> s.kept()
                             ? "If a resource of " + codes(s.datacenters()) + " is deleted, its volumes stay."
                             : "If a resource of " + codes(s.datacenters()) + " is deleted, its volumes go, as before.",
-                    s -> "kubectl $OLD annotate cassandradatacenters " + String.join(" ", s.datacenters()) + " "
-                            + DELETE_VOLUMES_ANNOTATION + (s.kept() ? "=false --overwrite" : "-"),
+                    KubectlCommands::annotateDatacenters,
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     PauseOperators.class,
-                    s -> "The operators " + describeOperators(s.operators()) + " are scaled to zero.",
-                    s -> scaleCommands(s.operators(), "0"),
+                    s -> s.operators().stream()
+                            .map(operator -> "The operator " + code(operator.toString())
+                                    + (operator.keepsRunning() ? " runs in data-plane mode." : " is scaled to zero."))
+                            .collect(Collectors.joining(" ")),
+                    s -> KubectlCommands.pauseOperators(s.operators(), true),
                     new ClientImpact(
-                            "Nothing: the nodes run on. Until the operators are back, nobody restarts a failed node, and changes"
-                                    + " of K8ssandra resources there are refused or have no effect."),
+                            "Nothing: the nodes run on. Until the operators are back, changes of their resources are refused or have no effect."),
                     new ResidualRisk(
-                            "Failed nodes on the old side: watch them yourself until the operators are back.")),
+                            "A node that fails while its cass-operator is paused, during the decommissions, is not restarted until that pause ends.")),
             new StepDescription<>(
                     ResumeOperators.class,
                     s -> "The operators " + describeOperators(s.operators())
-                            + " run again with as many replicas as before, unless another run still needs them paused.",
-                    s -> scaleCommands(s.operators(), "N"),
+                            + " run as before, unless another run still needs them paused.",
+                    s -> KubectlCommands.pauseOperators(s.operators(), false),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    CopyResources.class,
+                    s -> "The new side has " + describeCopies(s.resources()) + ".",
+                    s -> KubectlCommands.copyResources(s.resources()),
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    DeleteCopies.class,
+                    s -> "The copies of " + describeCopies(s.resources())
+                            + " are deleted, unless another cluster uses them.",
+                    s -> KubectlCommands.deleteCopies(s.resources()),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
@@ -86,8 +103,9 @@ final class KubernetesStepDescriptions {
                     ResidualRisk.NONE),
             new StepDescription<>(
                     DeleteSecrets.class,
-                    s -> "The copies of " + codes(s.secrets()) + " are deleted from the new namespace.",
-                    s -> "kubectl $NEW delete secrets " + String.join(" ", s.secrets()),
+                    s -> "The copies of " + codes(s.secrets())
+                            + " are deleted from the new namespace, unless another cluster uses them.",
+                    s -> "kubectl $NEW delete secrets " + String.join(" ", s.secrets()) + KubectlCommands.ONLY_UNSHARED,
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
@@ -120,25 +138,38 @@ final class KubernetesStepDescriptions {
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
+                    AwaitCluster.class,
+                    s -> "k8ssandra-operator has reconciled " + code(s.name()) + " without an error.",
+                    s -> "kubectl $NEW get k8ssandracluster " + s.name()
+                            + " -o jsonpath='{.status.error} {.status.observedGeneration} {.metadata.generation}'",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
                     RetireCluster.class,
-                    s -> "The K8ssandraCluster " + code(s.name()) + " of the old side is marked for deletion, and its "
+                    s -> "The cluster " + code(s.name()) + " of the old side is marked for deletion, with its "
                             + Plurals.format(
                                     s.nodes().values().stream()
                                             .mapToInt(List::size)
                                             .sum(),
-                                    "node") + " have stopped.",
-                    s -> "kubectl $OLD delete k8ssandracluster " + s.name()
-                            + " --wait=false; kubectl $OLD scale statefulsets --replicas 0 -l"
-                            + " cassandra.datastax.com/datacenter",
+                                    "node") + ".",
+                    KubectlCommands::retireCluster,
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     ClearCluster.class,
-                    s -> "Nothing is left of the K8ssandraCluster " + code(s.name())
-                            + " on the old side; its volumes are deleted.",
-                    s ->
-                            "kubectl $OLD get k8ssandraclusters; kubectl $OLD delete pvc -l cassandra.datastax.com/datacenter="
-                                    + String.join("|", s.datacenters()),
+                    s -> "The datacenters of " + code(s.name()) + " are gone from the old side"
+                            + (s.datacenters().isEmpty()
+                                    ? "."
+                                    : ", and the volumes of " + codes(s.datacenters()) + " are deleted."),
+                    KubectlCommands::clearCluster,
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    ScheduleBackups.class,
+                    s -> "Medusa backs " + code(s.datacenter()) + " up by the schedules "
+                            + codes(List.copyOf(s.schedules().keySet())) + ".",
+                    s -> "kubectl $NEW create a MedusaBackupSchedule with each spec of this step, where "
+                            + s.datacenter() + " runs",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
@@ -206,10 +237,9 @@ final class KubernetesStepDescriptions {
         return codes(operators.stream().map(Operator::toString).toList());
     }
 
-    private static String scaleCommands(List<Operator> operators, String replicas) {
-        return operators.stream()
-                .map(operator -> "kubectl $OLD --namespace " + operator.namespace() + " scale deployment "
-                        + operator.deployment() + " --replicas " + replicas)
-                .collect(Collectors.joining("; "));
+    private static String describeCopies(List<ResourceCopy> copies) {
+        return copies.stream()
+                .map(copy -> copy.kind() + " " + code(copy.name()) + " in " + copy.to())
+                .collect(Collectors.joining(", "));
     }
 }

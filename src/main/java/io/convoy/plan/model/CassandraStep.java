@@ -28,10 +28,19 @@ public sealed interface CassandraStep extends Step {
     /** Sets a keyspace's replication and waits until all nodes agree on the schema. */
     record SetReplication(String keyspace, Replication replication) implements CassandraStep {}
 
-    /** Runs a full repair of a keyspace on every node of the given datacenters, so that its replicas agree. */
-    record RepairKeyspace(String keyspace, List<String> datacenters) implements CassandraStep {
+    /**
+     * Runs a full repair of a keyspace on every node of the given datacenters, so that its replicas agree.
+     *
+     * @param coordinator the only datacenter whose nodes Convoy asks to repair, because the others admit no login yet. The step then waits until the keyspace has replicas in all the datacenters.
+     */
+    record RepairKeyspace(String keyspace, List<String> datacenters, Optional<String> coordinator)
+            implements CassandraStep {
         public RepairKeyspace {
             datacenters = List.copyOf(datacenters);
+        }
+
+        public RepairKeyspace(String keyspace, List<String> datacenters) {
+            this(keyspace, datacenters, Optional.empty());
         }
     }
 
@@ -267,8 +276,14 @@ public sealed interface CassandraStep extends Step {
      * Takes a node out of the ring, by decommissioning it if it is up or removing it if it is down.
      *
      * @param force whether the node leaves even if a keyspace then has fewer nodes than its replication factor
+     * @param hostId identifies a node whose address can change, as that of a pod does
      */
-    record DecommissionNode(String address, String datacenter, boolean force) implements CassandraStep {
+    record DecommissionNode(String address, String datacenter, boolean force, Optional<String> hostId)
+            implements CassandraStep {
+        public DecommissionNode(String address, String datacenter, boolean force) {
+            this(address, datacenter, force, Optional.empty());
+        }
+
         @Override
         public boolean canBeInterrupted() {
             return false;

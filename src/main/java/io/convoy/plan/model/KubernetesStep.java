@@ -3,6 +3,7 @@ package io.convoy.plan.model;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -19,20 +20,53 @@ public sealed interface KubernetesStep extends Step {
     record CheckKubernetes() implements KubernetesStep {}
 
     /**
-     * Sets whether the volumes of these CassandraDatacenters in the old cluster survive the deletion of the resources.
+     * A namespace in one of the Kubernetes clusters of the old or the new side.
      *
-     * @param datacenters the names of the resources
-     * @param kept true to protect the volumes, false to remove the protection
+     * @param context the kubeconfig context of a data plane; empty for the side's control plane
      */
-    record KeepVolumes(List<String> datacenters, boolean kept) implements KubernetesStep {
-        public KeepVolumes {
-            datacenters = List.copyOf(datacenters);
+    record Place(Optional<String> context, String namespace) {
+        @Override
+        public String toString() {
+            return "namespace " + namespace
+                    + context.map(name -> " of context " + name).orElse("");
         }
     }
 
     /**
-     * Scales these Kubernetes operators to zero, so that they do not revert the plan's changes. Their replica counts
-     * are stored until they are restored.
+     * Identifies a CassandraDatacenter and the pods and volume claims that belong to it.
+     *
+     * @param clusterLabel the value of their label {@code cassandra.datastax.com/cluster}
+     * @param datacenterLabels the possible values of their label {@code cassandra.datastax.com/datacenter}, which
+     *     depends on the version of cass-operator that created them
+     */
+    record DatacenterLocation(Place place, String name, String clusterLabel, List<String> datacenterLabels) {
+        public DatacenterLocation {
+            datacenterLabels = List.copyOf(datacenterLabels);
+        }
+    }
+
+    /**
+     * Sets whether the volumes of these CassandraDatacenters in the old cluster survive the deletion of the resources.
+     *
+     * @param datacenters the names of the resources
+     * @param kept true to protect the volumes, false to remove the protection
+     * @param locations where the resources are; empty in plans of earlier releases, which mean the cluster's namespace
+     */
+    record KeepVolumes(List<String> datacenters, boolean kept, Optional<List<DatacenterLocation>> locations)
+            implements KubernetesStep {
+        public KeepVolumes {
+            datacenters = List.copyOf(datacenters);
+            locations = locations.map(List::copyOf);
+        }
+
+        public static KeepVolumes of(List<DatacenterLocation> locations, boolean kept) {
+            return new KeepVolumes(
+                    locations.stream().map(DatacenterLocation::name).toList(), kept, Optional.of(locations));
+        }
+    }
+
+    /**
+     * Pauses these Kubernetes operators, so that they do not revert the plan's changes. Their replica counts are stored until they are restored.
      */
     record PauseOperators(List<Operator> operators) implements KubernetesStep {
         public PauseOperators {
@@ -47,11 +81,29 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Identifies the Deployment of a Kubernetes operator in the Kubernetes cluster that is being migrated from. */
-    record Operator(String namespace, String deployment) {
+    /**
+     * Identifies the Deployment of a Kubernetes operator on the old side.
+     *
+     * @param context the kubeconfig context of a data plane; empty for the control plane
+     * @param dataPlaneMode true if a pause switches this k8ssandra-operator to data-plane mode instead of scaling it to zero, so that it keeps serving the webhook without which no pod can be created
+     */
+    record Operator(String namespace, String deployment, Optional<String> context, Optional<Boolean> dataPlaneMode) {
+        public Operator(String namespace, String deployment) {
+            this(namespace, deployment, Optional.empty(), Optional.empty());
+        }
+
+        public boolean keepsRunning() {
+            return dataPlaneMode.orElse(false);
+        }
+
+        public Place place() {
+            return new Place(context, namespace);
+        }
+
         @Override
         public String toString() {
-            return namespace + "/" + deployment;
+            return namespace + "/" + deployment
+                    + context.map(name -> " of context " + name).orElse("");
         }
     }
 
@@ -71,7 +123,35 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Deletes the listed secrets from the new namespace, but only those that Convoy copied there. */
+    /**
+     * Copies further resources that the new cluster needs. A resource that exists on the new side and is no copy is left unchanged.
+     */
+    record CopyResources(List<ResourceCopy> resources) implements KubernetesStep {
+        public CopyResources {
+            resources = List.copyOf(resources);
+        }
+    }
+
+    /** Deletes these copies from the new side, unless another cluster uses them. */
+    record DeleteCopies(List<ResourceCopy> resources) implements KubernetesStep {
+        public DeleteCopies {
+            resources = List.copyOf(resources);
+        }
+    }
+
+    /**
+     * A resource that is copied from the old side to the new one.
+     *
+     * @param kind its Kubernetes kind, for example {@code ConfigMap}
+     */
+    record ResourceCopy(String kind, String name, Place from, Place to) {
+        @Override
+        public String toString() {
+            return kind + " " + name + " in " + to;
+        }
+    }
+
+    /** Deletes the listed secrets from the new namespace, if Convoy copied them there and no other cluster uses them. */
     record DeleteSecrets(List<String> secrets) implements KubernetesStep {
         public DeleteSecrets {
             secrets = List.copyOf(secrets);
@@ -91,8 +171,20 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Deletes the new K8ssandraCluster with its nodes and volumes. The nodes may remain listed in the ring. */
-    record DeleteCluster(String name) implements KubernetesStep {}
+    /**
+     * Deletes the new K8ssandraCluster with its nodes and volumes. The nodes may remain listed in the ring.
+     *
+     * @param locations its datacenters; empty in plans of earlier releases, which have them in the cluster's namespace
+     */
+    record DeleteCluster(String name, Optional<List<DatacenterLocation>> locations) implements KubernetesStep {
+        public DeleteCluster {
+            locations = locations.map(List::copyOf);
+        }
+
+        public DeleteCluster(String name) {
+            this(name, Optional.empty());
+        }
+    }
 
     /**
      * Removes the references to the old datacenters from the new K8ssandraCluster resource. Otherwise
@@ -100,21 +192,38 @@ public sealed interface KubernetesStep extends Step {
      */
     record DetachCluster(String name) implements KubernetesStep {}
 
+    /** Waits until k8ssandra-operator has reconciled the new K8ssandraCluster without an error. */
+    record AwaitCluster(String name) implements KubernetesStep {}
+
     /**
      * Marks the old K8ssandraCluster for deletion, after all of its nodes have left the ring. Its Kubernetes operators,
      * which an earlier step paused, remove the nodes once they run again.
      *
      * @param nodes all nodes of the cluster, by Cassandra datacenter name
+     * @param locations the CassandraDatacenters, which are marked as well; empty in plans of earlier releases
      */
-    record RetireCluster(String name, String version, Map<String, List<PlannedNode>> nodes) implements KubernetesStep {
+    record RetireCluster(
+            String name,
+            String version,
+            Map<String, List<PlannedNode>> nodes,
+            Optional<List<DatacenterLocation>> locations)
+            implements KubernetesStep {
         public RetireCluster {
+            locations = locations.map(List::copyOf);
             nodes = Collections.unmodifiableMap(new TreeMap<>(nodes));
         }
     }
 
-    /** Waits until the old K8ssandraCluster is gone and deletes its volumes. */
-    record ClearCluster(String name, List<String> datacenters) implements KubernetesStep {
+    /**
+     * Waits until the old cluster is gone and deletes its volumes.
+     *
+     * @param datacenters the resource names of the datacenters whose volumes are deleted
+     * @param locations all datacenters of the cluster; empty in plans of earlier releases
+     */
+    record ClearCluster(String name, List<String> datacenters, Optional<List<DatacenterLocation>> locations)
+            implements KubernetesStep {
         public ClearCluster {
+            locations = locations.map(List::copyOf);
             datacenters = List.copyOf(datacenters);
         }
     }
@@ -151,6 +260,17 @@ public sealed interface KubernetesStep extends Step {
     /** Backs up a new datacenter with Medusa, and waits until the backup appears in Medusa's storage. */
     record BackUpDatacenter(String datacenter) implements KubernetesStep {}
 
+    /**
+     * Creates the MedusaBackupSchedules of a new datacenter.
+     *
+     * @param schedules the {@code spec} of each schedule, by its name
+     */
+    record ScheduleBackups(String datacenter, Map<String, Object> schedules) implements KubernetesStep {
+        public ScheduleBackups {
+            schedules = sortedTree(schedules);
+        }
+    }
+
     /** Waits until the Reaper of the new K8ssandraCluster is running. */
     record AwaitReaper() implements KubernetesStep {}
 
@@ -165,12 +285,20 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** A Helm release in the old Kubernetes cluster. */
-    record Release(String namespace, String name) {
+    /**
+     * A Helm release on the old side.
+     *
+     * @param context the kubeconfig context of a data plane; empty for the control plane
+     */
+    record Release(String namespace, String name, Optional<String> context) {
+        public Release(String namespace, String name) {
+            this(namespace, name, Optional.empty());
+        }
 
         @Override
         public String toString() {
-            return namespace + "/" + name;
+            return namespace + "/" + name
+                    + context.map(value -> " of context " + value).orElse("");
         }
     }
 

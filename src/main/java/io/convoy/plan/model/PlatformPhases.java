@@ -17,7 +17,9 @@ import java.util.Optional;
  * @param prepareSteps the steps after the preflight check and before any change to the cluster
  * @param startSteps the steps that start the new nodes; undoing them deletes the nodes, which may remain listed in the
  *     ring
+ * @param needsRolesForJmx whether the new nodes admit no JMX login until they have the data of {@code system_auth}
  * @param detachSteps the steps after the point of no return and before any keyspace drops the old datacenter
+ * @param beforeDecommissionSteps the steps directly before the first node of an old datacenter leaves, by its name
  * @param retireSteps the steps that delete the old nodes and their data after they have left the ring
  * @param aftercareSteps the steps that run once only the new nodes remain
  * @param rebuildPlanner the platform's own way to rebuild new datacenters, or empty if Convoy rebuilds them
@@ -30,7 +32,9 @@ public record PlatformPhases(
         List<String> datacenters,
         List<StepDraft> prepareSteps,
         List<StepDraft> startSteps,
+        boolean needsRolesForJmx,
         List<StepDraft> detachSteps,
+        Map<String, List<StepDraft>> beforeDecommissionSteps,
         List<StepDraft> retireSteps,
         List<StepDraft> aftercareSteps,
         Optional<RebuildPlanner> rebuildPlanner) {
@@ -42,6 +46,7 @@ public record PlatformPhases(
         prepareSteps = List.copyOf(prepareSteps);
         startSteps = List.copyOf(startSteps);
         detachSteps = List.copyOf(detachSteps);
+        beforeDecommissionSteps = Map.copyOf(beforeDecommissionSteps);
         retireSteps = List.copyOf(retireSteps);
         aftercareSteps = List.copyOf(aftercareSteps);
     }

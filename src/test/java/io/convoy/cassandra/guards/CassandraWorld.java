@@ -66,6 +66,7 @@ final class CassandraWorld implements ModelWorld {
             "copy-secrets",
             "delete-secrets",
             "apply-cluster",
+            "await-cluster",
             "await-reaper",
             "scrape-metrics",
             "back-up-datacenter",

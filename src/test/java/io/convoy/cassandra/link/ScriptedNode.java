@@ -41,7 +41,7 @@ public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, E
         TlsContexts contexts = new TlsContexts(reference -> Optional.empty());
         NodeSockets sockets =
                 new NodeSockets(NodeListener.forJmx(ENDPOINT, Optional.empty()), failingSockets, contexts);
-        JmxNode.JmxTarget target = new JmxNode.JmxTarget(ENDPOINT.host(), sockets, Optional.empty());
+        JmxNode.JmxTarget target = new JmxNode.JmxTarget(ENDPOINT.host(), sockets, Optional::empty);
         return new StorageService(new JmxNode(target, threads, Timeouts.DEFAULT));
     }
 

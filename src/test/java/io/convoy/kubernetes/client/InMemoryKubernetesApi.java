@@ -27,6 +27,7 @@ public final class InMemoryKubernetesApi implements KubernetesApi {
 
     private final Map<String, Map<String, Object>> resources = new TreeMap<>();
     private Predicate<RbacPermission> permissionFilter = permission -> true;
+    private Optional<String> rejection = Optional.empty();
 
     /** Returns a cluster with the objects in the given YAML test resource. */
     public static InMemoryKubernetesApi loadFrom(String file) {
@@ -108,6 +109,23 @@ public final class InMemoryKubernetesApi implements KubernetesApi {
     public void apply(ResourceKind kind, Resource manifest) {
         String key = resourceKey(kind.kindName(), manifest.namespace(), manifest.name());
         applyMergePatch(resources.computeIfAbsent(key, ignored -> new LinkedHashMap<>()), deepCopy(manifest.tree()));
+    }
+
+    /** Makes every dry run fail with this message, as an admission webhook would. */
+    public void rejectManifests(String message) {
+        rejection = Optional.of(message);
+    }
+
+    @Override
+    public void dryRunApply(ResourceKind kind, Resource manifest) {
+        rejection.ifPresent(message -> {
+            throw new KubernetesException(message, true);
+        });
+    }
+
+    @Override
+    public void deleteIfUnchanged(ResourceKind kind, Resource resource) {
+        delete(kind, resource.namespace(), resource.name());
     }
 
     @Override

@@ -51,7 +51,10 @@ public final class InMemoryKubernetesClients implements KubernetesClients {
             pods.put("pod-" + pods.size(), Map.of("ip", address, "rack", "r" + pods.size()));
         }
         putInTarget(ResourceKind.K8SSANDRA_CLUSTER, "orders", Map.of("spec", Map.of("cassandra", cassandra)));
-        putInTarget(ResourceKind.CASSANDRA_DATACENTER, "dc-new", Map.of("status", Map.of("nodeStatuses", pods)));
+        putInTarget(
+                ResourceKind.CASSANDRA_DATACENTER,
+                "dc-new",
+                Map.of("spec", Map.of("clusterName", "orders"), "status", Map.of("nodeStatuses", pods)));
     }
 
     /** Creates or changes a resource in the target Kubernetes cluster. */

@@ -150,7 +150,7 @@ class ClusterStepsTest {
 
     @Test
     void theOldClusterIsOnlyMarkedForDeletionWhenNothingObjects() {
-        RetireCluster step = new RetireCluster(ORDERS, "5.0.9", Map.of("dc_old", List.of()));
+        RetireCluster step = new RetireCluster(ORDERS, "5.0.9", Map.of("dc_old", List.of()), Optional.empty());
         NodeDeletionGuard differs = new NodeDeletionGuard(
                 List.of(), run -> List.of(new io.convoy.execution.run.Difference("node 1", "new", "none")));
 
@@ -167,7 +167,7 @@ class ClusterStepsTest {
 
     @Test
     void volumesAreKeptAndDeletedAtTheEnd() {
-        new KeepVolumesHandler(sides).advance(new KeepVolumes(List.of("dc-old"), true), context);
+        new KeepVolumesHandler(sides).advance(new KeepVolumes(List.of("dc-old"), true, Optional.empty()), context);
         assertThat(sides.source
                         .find(ResourceKind.CASSANDRA_DATACENTER, ORDERS, "dc-old")
                         .orElseThrow()
@@ -183,10 +183,14 @@ class ClusterStepsTest {
                         "namespace",
                         ORDERS,
                         "labels",
-                        Map.of("cassandra.datastax.com/datacenter", "dc-old"))));
+                        Map.of(
+                                "cassandra.datastax.com/cluster",
+                                ORDERS,
+                                "cassandra.datastax.com/datacenter",
+                                "dc-old"))));
         ClearClusterHandler handler =
                 new ClearClusterHandler(sides, new OperatorPauseManager(new InMemoryPauseLedger()));
-        ClearCluster step = new ClearCluster(ORDERS, List.of("dc-old"));
+        ClearCluster step = new ClearCluster(ORDERS, List.of("dc-old"), Optional.empty());
 
         assertThat(handler.advance(step, context)).isInstanceOf(Outcome.Waiting.class);
         assertThat(sides.source.find(ResourceKind.VOLUME_CLAIM, ORDERS, "data-0"))

@@ -13,7 +13,6 @@ import io.convoy.plan.model.StepDraft;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,7 +32,7 @@ class KubernetesFindingsTest {
     void whatComesAlongIsLookedAfterAtTheEnd() {
         assertThat(AftercareSteps.of(move(Resource.EMPTY)))
                 .extracting(StepDraft::slug)
-                .containsExactly("await-reaper");
+                .containsExactly("await-cluster", "await-reaper");
 
         old(Map.of(
                 "medusa",
@@ -45,7 +44,7 @@ class KubernetesFindingsTest {
 
         assertThat(AftercareSteps.of(move(Resource.EMPTY)))
                 .extracting(StepDraft::slug)
-                .containsExactly("back-up-dc_new", "scrape-metrics");
+                .containsExactly("await-cluster", "back-up-dc_new", "scrape-metrics");
     }
 
     @Test
@@ -111,7 +110,7 @@ class KubernetesFindingsTest {
 
         assertThat(blockers())
                 .anyMatch(text -> text.contains("datacenter dc2: The plan leaves it where it is"))
-                .anyMatch(text -> text.contains("another Kubernetes cluster, context 'west'"));
+                .anyMatch(text -> text.contains("k8sContext 'west', and the inventory does not say"));
     }
 
     @Test
@@ -253,9 +252,6 @@ class KubernetesFindingsTest {
     }
 
     private KubernetesMigration move(Resource template) {
-        return new KubernetesMigration(
-                InMemoryKubernetesClients.orders(),
-                Optional.of(new KubernetesStateReader(sides).readSnapshot(InMemoryKubernetesClients.orders())),
-                template);
+        return new KubernetesStateReader(sides).readMigration(InMemoryKubernetesClients.orders(), template);
     }
 }

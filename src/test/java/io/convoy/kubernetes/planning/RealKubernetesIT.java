@@ -19,6 +19,7 @@ import io.convoy.kubernetes.client.ApiErrorPolicy;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesException;
+import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.client.RealKubernetesClients;
 import io.convoy.kubernetes.client.SecretScenarios;
@@ -44,7 +45,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -137,12 +137,11 @@ class RealKubernetesIT {
 
     @Test
     void bothSidesAreReadAndTheNewClusterIsAcceptedByItsDefinition() {
-        KubernetesSnapshot view = new KubernetesStateReader(kubernetesClients).readSnapshot(orders);
-        KubernetesMigration migration = new KubernetesMigration(orders, Optional.of(view), Resource.EMPTY);
+        KubernetesMigration migration =
+                new KubernetesStateReader(kubernetesClients).readMigration(orders, Resource.EMPTY);
 
         assertThat(KubernetesFindings.of(migration)).noneMatch(found -> found.severity() == Finding.Severity.BLOCKER);
-        KubernetesSides.KubernetesSide fresh =
-                KubernetesSides.of(orders, kubernetesClients).target();
+        KubernetesSide fresh = KubernetesSides.of(orders, kubernetesClients).target();
         Resource manifest = migration.manifest().orElseThrow();
         fresh.api().apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, manifest);
         fresh.api().apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, manifest);

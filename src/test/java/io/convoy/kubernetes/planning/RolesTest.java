@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.kubernetes.client.InMemoryKubernetesClients;
+import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.RbacPermission;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -29,22 +31,29 @@ class RolesTest {
         sides.source.restrictPermissions(permission -> allow(old, permission));
         sides.target.restrictPermissions(permission -> allow(fresh, permission));
 
-        KubernetesSnapshot view = new KubernetesStateReader(sides).readSnapshot(InMemoryKubernetesClients.orders());
+        KubernetesSnapshot view = read(sides, InMemoryKubernetesClients.orders());
 
         assertThat(view.source().missingPermissions()).isEmpty();
         assertThat(view.target().missingPermissions()).isEmpty();
-        assertThat(view.source().operators()).hasSize(2);
-        assertThat(view.target().operators()).hasSize(2);
-        assertThat(view.datacenters()).hasSize(1);
-        assertThat(view.storageClasses()).containsExactly("gp3");
+        assertThat(view.source().allOperators()).hasSize(2);
+        assertThat(view.target().allOperators()).hasSize(2);
+        assertThat(view.source().datacenters()).hasSize(1);
+        assertThat(view.target().datacenters().get(0).storageClasses()).containsExactly("gp3");
     }
 
     @Test
     void theyAlsoAllowWhatOnlySomePlansNeed() throws IOException {
         List<Resource> fresh = roles("new.yaml");
 
-        assertThat(RequiredKubernetesPermissions.forRebuild("orders")).allMatch(permission -> allow(fresh, permission));
-        assertThat(RequiredKubernetesPermissions.forBackup("orders")).allMatch(permission -> allow(fresh, permission));
+        InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
+        sides.source.changeResource(
+                ResourceKind.K8SSANDRA_CLUSTER, "orders", "orders", Map.of("spec", Map.of("medusa", Map.of())));
+        sides.target.restrictPermissions(permission -> allow(fresh, permission));
+
+        assertThat(read(sides, InMemoryKubernetesClients.orders("rebuild: standard,"))
+                        .target()
+                        .missingPermissions())
+                .isEmpty();
     }
 
     @Test
@@ -52,11 +61,15 @@ class RolesTest {
         InMemoryKubernetesClients sides = new InMemoryKubernetesClients();
         sides.target.restrictPermissions(permission -> permission.kind() != ResourceKind.CASSANDRA_TASK);
 
-        assertThat(new KubernetesStateReader(sides)
-                        .readSnapshot(InMemoryKubernetesClients.orders())
-                        .target()
-                        .missingPermissions())
+        assertThat(read(sides, InMemoryKubernetesClients.orders()).target().missingPermissions())
                 .isEmpty();
+    }
+
+    private static KubernetesSnapshot read(KubernetesClients clients, Cluster cluster) {
+        return new KubernetesStateReader(clients)
+                .readMigration(cluster, Resource.EMPTY)
+                .snapshot()
+                .orElseThrow();
     }
 
     private static List<Resource> roles(String file) throws IOException {
@@ -78,6 +91,8 @@ class RolesTest {
                 .anyMatch(rule -> rule.textsAt("apiGroups")
                                 .contains(permission.kind().group())
                         && rule.textsAt("resources").contains(permission.kind().plural())
+                        && (!rule.hasValueAt("resourceNames")
+                                || rule.textsAt("resourceNames").contains(permission.name()))
                         && rule.textsAt("verbs").contains(permission.verb()));
     }
 

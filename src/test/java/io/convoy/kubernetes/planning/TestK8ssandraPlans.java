@@ -16,8 +16,8 @@ public final class TestK8ssandraPlans {
 
     public static ChangePlan plan(Topology ring) {
         Cluster orders = InMemoryKubernetesClients.orders();
-        KubernetesSnapshot snapshot = new KubernetesStateReader(new InMemoryKubernetesClients()).readSnapshot(orders);
-        KubernetesMigration migration = new KubernetesMigration(orders, Optional.of(snapshot), Resource.EMPTY);
+        KubernetesMigration migration =
+                new KubernetesStateReader(new InMemoryKubernetesClients()).readMigration(orders, Resource.EMPTY);
         return new AddDatacenterPlanBuilder(TestClusters.POLICY)
                 .buildPlan("k8ssandra", orders, Optional.of(ring), KubernetesPhases.of(migration));
     }

@@ -1,0 +1,68 @@
+package io.convoy.kubernetes.clusters;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSide;
+import io.convoy.kubernetes.client.KubernetesSides;
+import io.convoy.kubernetes.model.K8ssandraCluster;
+import io.convoy.kubernetes.model.ResourceKind;
+import io.convoy.plan.model.KubernetesStep.AwaitCluster;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Waits until k8ssandra-operator has completed a pass over the new K8ssandraCluster, now that the old nodes have left. */
+@Singleton
+final class AwaitClusterHandler implements StatelessHandler<AwaitCluster> {
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
+
+    /** A changed annotation starts a pass at once. After the expected errors, the operator's backoff can be 16 minutes. */
+    private static final String TRIGGER_ANNOTATION = "convoy.io/reconcile-requested-by";
+
+    private final KubernetesClients kubernetesClients;
+
+    AwaitClusterHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
+    }
+
+    @Override
+    public Class<AwaitCluster> stepType() {
+        return AwaitCluster.class;
+    }
+
+    @Override
+    public Outcome advance(AwaitCluster step, StepContext context) {
+        return ApiErrorPolicy.runPoll(() -> {
+            KubernetesSide side =
+                    KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            K8ssandraCluster cluster = side.requireCluster();
+            int generation = cluster.resource().intAt("metadata", "generation").orElse(0);
+            // Operators before 1.19 do not have this field.
+            int observedGeneration =
+                    cluster.resource().intAt("status", "observedGeneration").orElse(generation);
+            if (cluster.error().isEmpty() && observedGeneration >= generation) {
+                return Outcome.done("k8ssandra-operator reports no error for " + step.name());
+            }
+            String run = context.run().toString();
+            if (!cluster.resource().findAnnotation(TRIGGER_ANNOTATION).equals(Optional.of(run))) {
+                side.api()
+                        .patch(
+                                ResourceKind.K8SSANDRA_CLUSTER,
+                                side.location().namespace(),
+                                step.name(),
+                                Map.of("metadata", Map.of("annotations", Map.of(TRIGGER_ANNOTATION, run))));
+            }
+            return Outcome.waiting(
+                    "k8ssandra-operator has not finished reconciling " + step.name()
+                            + cluster.error()
+                                    .map(error -> "; it says: " + error)
+                                    .orElse(""),
+                    POLL_INTERVAL);
+        });
+    }
+}

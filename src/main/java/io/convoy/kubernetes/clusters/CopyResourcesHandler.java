@@ -1,0 +1,34 @@
+package io.convoy.kubernetes.clusters;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSides;
+import io.convoy.plan.model.KubernetesStep.CopyResources;
+import jakarta.inject.Singleton;
+
+/** Copies the resources that the new cluster needs in its data planes, and its MedusaConfiguration. */
+@Singleton
+final class CopyResourcesHandler implements StatelessHandler<CopyResources> {
+
+    private final KubernetesClients kubernetesClients;
+
+    CopyResourcesHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
+    }
+
+    @Override
+    public Class<CopyResources> stepType() {
+        return CopyResources.class;
+    }
+
+    @Override
+    public Outcome advance(CopyResources step, StepContext context) {
+        return ApiErrorPolicy.runPoll(() -> {
+            ResourceCopier copier = new ResourceCopier(KubernetesSides.of(context.cluster(), kubernetesClients));
+            return new Outcome.Done(step.resources().stream().map(copier::copy).toList());
+        });
+    }
+}

@@ -1,0 +1,35 @@
+package io.convoy.kubernetes.clusters;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepContext;
+import io.convoy.kubernetes.client.ApiErrorPolicy;
+import io.convoy.kubernetes.client.KubernetesClients;
+import io.convoy.kubernetes.client.KubernetesSides;
+import io.convoy.plan.model.KubernetesStep.DeleteCopies;
+import jakarta.inject.Singleton;
+
+/** Deletes the resources that Convoy copied to the new side, unless another cluster uses them. */
+@Singleton
+final class DeleteCopiesHandler implements StatelessHandler<DeleteCopies> {
+
+    private final KubernetesClients kubernetesClients;
+
+    DeleteCopiesHandler(KubernetesClients kubernetesClients) {
+        this.kubernetesClients = kubernetesClients;
+    }
+
+    @Override
+    public Class<DeleteCopies> stepType() {
+        return DeleteCopies.class;
+    }
+
+    @Override
+    public Outcome advance(DeleteCopies step, StepContext context) {
+        return ApiErrorPolicy.runPoll(() -> {
+            ResourceCopier copier = new ResourceCopier(KubernetesSides.of(context.cluster(), kubernetesClients));
+            return new Outcome.Done(
+                    step.resources().stream().map(copier::release).toList());
+        });
+    }
+}
