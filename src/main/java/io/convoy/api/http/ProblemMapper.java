@@ -18,6 +18,7 @@ import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import org.jboss.logging.Logger;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
@@ -111,6 +112,13 @@ class ProblemMapper {
     Response mapClosedConnection(ClosedChannelException exception, UriInfo uri) {
         LOG.debugf(exception, "The connection closed while %s was answered", uri.getPath());
         return ProblemResponses.of(503, "The connection was closed before the answer was complete", uri.getPath());
+    }
+
+    /** Handles a computation that was stopped because its client disconnected or the server shuts down. */
+    @ServerExceptionMapper
+    Response mapCancellation(CancellationException exception, UriInfo uri) {
+        LOG.debugf(exception, "The computation of %s was stopped", uri.getPath());
+        return ProblemResponses.of(503, "The computation was stopped before it had a result: ask again", uri.getPath());
     }
 
     @ServerExceptionMapper

@@ -1,23 +1,24 @@
 package io.convoy.api.program;
 
 import io.convoy.simulation.forecast.ChainLink;
-import io.convoy.wave.service.ForecastService;
+import io.convoy.simulation.forecast.MonteCarloForecast;
+import io.convoy.simulation.forecast.TimePercentiles;
+import io.convoy.wave.service.ForecastSnapshot;
+import io.convoy.wave.service.ProgramSchedule;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
- * The forecast of when the migration of the whole fleet will end, computed by repeated simulation.
+ * The forecast of the program.
  *
- * @param end when the last migration ends
- * @param waves when each wave (a group of clusters that migrate together) ends, by its name
- * @param criticalChain the critical path: the sequence of migrations and waits that determines the end if every step
- *     takes its expected time
  * @param runs the number of simulations
  * @param unfinished the number of simulations in which some cluster never finished
- * @param left the clusters that would never finish under current conditions, each with the reason
+ * @param left the clusters that would never finish, with what blocks them
+ * @param deadlineChance the share of simulations that ended by the deadline, from 0 to 1, if the program has one
  */
 public record ForecastBody(
         Finish end,
@@ -25,28 +26,43 @@ public record ForecastBody(
         List<ChainLink> criticalChain,
         int runs,
         int unfinished,
-        Map<String, String> left) {
+        Map<String, String> left,
+        Optional<Double> deadlineChance) {
 
-    /** The P50, P80 and P90 of an end time. Each is an instant or {@code never}. */
-    public record Finish(String p50, String p80, String p90) {
-        static Finish of(ForecastService.FinishPercentiles finish) {
-            return new Finish(formatInstant(finish.p50()), formatInstant(finish.p80()), formatInstant(finish.p90()));
+    /**
+     * The percentiles of an end, each as an instant or {@code never}.
+     *
+     * @param scheduled the end in the schedule, which every other route shows
+     */
+    public record Finish(String p50, String p80, String p90, Optional<Instant> scheduled) {
+
+        static Finish of(TimePercentiles finish, Optional<Instant> scheduled) {
+            return new Finish(
+                    formatInstant(finish.p50()), formatInstant(finish.p80()), formatInstant(finish.p90()), scheduled);
         }
 
-        private static String formatInstant(Optional<Instant> instant) {
-            return instant.map(Instant::toString).orElse("never");
+        private static String formatInstant(Instant instant) {
+            return instant.equals(Instant.MAX) ? "never" : instant.toString();
         }
     }
 
-    static ForecastBody of(ForecastService.ProgramOutlook outlook) {
+    static ForecastBody of(ForecastSnapshot snapshot) {
+        MonteCarloForecast forecast = snapshot.forecast();
+        ProgramSchedule schedule = snapshot.source().schedule();
         Map<String, Finish> waves = new LinkedHashMap<>();
-        outlook.waves().forEach((wave, finish) -> waves.put(wave, Finish.of(finish)));
+        forecast.waves()
+                .forEach((wave, finish) -> waves.put(
+                        wave, Finish.of(finish, schedule.findWave(wave).flatMap(ProgramSchedule.WaveDates::end))));
+        Map<String, String> left = new TreeMap<>();
+        schedule.clusters().forEach(dates -> dates.neverBecause()
+                .ifPresent(reason -> left.put(dates.cluster().value(), reason)));
         return new ForecastBody(
-                Finish.of(outlook.end()),
+                Finish.of(forecast.end(), schedule.end()),
                 waves,
-                outlook.criticalChain(),
-                outlook.runs(),
-                outlook.unfinished(),
-                outlook.left());
+                snapshot.criticalChain().links(),
+                forecast.simulationCount(),
+                forecast.unfinishedCount(),
+                left,
+                forecast.deadlineChance());
     }
 }

@@ -3,9 +3,12 @@ package io.convoy.api.program;
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.wave.service.ForecastService;
+import io.convoy.wave.service.ScheduleService;
 import io.smallrye.common.annotation.Blocking;
+import io.vertx.core.http.HttpServerResponse;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /** Serves the forecast of when the migration of the whole fleet will end. */
@@ -13,9 +16,11 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Blocking
 class ForecastResource {
 
+    private final ScheduleService schedules;
     private final ForecastService forecasts;
 
-    ForecastResource(ForecastService forecasts) {
+    ForecastResource(ScheduleService schedules, ForecastService forecasts) {
+        this.schedules = schedules;
         this.forecasts = forecasts;
     }
 
@@ -28,7 +33,7 @@ class ForecastResource {
             description =
                     "Convoy simulates the rest of the program 200 times, as fast as earlier steps were. 'never' means that"
                             + " the program may not end; left[] then names the clusters that do not move, and why.")
-    public ForecastBody getForecast() {
-        return ForecastBody.of(forecasts.forecastProgram());
+    public ForecastBody getForecast(@Context HttpServerResponse response) {
+        return ForecastBody.of(forecasts.forecast(schedules.currentSnapshot(), response::closed));
     }
 }

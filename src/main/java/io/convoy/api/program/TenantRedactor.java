@@ -9,6 +9,7 @@ import io.convoy.wave.timeline.Timeline;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Hides other tenants' clusters in API responses. It removes the names and counts of clusters that the caller may not
@@ -35,6 +36,8 @@ final class TenantRedactor {
             "JOINED_LATER",
             "WAVE_BEGINS",
             "CLOSED",
+            "AGREED_START",
+            "AGREED_CUTOVER_AHEAD",
             "UNREADY",
             "BLOCKED",
             "STALE",
@@ -72,7 +75,7 @@ final class TenantRedactor {
         return new Timeline(
                 timeline.now(),
                 timeline.forecastAt(),
-                Timeline.Outcome.UNKNOWN,
+                endOf(timeline.clusters().filter(bar -> permissions.canSeeCluster(bar.cluster()))),
                 timeline.waves().stream()
                         .map(wave -> redactTimelineWave(wave, permissions))
                         .filter(wave -> !wave.clusters().isEmpty() || permissions.canSeeWave(wave.name()))
@@ -107,7 +110,13 @@ final class TenantRedactor {
                         bar.held(),
                         bar.waitsFor().map(TenantRedactor::redactWaitReason)))
                 .toList();
-        return new Timeline.Wave(wave.name(), wave.state(), Timeline.Outcome.UNKNOWN, visibleBars);
+        return new Timeline.Wave(wave.name(), wave.state(), endOf(visibleBars.stream()), visibleBars);
+    }
+
+    private static Timeline.Outcome endOf(Stream<Timeline.Bar> bars) {
+        return Timeline.Outcome.latestOf(bars.filter(bar -> bar.progress() != Timeline.Progress.SKIPPED)
+                .map(Timeline.Bar::end)
+                .toList());
     }
 
     private static Waits redactWaitReason(Waits waitReason) {

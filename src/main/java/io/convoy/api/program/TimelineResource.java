@@ -39,7 +39,8 @@ class TimelineResource {
     @Operation(
             summary = "When each wave and cluster has moved or is expected to, with windows (from=, to=; the next four"
                     + " weeks), freezes and holds",
-            description = "Each end has two estimates: the likely time and the P90.")
+            description =
+                    "The times are those of GET /program/schedule. Each end also has its P90 (latest), unless that is still being computed; forecastAt is then null.")
     public Timeline getTimeline(@QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
         Instant start = from == null ? clock.instant() : parseInstant("from", from);
         Instant end = to == null ? start.plus(DEFAULT_SPAN) : parseInstant("to", to);

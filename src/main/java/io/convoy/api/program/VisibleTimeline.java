@@ -10,6 +10,7 @@ import io.convoy.wave.timeline.Timeline;
 import io.convoy.wave.timeline.TimelineService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -42,9 +43,14 @@ public class VisibleTimeline {
         return TenantRedactor.redactTimeline(timelines.currentTimeline(span, FORECAST_TIMEOUT), permissions);
     }
 
-    /** Returns the expected end of the fleet's migration, or UNKNOWN if the caller may not see the whole fleet. */
+    /** Returns when the clusters that the caller may see end. It does not wait long for the P90. */
     public Timeline.Outcome forecastEnd() {
-        return permissions.canSeeAllClusters() ? timelines.forecastEnd(END_FORECAST_TIMEOUT) : Timeline.Outcome.UNKNOWN;
+        return permissions.canSeeAllClusters()
+                ? timelines.forecastEnd(END_FORECAST_TIMEOUT)
+                : TenantRedactor.redactTimeline(
+                                timelines.currentTimeline(new Span(Instant.EPOCH, Instant.EPOCH), END_FORECAST_TIMEOUT),
+                                permissions)
+                        .end();
     }
 
     /**
@@ -52,7 +58,7 @@ public class VisibleTimeline {
      */
     public List<CalendarEntry> listCalendarEntries(Span span) {
         boolean canSeeAll = caller.grants().allows(Permission.CALENDAR_READ, FleetLocation.FLEET);
-        return CalendarEntry.listInRange(timelines.currentTimeline(span, FORECAST_TIMEOUT), span).stream()
+        return CalendarEntry.listInRange(timelines.scheduledTimeline(span), span).stream()
                 .filter(entry -> canSeeAll || isVisible(entry))
                 .toList();
     }

@@ -12,9 +12,11 @@ import io.convoy.wave.service.ProgramService;
 import io.convoy.wave.timeline.Trial;
 import io.convoy.wave.timeline.WhatIfService;
 import io.smallrye.common.annotation.Blocking;
+import io.vertx.core.http.HttpServerResponse;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
 import java.util.List;
 import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -52,7 +54,7 @@ class WhatIfResource {
             summary = "When the program, its waves and clusters would end if it were changed. Nothing is stored",
             description = "Send the whole program as document, or changes such as limits.clusters=12, freezes=[] or"
                     + " waves.0.order=LONGEST_FIRST. 422: it could not be stored; problems[] has the lines.")
-    public Trial simulateChange(@Nullable Question request) {
+    public Trial simulateChange(@Nullable Question request, @Context HttpServerResponse response) {
         String document = request == null ? null : request.document();
         List<String> changes =
                 Optional.ofNullable(request).map(Question::changes).orElse(List.of());
@@ -60,10 +62,11 @@ class WhatIfResource {
             if (changes.isEmpty()) {
                 throw Refusal.invalidAt("/changes", "Say what to change: {\"changes\": [\"limits.clusters=12\"]}");
             }
-            return whatIfService.evaluate(programs.readProgram().program(), changes);
+            return whatIfService.evaluate(programs.readProgram().program(), changes, response::closed);
         }
         Program program = ProgramSerializer.parse(document);
-        return ProgramProblemLocator.withProblemLocations(document, () -> whatIfService.evaluate(program, changes));
+        return ProgramProblemLocator.withProblemLocations(
+                document, () -> whatIfService.evaluate(program, changes, response::closed));
     }
 
     @GET

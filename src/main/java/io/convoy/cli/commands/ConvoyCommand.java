@@ -39,6 +39,7 @@ import picocli.CommandLine.Command;
             GetCommand.class,
             StatusCommand.class,
             ExplainCommand.class,
+            ScheduleCommand.class,
             ForecastCommand.class,
             WatchCommand.class,
             EventsCommand.class,

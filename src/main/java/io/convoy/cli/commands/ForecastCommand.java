@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.convoy.api.program.ForecastBody;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.ScheduleText;
 import io.convoy.cli.output.TimestampFormatter;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -28,7 +30,8 @@ final class ForecastCommand implements Callable<Integer> {
             Column.fromPointer("wave", "/wave"),
             Column.computed("P50", row -> formatEndTime(row.path("p50"))),
             Column.computed("P80", row -> formatEndTime(row.path("p80"))),
-            Column.computed("P90", row -> formatEndTime(row.path("p90"))));
+            Column.computed("P90", row -> formatEndTime(row.path("p90"))),
+            ScheduleText.timeColumn("scheduled", "/scheduled"));
 
     @Mixin
     CommandSession session;
@@ -40,6 +43,9 @@ final class ForecastCommand implements Callable<Integer> {
         forecast.waves().forEach((wave, finish) -> addRow(rows, wave, finish));
         addRow(rows, "the program", forecast.end());
         session.printList(rows, COLUMNS);
+        forecast.deadlineChance()
+                .ifPresent(chance -> session.printMessages(List.of(
+                        Math.round(100 * chance) + " % of " + forecast.runs() + " simulations end by the deadline")));
         session.printMessages(forecast.left().entrySet().stream()
                 .map(cluster -> cluster.getKey() + " never ends: " + cluster.getValue())
                 .toList());
@@ -51,7 +57,8 @@ final class ForecastCommand implements Callable<Integer> {
                 .put("wave", name)
                 .put("p50", finish.p50())
                 .put("p80", finish.p80())
-                .put("p90", finish.p90());
+                .put("p90", finish.p90())
+                .put("scheduled", finish.scheduled().map(Instant::toString).orElse(null));
     }
 
     private static String formatEndTime(JsonNode text) {

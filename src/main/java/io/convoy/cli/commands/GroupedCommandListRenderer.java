@@ -21,7 +21,7 @@ final class GroupedCommandListRenderer implements IHelpSectionRenderer {
             Map.entry("Plans", List.of("plan", "review", "approve", "approval", "diff")),
             Map.entry("Schema changes", List.of("freeze", "unfreeze")),
             Map.entry("New nodes", List.of("orders", "provisioner")),
-            Map.entry("The program", List.of("program", "wave", "calendar", "hold", "release", "skip")),
+            Map.entry("The program", List.of("program", "schedule", "wave", "calendar", "hold", "release", "skip")),
             Map.entry(
                     "Runs",
                     List.of(

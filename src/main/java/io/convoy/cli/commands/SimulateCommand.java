@@ -21,6 +21,7 @@ import io.convoy.simulation.forecast.ProgramProposer;
 import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Scenario;
 import io.convoy.simulation.run.Simulator;
+import io.convoy.wave.service.ScheduleSnapshot;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -34,6 +35,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -121,6 +123,8 @@ final class SimulateCommand implements Callable<Integer> {
         MonteCarloForecast forecast = MonteCarloForecast.of(scenario, runs, seed, progress::increment);
         progress.finish();
         report.printWaves(expectedRun.result(), forecast);
+        report.printDates(ScheduleSnapshot.of(scenario.initialSituation(), scenario, Map.of(), List.of())
+                .schedule());
         report.printCriticalChain(expectedRun);
         report.printRuleCosts(LimitCost.estimateAll(effectiveProgram, variant -> Simulator.simulate(
                         createScenario(variant, fleet).withRandomness(RandomnessModel.DETERMINISTIC), seed)

@@ -67,7 +67,7 @@ public final class CommandSession {
     }
 
     /** Returns whether the output format prints the whole response instead of selected columns. */
-    boolean isJsonOrYaml() {
+    public boolean isJsonOrYaml() {
         return output.form == OutputOptions.OutputFormat.JSON || output.form == OutputOptions.OutputFormat.YAML;
     }
 

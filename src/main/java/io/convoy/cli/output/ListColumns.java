@@ -48,6 +48,7 @@ final class ListColumns {
             Column.fromPointer("moving", "/counts/moving"),
             Column.computed("attention", wave -> blankIfZero(wave.at("/counts/needAttention"))),
             Column.computed("expected end", wave -> TimestampFormatter.formatToMinute(wave.path("expectedEnd"))),
+            ScheduleText.slipColumn(),
             Column.fromPointer("missing", "/missing"),
             Column.fromPointer("rolled back", "/counts/rolledBack").wideOnly(),
             Column.fromPointer("skipped", "/counts/skipped").wideOnly());

@@ -8,6 +8,7 @@ import io.convoy.simulation.forecast.LimitCost;
 import io.convoy.simulation.forecast.MonteCarloForecast;
 import io.convoy.simulation.forecast.TimePercentiles;
 import io.convoy.simulation.run.SimulationResult;
+import io.convoy.wave.service.ProgramSchedule;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.Instant;
@@ -68,6 +69,14 @@ public final class SimulationReport {
             out.printf(
                     "In %d of %d simulated programs some cluster never ended.%n%n",
                     forecast.unfinishedCount(), forecast.simulationCount());
+        }
+    }
+
+    /** Prints whether the deadline and the agreed cutover dates are met, if the program has any. */
+    public void printDates(ProgramSchedule schedule) {
+        if (schedule.deadline().isPresent() || !roster.program().cutovers().isEmpty()) {
+            ScheduleText.summarize(schedule).forEach(out::println);
+            out.println();
         }
     }
 

@@ -13,7 +13,7 @@ import java.util.Optional;
  * Decides which clusters start their migration now and why the rest must wait. It performs no I/O, so both the
  * scheduler and the simulator use it.
  *
- * <p>Clusters are considered in their scheduled order, wave by wave. A cluster counts towards the concurrency limits
+ * <p>Clusters are considered in their scheduled order, wave by wave, but those with an agreed cutover first. A cluster counts towards the concurrency limits
  * while it migrates, during the observation period afterwards (its soak), and as soon as this call has let it start.
  * The guarantees are:
  *
@@ -62,8 +62,14 @@ public final class ClusterAdmission {
 
     private List<AdmissionDecision> decideUnstarted() {
         List<AdmissionDecision> decisions = new ArrayList<>();
-        for (ProgramMember member : roster.members()) {
+        for (ProgramMember member : roster.agreedMembers()) {
             if (situation.progressOf(member).phase() == Phase.NOT_STARTED) {
+                decisions.add(decideMember(member));
+            }
+        }
+        for (ProgramMember member : roster.members()) {
+            if (situation.progressOf(member).phase() == Phase.NOT_STARTED
+                    && member.agreed().isEmpty()) {
                 decisions.add(decideMember(member));
             }
         }
@@ -75,7 +81,7 @@ public final class ClusterAdmission {
         if (reason.isPresent()) {
             return new AdmissionDecision.Withheld(member, reason.get());
         }
-        usage.addShares(member);
+        usage.addShares(member, false);
         return new AdmissionDecision.Start(member);
     }
 
@@ -83,15 +89,16 @@ public final class ClusterAdmission {
         return findHold(member, situation.holds(), situation.now())
                 .or(() -> reasonsByWave.computeIfAbsent(
                         member.wave().name(), name -> waveProgress.findWithholdReason(member.wave())))
-                .or(() -> checkWaveMembership(member))
+                .or(() -> checkWaveMembership(member, situation))
                 .or(() -> situation.progressOf(member).planProblem().map(WithholdReason.Unready::new))
                 .or(() -> waveProgress.checkPilots(member))
                 .or(() -> checkDependencies(member))
+                .or(() -> checkAgreedStart(member, situation.now()))
                 .or(() -> usage.checkStartLimits(member))
-                .or(() -> checkWindow(member));
+                .or(() -> checkWindow(member, situation.now()));
     }
 
-    private Optional<WithholdReason> checkWaveMembership(ProgramMember member) {
+    static Optional<WithholdReason> checkWaveMembership(ProgramMember member, ProgramSituation situation) {
         return situation.waveStatusOf(member.wave().name()).includes(member.cluster())
                 ? Optional.empty()
                 : Optional.of(new WithholdReason.JoinedLater(member.wave()));
@@ -114,10 +121,16 @@ public final class ClusterAdmission {
         return Optional.empty();
     }
 
-    private Optional<WithholdReason> checkWindow(ProgramMember member) {
-        return member.open().isOpenFor(Duration.ZERO, situation.now())
+    static Optional<WithholdReason> checkAgreedStart(ProgramMember member, Instant now) {
+        return member.agreed()
+                .filter(times -> now.isBefore(times.earliestStart()))
+                .map(WithholdReason.AgreedStart::new);
+    }
+
+    static Optional<WithholdReason> checkWindow(ProgramMember member, Instant now) {
+        return member.open().isOpenFor(Duration.ZERO, now)
                 ? Optional.empty()
-                : Optional.of(new WithholdReason.Closed(
-                        Duration.ZERO, member.open().findNextOpening(Duration.ZERO, situation.now())));
+                : Optional.of(
+                        new WithholdReason.Closed(Duration.ZERO, member.open().findNextOpening(Duration.ZERO, now)));
     }
 }

@@ -17,7 +17,10 @@ public final class FailureThresholds {
     public record Breach(Wave wave, String reason) {}
 
     public static List<Breach> findBreaches(ProgramRoster roster, ProgramSituation situation) {
-        WaveProgress progress = WaveProgress.of(roster, situation);
+        return findBreaches(roster, situation, WaveProgress.of(roster, situation));
+    }
+
+    static List<Breach> findBreaches(ProgramRoster roster, ProgramSituation situation, WaveProgress progress) {
         return roster.program().waves().stream()
                 .filter(wave -> situation.waveStatusOf(wave.name()).state() == WaveState.STARTED)
                 .flatMap(wave -> progress.checkFailureLimits(wave).stream()

@@ -46,7 +46,7 @@ final class LimitUsageCounter {
     private void countIfActive(ProgramMember member) {
         Optional<Instant> soakEnd = findSoakEnd(member);
         if (soakEnd.isPresent() || situation.progressOf(member).phase() == Phase.MOVING) {
-            addShares(member);
+            addShares(member, situation.progressOf(member).pastPointOfNoReturn());
         }
         soakEnd.ifPresent(end -> member.shares().forEach(share -> recordSoakEnd(share.slot(), end)));
     }
@@ -58,14 +58,23 @@ final class LimitUsageCounter {
 
     /** Returns the limit that the cluster would exceed by starting now, or empty if it fits. */
     Optional<WithholdReason> checkStartLimits(ProgramMember member) {
+        return findExcessShare(member)
+                .map(share -> toWithholdReason(share, roster.slots().get(share.slot())));
+    }
+
+    /** Returns the first of the cluster's shares that does not fit into its limit. */
+    Optional<ProgramMember.LimitShare> findExcessShare(ProgramMember member) {
         for (ProgramMember.LimitShare share : member.shares()) {
-            LimitSlot slot = roster.slots().get(share.slot());
-            if (share.amount() > 0
-                    && used[share.slot()] + share.amount() > slot.bound().max()) {
-                return Optional.of(toWithholdReason(share, slot));
+            if (share.amount() > 0 && share.amount() > freeCapacity(share.slot())) {
+                return Optional.of(share);
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns how much of a limit is unused. This is negative if the limit was lowered below its usage. */
+    long freeCapacity(int slot) {
+        return roster.slots().get(slot).bound().max() - used[slot];
     }
 
     /** Returns the limit that prevents a migrating cluster from passing its point of no return, if any. */
@@ -90,12 +99,19 @@ final class LimitUsageCounter {
                 .toList();
     }
 
-    void addShares(ProgramMember member) {
-        boolean pastPointOfNoReturn = situation.progressOf(member).pastPointOfNoReturn();
+    void addShares(ProgramMember member, boolean pastPointOfNoReturn) {
+        countShares(member, pastPointOfNoReturn, 1);
+    }
+
+    void removeShares(ProgramMember member, boolean pastPointOfNoReturn) {
+        countShares(member, pastPointOfNoReturn, -1);
+    }
+
+    private void countShares(ProgramMember member, boolean pastPointOfNoReturn, int sign) {
         for (ProgramMember.LimitShare share : member.shares()) {
             boolean countsPointOfNoReturn =
                     roster.slots().get(share.slot()).bound().measure() == LimitMeasure.PAST_RETURN;
-            used[share.slot()] += countsPointOfNoReturn ? (pastPointOfNoReturn ? 1 : 0) : share.amount();
+            used[share.slot()] += sign * (countsPointOfNoReturn ? (pastPointOfNoReturn ? 1 : 0) : share.amount());
         }
     }
 

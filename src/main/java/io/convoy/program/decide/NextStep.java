@@ -9,5 +9,14 @@ import java.time.Duration;
  * @param started whether the step has already started
  * @param p90Duration the 90th percentile of the step's duration
  * @param rollback whether the step belongs to a rollback, which never waits for a maintenance window
+ * @param beginsCutover whether the cutover begins with this step, which has never been attempted. Only that step waits
+ *     for an agreed date, because a cutover that has begun may have stopped clients.
  */
-public record NextStep(boolean interruptible, boolean started, Duration p90Duration, boolean rollback) {}
+public record NextStep(
+        boolean interruptible, boolean started, Duration p90Duration, boolean rollback, boolean beginsCutover) {
+
+    /** Describes a step with which no cutover begins. */
+    public NextStep(boolean interruptible, boolean started, Duration p90Duration, boolean rollback) {
+        this(interruptible, started, p90Duration, rollback, false);
+    }
+}

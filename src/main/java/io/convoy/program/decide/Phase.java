@@ -11,7 +11,7 @@ public enum Phase {
     /** An operator has excluded the cluster from the fleet's migration. */
     SKIPPED;
 
-    boolean hasEnded() {
+    public boolean hasEnded() {
         return this == SUCCEEDED || this == ROLLED_BACK || this == SKIPPED;
     }
 }

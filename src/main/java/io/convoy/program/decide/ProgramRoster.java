@@ -1,16 +1,19 @@
 package io.convoy.program.decide;
 
 import io.convoy.base.ClusterName;
+import io.convoy.program.model.LimitBound;
 import io.convoy.program.model.Program;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.times.AgreedCutover;
 import io.convoy.program.times.OpenTimesFactory;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The clusters of a program (the schedule of a fleet's migration) in the order in which they are considered for
@@ -27,12 +30,19 @@ public final class ProgramRoster {
     private final List<ProgramMember> members;
     private final List<LimitSlot> slots;
     private final Map<ClusterName, ProgramMember> byName = new HashMap<>();
+    private final List<ProgramMember> agreedMembers;
+    private volatile @Nullable RosterIndex index;
 
     private ProgramRoster(Program program, List<ProgramMember> members, List<LimitSlot> slots) {
         this.program = program;
         this.members = List.copyOf(members);
         this.slots = List.copyOf(slots);
         members.forEach(member -> byName.put(member.cluster(), member));
+        agreedMembers = members.stream()
+                .filter(member -> member.agreed().isPresent())
+                .sorted(Comparator.comparing(
+                        member -> member.agreed().orElseThrow().cutover().from()))
+                .toList();
     }
 
     /**
@@ -47,6 +57,8 @@ public final class ProgramRoster {
                 new LimitSlotRegistry(program.limits().bounds(), program.durationModelOrDefault());
         OpenTimesFactory openTimesFactory = new OpenTimesFactory(program.windows(), program.freezes());
         List<List<Integer>> prerequisites = DependencyGraph.buildPrerequisites(program, assignments);
+        Map<ClusterName, AgreedCutover> cutovers = new HashMap<>();
+        program.cutovers().forEach(cutover -> cutovers.put(cutover.cluster(), cutover));
         List<ProgramMember> members = new ArrayList<>();
         for (int index = 0; index < assignments.size(); index++) {
             SchedulingSubject subject = assignments.get(index).subject();
@@ -57,7 +69,9 @@ public final class ProgramRoster {
                     assignments.get(index).indexInWave(),
                     prerequisites.get(index),
                     slotRegistry.sharesOf(subject),
-                    openTimesFactory.openTimesFor(subject)));
+                    openTimesFactory.openTimesFor(subject),
+                    Optional.ofNullable(cutovers.get(subject.name()))
+                            .map(cutover -> cutover.resolve(subject.expected()))));
         }
         return new ProgramRoster(program, members, slotRegistry.allSlots());
     }
@@ -79,15 +93,6 @@ public final class ProgramRoster {
     }
 
     /**
-     * Returns the clusters that a concurrency limit applies to. The limit is identified by its description, as given in
-     * {@link WithholdReason.AtLimit}.
-     */
-    public Stream<ProgramMember> findMembersUnderLimit(String limit) {
-        return members.stream().filter(member -> member.shares().stream()
-                .anyMatch(share -> slots.get(share.slot()).description().equals(limit)));
-    }
-
-    /**
      * Returns the fraction of each concurrency limit that the cluster uses while it migrates, keyed by the limit's
      * description.
      */
@@ -100,6 +105,33 @@ public final class ProgramRoster {
                     (double) share.amount() / Math.max(1, slot.bound().max()));
         }
         return fractions;
+    }
+
+    /**
+     * Returns the bound of one of the cluster's concurrency limits. The limit is identified by its description, as given
+     * in {@link WithholdReason.AtLimit}. The result is empty if that limit does not apply to the cluster.
+     */
+    public Optional<LimitBound> findBound(ProgramMember member, String limit) {
+        return member.shares().stream()
+                .map(share -> slots.get(share.slot()))
+                .filter(slot -> slot.description().equals(limit))
+                .map(LimitSlot::bound)
+                .findFirst();
+    }
+
+    /** Returns the clusters that have an agreed cutover, earliest first. They are considered before all others. */
+    List<ProgramMember> agreedMembers() {
+        return agreedMembers;
+    }
+
+    /** Builds the index on first use, because only simulations need it. Concurrent callers may each build an equal one. */
+    RosterIndex index() {
+        RosterIndex current = index;
+        if (current == null) {
+            current = new RosterIndex(this);
+            index = current;
+        }
+        return current;
     }
 
     List<LimitSlot> slots() {

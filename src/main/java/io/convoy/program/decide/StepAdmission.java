@@ -12,6 +12,7 @@ import java.util.Optional;
  * <ol>
  * <li>A started step that cannot be interrupted always continues.
  * <li>A hold, which is a pause set by an operator or an outside system, stops every other step.
+ * <li>A cutover does not begin before its agreed date.
  * <li>Except in a rollback, a step needs an open maintenance window. If the step cannot be interrupted, the window must
  * stay open for the step's 90th-percentile duration.
  * <li>Limits on the number of clusters past their point of no return are checked when a cluster is about to pass that
@@ -32,7 +33,9 @@ public final class StepAdmission {
             return Optional.empty();
         }
         return ClusterAdmission.findHold(member, holds, now)
-                .or(() -> nextStep.rollback() ? Optional.empty() : checkWindow(member, nextStep, now));
+                .or(() -> nextStep.rollback()
+                        ? Optional.empty()
+                        : checkAgreedCutover(member, nextStep, now).or(() -> checkWindow(member, nextStep, now)));
     }
 
     /**
@@ -46,6 +49,15 @@ public final class StepAdmission {
         return situation.progressOf(member).pastPointOfNoReturn()
                 ? Optional.empty()
                 : LimitUsageCounter.of(roster, situation).checkPointOfNoReturnLimits(member);
+    }
+
+    private static Optional<WithholdReason> checkAgreedCutover(ProgramMember member, NextStep nextStep, Instant now) {
+        return nextStep.beginsCutover()
+                ? member.agreed()
+                        .map(times -> times.cutover().from())
+                        .filter(now::isBefore)
+                        .map(WithholdReason.AgreedCutoverAhead::new)
+                : Optional.empty();
     }
 
     private static Optional<WithholdReason> checkWindow(ProgramMember member, NextStep nextStep, Instant now) {

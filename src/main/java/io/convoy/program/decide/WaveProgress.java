@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 final class WaveProgress {
 
-    private final ProgramSituation situation;
+    private ProgramSituation situation;
     private final Map<String, ClusterTally> counts = new HashMap<>();
     private final ClusterTally programCounts = new ClusterTally();
     private ClusterTally currentWaveCounts = programCounts;
@@ -45,34 +45,54 @@ final class WaveProgress {
         roster.members().forEach(progress::countMember);
         return progress;
     }
+    /** Replaces the time and the waves' states. The counts stay; {@link #recount} maintains them. */
+    void advanceTo(ProgramSituation newSituation) {
+        situation = newSituation;
+    }
+
+    /**
+     * Updates the counts after a cluster's progress has changed. The end times never go back: a cluster that is retried
+     * ends again later, and they are not used until it has.
+     */
+    void recount(ProgramMember member, ClusterProgress before, ClusterProgress after) {
+        ClusterTally waveCounts = countsOf(member.wave().name());
+        count(member, before, waveCounts, -1);
+        count(member, after, waveCounts, 1);
+    }
+
+    boolean hasEnded(Wave wave) {
+        return countsOf(wave.name()).unfinished == 0;
+    }
 
     private void countMember(ProgramMember member) {
-        ClusterProgress progress = situation.progressOf(member);
         // Clusters are visited wave by wave, so only the first cluster of a wave needs a map lookup for the wave's
         // counts.
-        ClusterTally waveCounts = member.placeInWave() > 0
-                ? currentWaveCounts
-                : countsOf(member.wave().name());
-        currentWaveCounts = waveCounts;
+        if (member.placeInWave() == 0) {
+            currentWaveCounts = countsOf(member.wave().name());
+        }
+        count(member, situation.progressOf(member), currentWaveCounts, 1);
+    }
+
+    private void count(ProgramMember member, ClusterProgress progress, ClusterTally waveCounts, int sign) {
         boolean isPilot = member.isPilot();
         boolean ended = progress.phase().hasEnded();
-        waveCounts.clusters++;
-        programCounts.clusters++;
+        waveCounts.clusters += sign;
+        programCounts.clusters += sign;
         if (ended) {
             waveCounts.lastEnd = laterOf(waveCounts.lastEnd, progress.since());
         } else {
-            waveCounts.unfinished++;
+            waveCounts.unfinished += sign;
         }
         if (progress.hasFailed()) {
-            waveCounts.failed++;
-            programCounts.failed++;
+            waveCounts.failed += sign;
+            programCounts.failed += sign;
         }
         if (isPilot && ended) {
             waveCounts.pilotsSoakEnd = laterOf(
                     waveCounts.pilotsSoakEnd,
                     progress.since().plus(member.wave().clusterSoakDuration()));
         } else if (isPilot) {
-            waveCounts.unfinishedPilots++;
+            waveCounts.unfinishedPilots += sign;
         }
     }
 

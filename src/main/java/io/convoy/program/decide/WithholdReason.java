@@ -3,6 +3,7 @@ package io.convoy.program.decide;
 import io.convoy.base.DurationText;
 import io.convoy.program.model.Wave;
 import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.times.AgreedCutover;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -152,6 +153,34 @@ public sealed interface WithholdReason {
             return releaseTime.isPresent()
                     ? problem + "; the next one opens at " + releaseTime.get()
                     : problem + ", and none is planned: add one that is long enough";
+        }
+    }
+
+    /** The cluster's agreed cutover is so far ahead that it need not start yet. */
+    record AgreedStart(AgreedCutover.Times agreed) implements WithholdReason {
+        @Override
+        public String description() {
+            return "Its cutover is agreed for "
+                    + DurationText.formatInstant(agreed.cutover().from()) + ", so it does not start before "
+                    + DurationText.formatInstant(agreed.earliestStart());
+        }
+
+        @Override
+        public Optional<Instant> releaseTime() {
+            return Optional.of(agreed.earliestStart());
+        }
+    }
+
+    /** The run is ready for its cutover, but the agreed time has not come. */
+    record AgreedCutoverAhead(Instant from) implements WithholdReason {
+        @Override
+        public String description() {
+            return "It waits for its cutover, which is agreed for " + DurationText.formatInstant(from);
+        }
+
+        @Override
+        public Optional<Instant> releaseTime() {
+            return Optional.of(from);
         }
     }
 

@@ -13,6 +13,7 @@ import io.convoy.base.Problem;
 import io.convoy.program.selection.Selector;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.Collection;
@@ -33,6 +34,7 @@ final class ProgramErrorTranslator {
             Map.entry(Duration.class, "a length of time such as 30m, 2d or PT30M"),
             Map.entry(Instant.class, "an instant such as 2026-12-01T00:00:00Z"),
             Map.entry(ZoneId.class, "a time zone such as Europe/Berlin"),
+            Map.entry(LocalDate.class, "a date such as 2027-09-30"),
             Map.entry(LocalTime.class, "a time of day such as 08:00"),
             Map.entry(ByteSize.class, "a size such as 400MiB, with B, KiB, MiB, GiB or TiB"),
             Map.entry(

@@ -32,9 +32,11 @@ import io.convoy.program.model.Limits;
 import io.convoy.program.model.Program;
 import io.convoy.program.model.Wave;
 import io.convoy.program.selection.DurationModel;
+import io.convoy.program.times.AgreedCutover;
 import io.convoy.program.times.ChangeFreeze;
 import io.convoy.program.times.Window;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -154,7 +156,9 @@ public final class ProgramSerializer {
             List<Dependency> dependencies,
             Optional<FailureLimit> failures,
             Optional<DurationModel> pace,
-            List<Hook> hooks) {
+            List<Hook> hooks,
+            Optional<LocalDate> deadline,
+            List<AgreedCutover> cutovers) {
 
         /** Rejects a header that names another kind of document or another API version. */
         ProgramDocument requireValidHeader() {
@@ -171,7 +175,16 @@ public final class ProgramSerializer {
 
         Program toProgram() {
             return new Program(
-                    limits.orElse(Limits.ONE_AT_A_TIME), windows, freezes, waves, dependencies, failures, pace, hooks);
+                    limits.orElse(Limits.ONE_AT_A_TIME),
+                    windows,
+                    freezes,
+                    waves,
+                    dependencies,
+                    failures,
+                    pace,
+                    hooks,
+                    deadline,
+                    cutovers);
         }
     }
 

@@ -27,7 +27,7 @@ import java.util.Set;
  * figures for estimating durations, {@code pilots} is the number of clusters that migrate first in a wave, a soak is
  * the observation period after a migration, and {@code pastReturn} limits the clusters past their point of no return.
  */
-final class ProgramValidator {
+public final class ProgramValidator {
 
     private static final String HOLD_ADVICE = "To stop everything, hold the program";
 
@@ -39,13 +39,14 @@ final class ProgramValidator {
     }
 
     /** Rejects an invalid program, listing all of its problems. */
-    static void validate(Program program) {
+    public static void validate(Program program) {
         ProgramValidator validator = new ProgramValidator(program);
         validator.checkLimits();
         validator.checkSelectors();
         validator.checkDurationModel();
         validator.checkWaves();
         validator.checkWindows();
+        validator.checkDates();
         validator.checkFailureLimit("/failures", program.failures());
         if (!validator.problems.isEmpty()) {
             throw Refusal.invalid(
@@ -151,6 +152,20 @@ final class ProgramValidator {
                 .map(names::indexOf)
                 .filter(index -> index >= 0)
                 .toList();
+    }
+
+    private void checkDates() {
+        program.deadline()
+                .filter(day -> day.getYear() < 2000 || day.getYear() > 9999)
+                .ifPresent(day ->
+                        addProblem("/deadline", "'" + day + "' is not valid here: write a date such as 2027-09-30"));
+        Set<ClusterName> clusters = new HashSet<>();
+        for (int i = 0; i < program.cutovers().size(); i++) {
+            ClusterName cluster = program.cutovers().get(i).cluster();
+            if (!clusters.add(cluster)) {
+                addProblem("/cutovers/" + i + "/cluster", "A second cutover date for '" + cluster + "': keep one");
+            }
+        }
     }
 
     private void checkWindows() {

@@ -70,6 +70,12 @@ public record Selection(String pointer, String select, long clusters) {
                 }
             }
         }
+        for (int i = 0; i < program.cutovers().size(); i++) {
+            ClusterName cluster = program.cutovers().get(i).cluster();
+            if (!names.contains(cluster.value())) {
+                problems.add(Problem.at("/cutovers/" + i + "/cluster", describeUnknownCluster(cluster, names)));
+            }
+        }
         return problems;
     }
 

@@ -62,4 +62,17 @@ public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<L
     private static LimitBound fleetBoundOf(long max) {
         return new LimitBound(Dimension.FLEET, Optional.empty(), LimitMeasure.CLUSTERS, max);
     }
+
+    /** Returns the key of the program that sets a bound, such as {@code limits.onCall} or {@code limits.rules.2}. */
+    public String keyOf(LimitBound bound) {
+        if (findFleetBound().filter(bound::equals).isPresent()) {
+            return "limits.clusters";
+        }
+        for (int index = 0; index < rules.size(); index++) {
+            if (rules.get(index).bounds().anyMatch(bound::equals)) {
+                return "limits.rules." + index;
+            }
+        }
+        return "limits.onCall";
+    }
 }

@@ -2,8 +2,12 @@ package io.convoy.program.model;
 
 import io.convoy.base.ClusterName;
 import io.convoy.program.selection.DurationModel;
+import io.convoy.program.times.AgreedCutover;
 import io.convoy.program.times.ChangeFreeze;
 import io.convoy.program.times.Window;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +22,8 @@ import java.util.stream.Stream;
  * @param failures the failures tolerated across all waves before every wave is paused
  * @param pace the duration model for migrations that have no better estimate
  * @param hooks the subscribers to the program's events
+ * @param deadline the last day (UTC) on which the last cluster should end; it is reported, not enforced
+ * @param cutovers the cutover dates that were agreed for single clusters
  */
 public record Program(
         Limits limits,
@@ -27,7 +33,9 @@ public record Program(
         List<Dependency> dependencies,
         Optional<FailureLimit> failures,
         Optional<DurationModel> pace,
-        List<Hook> hooks) {
+        List<Hook> hooks,
+        Optional<LocalDate> deadline,
+        List<AgreedCutover> cutovers) {
 
     public static final Program EMPTY = of(Limits.ONE_AT_A_TIME, List.of());
 
@@ -37,17 +45,28 @@ public record Program(
         waves = List.copyOf(waves);
         dependencies = List.copyOf(dependencies);
         hooks = List.copyOf(hooks);
+        cutovers = List.copyOf(cutovers);
     }
 
     /** Creates a program that has only limits and waves. */
     public static Program of(Limits limits, List<Wave> waves) {
         return new Program(
-                limits, List.of(), List.of(), waves, List.of(), Optional.empty(), Optional.empty(), List.of());
+                limits,
+                List.of(),
+                List.of(),
+                waves,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                List.of());
     }
 
     /** Returns a copy with the given windows and freezes. */
     public Program withWindowsAndFreezes(List<Window> newWindows, List<ChangeFreeze> newFreezes) {
-        return new Program(limits, newWindows, newFreezes, waves, dependencies, failures, pace, hooks);
+        return new Program(
+                limits, newWindows, newFreezes, waves, dependencies, failures, pace, hooks, deadline, cutovers);
     }
 
     /** Returns a copy without the windows and freezes that were imported from a calendar. */
@@ -82,12 +101,12 @@ public record Program(
 
     /** Returns a copy with the given limits. */
     public Program withLimits(Limits newLimits) {
-        return new Program(newLimits, windows, freezes, waves, dependencies, failures, pace, hooks);
+        return new Program(newLimits, windows, freezes, waves, dependencies, failures, pace, hooks, deadline, cutovers);
     }
 
     /** Returns a copy without dependencies between clusters. */
     public Program withoutDependencies() {
-        return new Program(limits, windows, freezes, waves, List.of(), failures, pace, hooks);
+        return new Program(limits, windows, freezes, waves, List.of(), failures, pace, hooks, deadline, cutovers);
     }
 
     public DurationModel durationModelOrDefault() {
@@ -111,6 +130,34 @@ public record Program(
 
     /** Returns a copy with the given waves. */
     public Program withWaves(List<Wave> newWaves) {
-        return new Program(limits, windows, freezes, newWaves, dependencies, failures, pace, hooks);
+        return new Program(limits, windows, freezes, newWaves, dependencies, failures, pace, hooks, deadline, cutovers);
+    }
+
+    /** Returns a copy with the given deadline. */
+    public Program withDeadline(Optional<LocalDate> newDeadline) {
+        return new Program(limits, windows, freezes, waves, dependencies, failures, pace, hooks, newDeadline, cutovers);
+    }
+
+    /** Returns the instant at which the deadline's day ends. */
+    public Optional<Instant> findDeadlineEnd() {
+        return deadline.map(day -> day.plusDays(1).atStartOfDay(ZoneOffset.UTC).toInstant());
+    }
+
+    /** Returns a copy with the given agreed cutover, which replaces an earlier one of the same cluster. */
+    public Program withCutover(AgreedCutover cutover) {
+        return withCutovers(Stream.concat(withoutCutover(cutover.cluster()).cutovers().stream(), Stream.of(cutover))
+                .toList());
+    }
+
+    /** Returns a copy in which the cluster has no agreed cutover. */
+    public Program withoutCutover(ClusterName cluster) {
+        return withCutovers(cutovers.stream()
+                .filter(cutover -> !cutover.cluster().equals(cluster))
+                .toList());
+    }
+
+    /** Returns a copy with the given agreed cutovers. */
+    public Program withCutovers(List<AgreedCutover> newCutovers) {
+        return new Program(limits, windows, freezes, waves, dependencies, failures, pace, hooks, deadline, newCutovers);
     }
 }

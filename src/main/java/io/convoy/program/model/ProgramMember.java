@@ -1,8 +1,10 @@
 package io.convoy.program.model;
 
 import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.times.AgreedCutover;
 import io.convoy.program.times.OpenTimes;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One cluster with its fixed position in the program, which is the schedule of the fleet's migration.
@@ -13,6 +15,7 @@ import java.util.List;
  * @param after the {@code place} of each cluster that it waits for
  * @param shares how much of each concurrency limit it uses while migrating
  * @param open the times at which it may be worked on
+ * @param agreed the times of its agreed cutover, if it has one
  */
 public record ProgramMember(
         SchedulingSubject subject,
@@ -21,7 +24,8 @@ public record ProgramMember(
         int placeInWave,
         List<Integer> after,
         List<LimitShare> shares,
-        OpenTimes open) {
+        OpenTimes open,
+        Optional<AgreedCutover.Times> agreed) {
 
     public ProgramMember {
         after = List.copyOf(after);

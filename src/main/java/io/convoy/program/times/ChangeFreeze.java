@@ -46,7 +46,7 @@ public record ChangeFreeze(
         return WallClock.toInstant(localTime, timeZone.orElse(Window.DEFAULT_ZONE));
     }
 
-    private static LocalDateTime parseStart(String text) {
+    static LocalDateTime parseStart(String text) {
         return isDate(text) ? parseDate(text).atStartOfDay() : parseDateTime(text);
     }
 

@@ -39,14 +39,16 @@ public final class ClusterOrderOptimizer {
 
     private final Program program;
     private final List<SchedulingSubject> fleet;
-    private final Instant start;
+    private final Scenario scenario;
+    private final Runnable checkpoint;
     private final Set<ClusterName> pilots;
     private SimulationResult best;
 
-    private ClusterOrderOptimizer(Program program, List<SchedulingSubject> fleet, Instant start) {
-        this.program = program;
+    private ClusterOrderOptimizer(Scenario scenario, List<SchedulingSubject> fleet, Runnable checkpoint) {
+        this.program = scenario.roster().program();
         this.fleet = fleet;
-        this.start = start;
+        this.scenario = scenario.withoutRandomness();
+        this.checkpoint = checkpoint;
         best = simulate(program);
         pilots = best.roster().members().stream()
                 .filter(ProgramMember::isPilot)
@@ -59,7 +61,19 @@ public final class ClusterOrderOptimizer {
      * if every other order is worse.
      */
     public static Program optimize(Program program, List<SchedulingSubject> fleet, Instant start) {
-        ClusterOrderOptimizer optimizer = new ClusterOrderOptimizer(program, fleet, start);
+        return optimize(
+                Scenario.fromStart(ProgramRoster.of(program, fleet), start, RandomnessModel.DETERMINISTIC),
+                fleet,
+                () -> {});
+    }
+
+    /**
+     * Optimises the program of a scenario, which may be in progress.
+     *
+     * @param checkpoint called before each simulation; it stops the search by throwing
+     */
+    public static Program optimize(Scenario scenario, List<SchedulingSubject> fleet, Runnable checkpoint) {
+        ClusterOrderOptimizer optimizer = new ClusterOrderOptimizer(scenario, fleet, checkpoint);
         optimizer.search();
         return optimizer.best.roster().program();
     }
@@ -104,7 +118,8 @@ public final class ClusterOrderOptimizer {
                         .toList()))
                 .toList();
         SimulationResult result = simulate(program.withWaves(waves));
-        if (!result.lastEnd().isAfter(best.lastEnd())) {
+        if (result.unfinished().size() <= best.unfinished().size()
+                && !result.lastEnd().isAfter(best.lastEnd())) {
             best = result;
         }
     }
@@ -114,7 +129,7 @@ public final class ClusterOrderOptimizer {
      * the end times.
      */
     private SimulationResult simulate(Program candidate) {
-        return Simulator.simulate(
-                Scenario.fromStart(ProgramRoster.of(candidate, fleet), start, RandomnessModel.DETERMINISTIC), 1);
+        checkpoint.run();
+        return Simulator.simulate(scenario.withRoster(ProgramRoster.of(candidate, fleet)), 1);
     }
 }

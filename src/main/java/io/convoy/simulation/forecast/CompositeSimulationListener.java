@@ -1,7 +1,6 @@
 package io.convoy.simulation.forecast;
 
 import io.convoy.base.Actor;
-import io.convoy.program.decide.AdmissionDecision;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.program.decide.ProgramSituation;
@@ -46,8 +45,8 @@ record CompositeSimulationListener(List<SimulationListener> listeners) implement
     }
 
     @Override
-    public void onAdmissionDecided(Instant at, List<AdmissionDecision> decisions) {
-        listeners.forEach(listener -> listener.onAdmissionDecided(at, decisions));
+    public void beforeAdmission(ProgramSituation situation) {
+        listeners.forEach(listener -> listener.beforeAdmission(situation));
     }
 
     @Override

@@ -1,19 +1,21 @@
 package io.convoy.simulation.forecast;
 
 import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
 import io.convoy.program.decide.AdmissionDecision;
+import io.convoy.program.decide.ClusterAdmission;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.decide.WithholdReason;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.simulation.forecast.DetailedSimulation.RunSegment;
 import io.convoy.simulation.run.SimulatedRun;
 import io.convoy.simulation.run.SimulationListener;
-import io.convoy.simulation.run.SimulationResult;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,50 +29,39 @@ final class DelayRecorder implements SimulationListener {
     /** A reason that kept a cluster from starting, from the given instant on. */
     record Delay(Instant since, WithholdReason withholdReason) {}
 
-    private final Map<ProgramMember, List<Delay>> delays = new HashMap<>();
-    private final Map<ProgramMember, List<RunSegment>> segments = new HashMap<>();
-    private final Map<ProgramMember, RunSegment> openSegments = new HashMap<>();
+    private final ProgramRoster roster;
+    /** The delays of each cluster, indexed like {@code roster.members()}. */
+    private final List<List<Delay>> delays = new ArrayList<>();
+
+    private final Map<ClusterName, List<RunSegment>> segments = new HashMap<>();
+    private final Map<ClusterName, RunSegment> openSegments = new HashMap<>();
+
+    DelayRecorder(ProgramRoster roster) {
+        this.roster = roster;
+        roster.members().forEach(member -> delays.add(new ArrayList<>()));
+    }
 
     List<Delay> delaysOf(ProgramMember member) {
-        return delays.getOrDefault(member, List.of());
+        return delays.get(member.place());
     }
 
     List<RunSegment> segmentsOf(ProgramMember member) {
-        return segments.getOrDefault(member, List.of());
-    }
-
-    /** Returns, by cluster name, the last reason for waiting of each cluster that never finished in the simulation. */
-    Map<String, String> describeUnfinished(SimulationResult result) {
-        Map<String, String> reasonsByCluster = new TreeMap<>();
-        for (ProgramMember member : result.unfinished()) {
-            List<Delay> memberDelays = delaysOf(member);
-            reasonsByCluster.put(
-                    member.cluster().value(),
-                    memberDelays.isEmpty()
-                            ? "It was stopped in the middle of its run"
-                            : memberDelays
-                                    .get(memberDelays.size() - 1)
-                                    .withholdReason()
-                                    .description());
-        }
-        return reasonsByCluster;
+        return segments.getOrDefault(member.cluster(), List.of());
     }
 
     @Override
-    public void onAdmissionDecided(Instant at, List<AdmissionDecision> decisions) {
-        for (AdmissionDecision decision : decisions) {
+    public void beforeAdmission(ProgramSituation situation) {
+        for (AdmissionDecision decision : ClusterAdmission.decideAll(roster, situation)) {
             if (decision instanceof AdmissionDecision.Withheld withheld) {
-                recordDelay(withheld.member(), new Delay(at, withheld.reason()));
+                recordDelay(delaysOf(withheld.member()), situation.now(), withheld.reason());
             }
         }
     }
 
-    private void recordDelay(ProgramMember member, Delay delay) {
-        List<Delay> memberDelays = delays.computeIfAbsent(member, key -> new ArrayList<>());
-        boolean isRepeat = !memberDelays.isEmpty()
-                && isSameReason(memberDelays.get(memberDelays.size() - 1).withholdReason(), delay.withholdReason());
-        if (!isRepeat) {
-            memberDelays.add(delay);
+    private static void recordDelay(List<Delay> memberDelays, Instant since, WithholdReason reason) {
+        if (memberDelays.isEmpty()
+                || !isSameReason(memberDelays.get(memberDelays.size() - 1).withholdReason(), reason)) {
+            memberDelays.add(new Delay(since, reason));
         }
     }
 
@@ -101,13 +92,13 @@ final class DelayRecorder implements SimulationListener {
     }
 
     private void openSegment(ProgramMember member, Instant at, String activity) {
-        openSegments.put(member, new RunSegment(at, at, activity));
+        openSegments.put(member.cluster(), new RunSegment(at, at, activity));
     }
 
     private void closeSegment(ProgramMember member, Instant at) {
-        @Nullable RunSegment segment = openSegments.remove(member);
+        @Nullable RunSegment segment = openSegments.remove(member.cluster());
         if (segment != null && segment.from().isBefore(at)) {
-            segments.computeIfAbsent(member, key -> new ArrayList<>())
+            segments.computeIfAbsent(member.cluster(), key -> new ArrayList<>())
                     .add(new RunSegment(segment.from(), at, segment.activity()));
         }
     }

@@ -37,7 +37,7 @@ public record DetailedSimulation(
     public static DetailedSimulation of(Scenario scenario, long seed) {
         SimulatedAuditLog auditLog =
                 new SimulatedAuditLog(scenario.roster(), scenario.randomness().calibration());
-        DelayRecorder delayRecorder = new DelayRecorder();
+        DelayRecorder delayRecorder = new DelayRecorder(scenario.roster());
         SimulationResult result =
                 Simulator.simulate(scenario, seed, new CompositeSimulationListener(List.of(auditLog, delayRecorder)));
         Map<ClusterName, List<RunSegment>> segments = result.roster().members().stream()
@@ -45,8 +45,8 @@ public record DetailedSimulation(
         return new DetailedSimulation(
                 result,
                 auditLog.actions(),
-                CriticalChain.of(result, delayRecorder),
-                delayRecorder.describeUnfinished(result),
+                CriticalChainTracer.trace(result, delayRecorder).links(),
+                result.describeUnfinished(),
                 segments);
     }
 }

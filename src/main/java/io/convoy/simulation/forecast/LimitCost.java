@@ -69,6 +69,9 @@ public record LimitCost(String what, Duration sooner) {
         if (!program.dependencies().isEmpty()) {
             variants.add(new RelaxedProgram("dependencies", program.withoutDependencies()));
         }
+        if (!program.cutovers().isEmpty()) {
+            variants.add(new RelaxedProgram("cutovers", program.withCutovers(List.of())));
+        }
         variants.add(new RelaxedProgram("soak of waves and clusters", withWaves(program, LimitCost::withoutSoak)));
         variants.add(new RelaxedProgram("order of waves", withWaves(program, LimitCost::withoutOrdering)));
         return variants;

@@ -8,16 +8,9 @@ import io.convoy.simulation.run.SimulationListener;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Set;
 
 /** Records when each simulated cluster starts its client cutover, and when it passes its point of no return. */
 final class MilestoneRecorder implements SimulationListener {
-
-    /**
-     * The plan phases in which clients move from the source to the target. For a cluster without a plan, these are step
-     * names.
-     */
-    private static final Set<String> CUTOVER_PHASES = Set.of("cutover", "consumers", "producers", "move-controllers");
 
     private final Map<ClusterName, Instant> cutovers = new LinkedHashMap<>();
     private final Map<ClusterName, Instant> pointsOfNoReturn = new LinkedHashMap<>();
@@ -36,7 +29,7 @@ final class MilestoneRecorder implements SimulationListener {
             return;
         }
         SimulatedStep simulatedStep = run.currentStep();
-        if (CUTOVER_PHASES.contains(simulatedStep.phase())) {
+        if (run.isAtCutover()) {
             cutovers.putIfAbsent(run.member.cluster(), at);
         }
         if (simulatedStep.passesPointOfNoReturn()) {

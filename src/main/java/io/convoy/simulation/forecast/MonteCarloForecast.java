@@ -2,96 +2,89 @@ package io.convoy.simulation.forecast;
 
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.ProgramRoster;
-import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.model.ProgramMember;
-import io.convoy.program.model.Wave;
-import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Scenario;
-import io.convoy.simulation.run.SimulationResult;
 import io.convoy.simulation.run.Simulator;
-import io.convoy.simulation.run.StepSchedule;
 import java.time.Instant;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
- * A forecast of when a fleet's migration ends, computed from many simulations with different random draws.
+ * The uncertainty of a fleet's schedule, computed from many simulations with random durations and failures.
  *
  * @param waves when each wave ends
- * @param starts when each cluster starts
  * @param ends when each cluster's migration ends
  * @param unfinishedCount the number of simulations in which some cluster never finished
+ * @param deadlineChance the share of simulations that ended by the program's deadline, if it has one
  */
 public record MonteCarloForecast(
         TimePercentiles end,
         Map<String, TimePercentiles> waves,
-        Map<ClusterName, TimePercentiles> starts,
         Map<ClusterName, TimePercentiles> ends,
         int simulationCount,
-        int unfinishedCount) {
+        int unfinishedCount,
+        Optional<Double> deadlineChance) {
 
-    /**
-     * Forecasts a fleet migration that is in progress. It assumes that operators approve all plans, start all waiting
-     * waves, and lift within a day any pause (hold) that has no end time.
-     */
-    public static MonteCarloForecast of(
-            ProgramRoster roster,
-            ProgramSituation situation,
-            List<StepSchedule> schedules,
-            int simulationCount,
-            long seed) {
-        return of(
-                Scenario.fromSituation(roster, situation, schedules, RandomnessModel.DEFAULT),
-                simulationCount,
-                seed,
-                () -> {});
-    }
+    private static final long NEVER = Long.MAX_VALUE;
 
     /**
      * Forecasts a scenario.
      *
-     * @param progressCallback called after each simulation, possibly from several threads
+     * @param checkpoint called after each simulation, possibly from several threads; it stops the computation by throwing
      */
-    public static MonteCarloForecast of(Scenario scenario, int simulationCount, long seed, Runnable progressCallback) {
-        SimulationResult[] results = new SimulationResult[simulationCount];
-        IntStream.range(0, simulationCount).parallel().forEach(index -> {
-            results[index] = Simulator.simulate(scenario, seed + index);
-            progressCallback.run();
+    public static MonteCarloForecast of(Scenario scenario, int simulationCount, long seed, Runnable checkpoint) {
+        // The array has the epoch second of each cluster's end, by cluster and then by simulation.
+        long[][] endSeconds = new long[scenario.roster().size()][simulationCount];
+        IntStream.range(0, simulationCount).parallel().forEach(simulation -> {
+            List<Instant> ends = Simulator.simulate(scenario, seed + simulation).ends();
+            for (int place = 0; place < ends.size(); place++) {
+                endSeconds[place][simulation] = ends.get(place).equals(Instant.MAX)
+                        ? NEVER
+                        : ends.get(place).getEpochSecond();
+            }
+            checkpoint.run();
         });
-        return aggregate(scenario.roster(), List.of(results));
+        return aggregate(scenario, simulationCount, endSeconds);
     }
 
-    private static MonteCarloForecast aggregate(ProgramRoster roster, List<SimulationResult> results) {
-        Map<String, TimePercentiles> waves = new LinkedHashMap<>();
-        for (Wave wave : roster.program().waves()) {
-            waves.put(wave.name(), percentilesOf(results, result -> result.waveCompletionTime(wave.name())));
-        }
-        Map<ClusterName, TimePercentiles> starts = new LinkedHashMap<>();
+    private static MonteCarloForecast aggregate(Scenario scenario, int simulationCount, long[][] endSeconds) {
+        ProgramRoster roster = scenario.roster();
         Map<ClusterName, TimePercentiles> ends = new LinkedHashMap<>();
+        Map<String, long[]> waveEnds = new HashMap<>();
         for (ProgramMember member : roster.members()) {
-            starts.put(member.cluster(), percentilesOf(results, result -> result.startOf(member)));
-            ends.put(member.cluster(), percentilesOf(results, result -> result.endOf(member)));
+            ends.put(member.cluster(), TimePercentiles.of(endSeconds[member.place()]));
+            waveEnds.merge(member.wave().name(), endSeconds[member.place()], MonteCarloForecast::laterOfEach);
         }
-        int unfinishedCount = (int) results.stream()
-                .filter(result -> !result.unfinished().isEmpty())
-                .count();
+        long[] start = new long[simulationCount];
+        Arrays.fill(start, scenario.initialSituation().now().getEpochSecond());
+        Map<String, TimePercentiles> waves = new LinkedHashMap<>();
+        roster.program()
+                .waves()
+                .forEach(wave -> waves.put(wave.name(), TimePercentiles.of(waveEnds.getOrDefault(wave.name(), start))));
+        long[] programEnds = waveEnds.values().stream()
+                .reduce(MonteCarloForecast::laterOfEach)
+                .orElse(start);
+        Optional<Double> deadlineChance = roster.program()
+                .findDeadlineEnd()
+                .map(deadline -> (double) LongStream.of(programEnds)
+                                .filter(end -> end <= deadline.getEpochSecond())
+                                .count()
+                        / simulationCount);
+        int unfinishedCount =
+                (int) LongStream.of(programEnds).filter(end -> end == NEVER).count();
         return new MonteCarloForecast(
-                percentilesOf(results, SimulationResult::completionTime),
-                waves,
-                starts,
-                ends,
-                results.size(),
-                unfinishedCount);
+                TimePercentiles.of(programEnds), waves, ends, simulationCount, unfinishedCount, deadlineChance);
     }
 
-    private static TimePercentiles percentilesOf(
-            List<SimulationResult> results, java.util.function.Function<SimulationResult, Optional<Instant>> timeOf) {
-        return TimePercentiles.of(results.stream()
-                .mapToLong(result ->
-                        timeOf.apply(result).map(Instant::getEpochSecond).orElse(Long.MAX_VALUE))
-                .toArray());
+    private static long[] laterOfEach(long[] first, long[] second) {
+        return IntStream.range(0, first.length)
+                .mapToLong(index -> Math.max(first[index], second[index]))
+                .toArray();
     }
 }

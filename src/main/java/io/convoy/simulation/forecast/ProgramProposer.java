@@ -1,16 +1,19 @@
 package io.convoy.simulation.forecast;
 
 import io.convoy.base.ClusterName;
+import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.model.FailureLimit;
 import io.convoy.program.model.Limit;
 import io.convoy.program.model.Limits;
 import io.convoy.program.model.Program;
+import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Wave;
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.SchedulingSubject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +56,11 @@ public final class ProgramProposer {
     }
 
     public static Program propose(List<SchedulingSubject> fleet) {
+        return propose(fleet, Program.EMPTY);
+    }
+
+    /** Replaces the waves of a program and keeps the rest of it. Limits are proposed only if it sets none. */
+    public static Program propose(List<SchedulingSubject> fleet, Program base) {
         List<ClusterGroup> groups = new ArrayList<>(groupByZooKeeper(fleet));
         groups.sort(Comparator.comparing(ClusterGroup::isProduction)
                 .thenComparing(ClusterGroup::isImportant)
@@ -60,7 +68,44 @@ public final class ProgramProposer {
         List<List<SchedulingSubject>> waves = new ArrayList<>();
         waves.add(takePilots(groups));
         waves.addAll(splitByEqualRisk(groups, Math.max(1, (fleet.size() + CLUSTERS_PER_WAVE - 1) / CLUSTERS_PER_WAVE)));
-        return Program.of(proposeLimits(fleet.size()), toWaves(waves));
+        Program proposed = base.withLimits(
+                        base.limits().equals(Limits.ONE_AT_A_TIME) ? proposeLimits(fleet.size()) : base.limits())
+                .withWaves(toWaves(waves));
+        return base.dependencies().isEmpty()
+                ? proposed
+                : proposed.withWaves(toWaves(placeAfterPrerequisites(ProgramRoster.of(proposed, fleet))));
+    }
+
+    /**
+     * Postpones each cluster until all clusters that it depends on have a place before it. Otherwise a wave or its pilot
+     * could wait for a cluster that waits for that wave or pilot.
+     */
+    private static List<List<SchedulingSubject>> placeAfterPrerequisites(ProgramRoster roster) {
+        List<List<SchedulingSubject>> waves = new ArrayList<>();
+        Set<Integer> placed = new HashSet<>();
+        List<ProgramMember> postponed = new ArrayList<>();
+        for (Wave wave : roster.program().waves()) {
+            roster.members().stream()
+                    .filter(member -> member.wave().name().equals(wave.name()))
+                    .forEach(postponed::add);
+            List<SchedulingSubject> clusters = new ArrayList<>();
+            int placedBefore;
+            do {
+                placedBefore = placed.size();
+                List<ProgramMember> ready = postponed.stream()
+                        .filter(member -> placed.containsAll(member.after()))
+                        .toList();
+                ready.forEach(member -> {
+                    placed.add(member.place());
+                    clusters.add(member.subject());
+                });
+                postponed.removeIf(member -> placed.contains(member.place()));
+            } while (placed.size() > placedBefore);
+            waves.add(clusters);
+        }
+        // The rest wait for each other, which is reported when the program is checked.
+        postponed.forEach(member -> waves.get(waves.size() - 1).add(member.subject()));
+        return waves;
     }
 
     private static List<ClusterGroup> groupByZooKeeper(List<SchedulingSubject> fleet) {

@@ -108,7 +108,7 @@ public record Scenario(
         for (ProgramMember member : newRoster.members()) {
             Optional<ProgramMember> previous = roster.findMember(member.cluster());
             progressList.add(previous.map(initialSituation::progressOf).orElseGet(() -> readyToStart(member)));
-            newSchedules.add(previous.map(previousMember -> schedules.get(previousMember.place()))
+            newSchedules.add(previous.flatMap(this::findOwnSchedule)
                     .orElseGet(() -> StepSchedule.defaultFor(
                             member.subject(), newRoster.program().durationModelOrDefault())));
         }
@@ -119,8 +119,20 @@ public record Scenario(
         return new Scenario(newRoster, newSchedules, situation, interventions, randomness);
     }
 
+    /** Returns the steps of a cluster's plan or run. Typical steps are left out, because they depend on the program's pace. */
+    private Optional<StepSchedule> findOwnSchedule(ProgramMember member) {
+        StepSchedule typical =
+                StepSchedule.defaultFor(member.subject(), roster.program().durationModelOrDefault());
+        return Optional.of(schedules.get(member.place())).filter(schedule -> !schedule.equals(typical));
+    }
+
     public Scenario withInterventions(List<Intervention> replacement) {
         return new Scenario(roster, schedules, initialSituation, replacement, randomness);
+    }
+
+    /** Returns the scenario in which every step takes its expected time, as calibrated, and none fails. */
+    public Scenario withoutRandomness() {
+        return withRandomness(RandomnessModel.DETERMINISTIC.withCalibration(randomness.calibration()));
     }
 
     public Scenario withRandomness(RandomnessModel replacement) {

@@ -1,7 +1,10 @@
 package io.convoy.simulation.run;
 
 import io.convoy.execution.run.RunState;
+import io.convoy.program.decide.CutoverStep;
+import io.convoy.program.decide.WithholdReason;
 import io.convoy.program.model.ProgramMember;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -29,6 +32,10 @@ public final class SimulatedRun {
     private RunState state = new RunState.Pending();
     private WorkState workState = WorkState.NONE;
     private boolean started;
+    private final int cutoverIndex;
+    private Optional<WithholdReason> withholdReason = Optional.empty();
+    /** The epoch second of the last retry that was scheduled for this run. */
+    long retrySecond = Long.MIN_VALUE;
 
     /**
      * Creates a pending run.
@@ -40,12 +47,28 @@ public final class SimulatedRun {
         this.schedule = schedule;
         this.runNumber = runNumber;
         this.id = id;
+        this.cutoverIndex =
+                CutoverStep.indexIn(schedule.steps(), SimulatedStep::phase, SimulatedStep::passesPointOfNoReturn);
         this.forwardAttempts = new int[schedule.steps().size()];
         this.undoAttempts = new int[forwardAttempts.length];
     }
 
     public RunState state() {
         return state;
+    }
+
+    /** Returns why the run may not continue; empty if it is not waiting for permission. */
+    Optional<WithholdReason> withholdReason() {
+        return withholdReason;
+    }
+
+    void setWithholdReason(Optional<WithholdReason> reason) {
+        withholdReason = reason;
+    }
+
+    /** Returns whether the cutover begins with the current step. */
+    public boolean isAtCutover() {
+        return stepIndex() == cutoverIndex && !isRollingBack();
     }
 
     WorkState workState() {

@@ -5,12 +5,11 @@ import io.convoy.execution.run.RunState;
 import io.convoy.program.decide.ClusterProgress;
 import io.convoy.program.decide.NextStep;
 import io.convoy.program.decide.Phase;
-import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.StepAdmission;
 import io.convoy.program.decide.WithholdReason;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.simulation.run.SimulatedRun.WorkState;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -31,20 +30,19 @@ public final class SimulatedRunDriver {
 
     public static final Actor SIMULATED_OPERATOR = new Actor("simulated-operator");
 
-    private final ProgramRoster roster;
     private final EventQueue eventQueue;
     private final SimulationState simulationState;
     private final SimulationRandom simulationRandom;
     private final SimulationListener listener;
+    /** The withheld runs that a change of state may release. The others only wait for their time. */
     private final Set<SimulatedRun> withheldRuns = new LinkedHashSet<>();
 
     SimulatedRunDriver(
-            ProgramRoster roster,
             EventQueue eventQueue,
             SimulationState simulationState,
             SimulationRandom simulationRandom,
             SimulationListener listener) {
-        this.roster = roster;
+
         this.eventQueue = eventQueue;
         this.simulationState = simulationState;
         this.simulationRandom = simulationRandom;
@@ -56,10 +54,13 @@ public final class SimulatedRunDriver {
         if (simulationState.progressOf(run.member).needsAttention()) {
             run.setState(run.activeState().needsAttention("It needed attention when the simulation began"));
             scheduleOperatorReaction(run);
-            return;
+        } else if (run.schedule.hasBegunCurrentStep()) {
+            run.beginAttempt();
+            scheduleStepEnd(run);
+        } else {
+            // The step may still have to wait, for example for a window or an agreed date.
+            advance(run);
         }
-        run.beginAttempt();
-        scheduleStepEnd(run);
     }
 
     /**
@@ -67,7 +68,10 @@ public final class SimulatedRunDriver {
      * not allow that now, for example outside a maintenance window, the run waits.
      */
     void advance(SimulatedRun run) {
-        withheldRuns.remove(run);
+        if (run.withholdReason().isPresent()) {
+            withheldRuns.remove(run);
+            run.setWithholdReason(Optional.empty());
+        }
         if (!run.state().isDriven() || run.workState() == WorkState.UNDER_WAY) {
             return;
         }
@@ -82,8 +86,7 @@ public final class SimulatedRunDriver {
     }
 
     /**
-     * Tries again to advance every run that is waiting for a maintenance window, a concurrency limit or the end of a
-     * pause.
+     * Tries again to advance every run that is waiting for a concurrency limit or the end of a pause.
      */
     void retryWithheldRuns() {
         if (!withheldRuns.isEmpty()) {
@@ -110,26 +113,42 @@ public final class SimulatedRunDriver {
         SimulatedStep simulatedStep = run.currentStep();
         boolean begun = run.workState() != WorkState.NONE;
         NextStep nextStep = new NextStep(
-                simulatedStep.interruptible(), begun, simulationRandom.p90Duration(simulatedStep), run.isRollingBack());
-        boolean passesPointOfNoReturn = simulatedStep.passesPointOfNoReturn() && !begun && !run.isRollingBack();
+                simulatedStep.interruptible(),
+                begun,
+                simulationRandom.p90Duration(simulatedStep),
+                run.isRollingBack(),
+                run.isAtCutover() && run.attempt() == 0);
+        boolean passesPointOfNoReturn = simulatedStep.passesPointOfNoReturn()
+                && !begun
+                && !run.isRollingBack()
+                && !simulationState.progressOf(run.member).pastPointOfNoReturn();
         return StepAdmission.findWithholdReason(run.member, simulationState.holds(), nextStep, eventQueue.now())
                 .or(() -> passesPointOfNoReturn
-                        ? StepAdmission.checkPointOfNoReturnLimits(
-                                roster, simulationState.situationAt(eventQueue.now()), run.member)
+                        ? simulationState.admission().checkPointOfNoReturnLimits(run.member)
                         : Optional.empty());
     }
 
     private void withholdRun(SimulatedRun run, WithholdReason withholdReason) {
-        withheldRuns.add(run);
-        Optional<java.time.Instant> releaseTime = withholdReason.releaseTime().filter(eventQueue.now()::isBefore);
+        run.setWithholdReason(Optional.of(withholdReason));
+        Optional<Instant> releaseTime = withholdReason.releaseTime().filter(eventQueue.now()::isBefore);
+        boolean waitsOnlyForTime = releaseTime.isPresent()
+                && (withholdReason instanceof WithholdReason.Closed
+                        || withholdReason instanceof WithholdReason.AgreedCutoverAhead);
+        if (!waitsOnlyForTime) {
+            withheldRuns.add(run);
+        }
         run.setState(run.activeState().waits(releaseTime.orElse(eventQueue.now()), withholdReason.kind()));
         releaseTime
                 .map(EventQueue::ceilToEpochSecond)
-                .ifPresent(releaseSecond -> eventQueue.scheduleAt(releaseSecond, () -> retryIfWithheld(run)));
+                .filter(second -> second != run.retrySecond)
+                .ifPresent(second -> {
+                    run.retrySecond = second;
+                    eventQueue.scheduleAt(second, () -> retryIfWithheld(run));
+                });
     }
 
     private void retryIfWithheld(SimulatedRun run) {
-        if (withheldRuns.contains(run)) {
+        if (run.withholdReason().isPresent()) {
             advance(run);
         }
     }
@@ -233,13 +252,5 @@ public final class SimulatedRunDriver {
                             needsAttention,
                             Optional.empty()));
         }
-    }
-
-    /**
-     * Returns the runs that are not allowed to take their next step, which helps to diagnose a simulation that never
-     * finishes.
-     */
-    List<SimulatedRun> withheldRuns() {
-        return new ArrayList<>(withheldRuns);
     }
 }

@@ -1,14 +1,12 @@
 package io.convoy.simulation.run;
 
 import io.convoy.base.Actor;
-import io.convoy.program.decide.AdmissionDecision;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.decide.WaveState;
 import io.convoy.program.model.ProgramMember;
 import java.time.Instant;
-import java.util.List;
 
 /** Receives the events of a simulated fleet migration. */
 public interface SimulationListener {
@@ -33,7 +31,8 @@ public interface SimulationListener {
      */
     default void onRunAction(Instant at, SimulatedRun run, String action, Actor actor) {}
 
-    default void onAdmissionDecided(Instant at, List<AdmissionDecision> decisions) {}
+    /** Called before the simulator decides which clusters start. The situation is valid only during the call. */
+    default void beforeAdmission(ProgramSituation situation) {}
 
     /** Called after all events of one instant have been processed. */
     default void onInstantSettled(ProgramSituation situation) {}

@@ -32,9 +32,11 @@ final class SimulationRandom {
     SimulationRandom(long seed, RandomnessModel randomness) {
         this.seed = seed;
         this.randomness = randomness;
-        double sigma = Math.log(randomness.calibration().p90()
-                        / randomness.calibration().median())
-                / RandomnessModel.Z_SCORE_P90;
+        double sigma = randomness.variesDurations()
+                ? Math.log(randomness.calibration().p90()
+                                / randomness.calibration().median())
+                        / RandomnessModel.Z_SCORE_P90
+                : 0;
         this.durationFactor = randomness.calibration().median()
                 * Math.exp(sigma * randomFor(-1, 0, 0).nextGaussian());
     }

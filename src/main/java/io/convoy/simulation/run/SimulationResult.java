@@ -1,11 +1,15 @@
 package io.convoy.simulation.run;
 
+import io.convoy.base.ClusterName;
 import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.WithholdReason;
 import io.convoy.program.model.ProgramMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The result of one simulation of a fleet's migration.
@@ -16,9 +20,27 @@ import java.util.Optional;
  *     never did
  * @param ends when each cluster's last run ended, in the same form
  * @param unfinished the clusters that never finished because they stayed blocked
+ * @param blockers what those clusters wait for, if that is known
  */
 public record SimulationResult(
-        ProgramRoster roster, Instant start, List<Instant> starts, List<Instant> ends, List<ProgramMember> unfinished) {
+        ProgramRoster roster,
+        Instant start,
+        List<Instant> starts,
+        List<Instant> ends,
+        List<ProgramMember> unfinished,
+        Map<ClusterName, WithholdReason> blockers) {
+
+    /** Returns, by cluster name, why each unfinished cluster never finishes. */
+    public Map<String, String> describeUnfinished() {
+        Map<String, String> reasons = new TreeMap<>();
+        for (ProgramMember member : unfinished) {
+            WithholdReason blocker = blockers.get(member.cluster());
+            reasons.put(
+                    member.cluster().value(),
+                    blocker == null ? "It was stopped in the middle of its run" : blocker.description());
+        }
+        return reasons;
+    }
 
     /** Returns the latest end among the clusters that finished. */
     public Instant lastEnd() {

@@ -1,9 +1,11 @@
 package io.convoy.simulation.run;
 
+import io.convoy.program.decide.AdmissionTracker;
 import io.convoy.program.decide.ClusterProgress;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.program.decide.Phase;
+import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.decide.WaveControlState;
 import io.convoy.program.model.ProgramMember;
@@ -26,11 +28,13 @@ final class SimulationState {
     private final List<ClusterProgress> progressView;
     private final Map<String, WaveControlState> waves;
     private final List<Hold> holds;
+    private final AdmissionTracker admission;
     private boolean changed = true;
     private boolean failed;
     private final List<ProgramMember> endedMembers = new ArrayList<>();
 
-    SimulationState(ProgramSituation initialSituation) {
+    SimulationState(ProgramRoster roster, ProgramSituation initialSituation) {
+        admission = new AdmissionTracker(roster, initialSituation);
         progressByIndex = initialSituation.clusterProgress().toArray(ClusterProgress[]::new);
         progressView = Collections.unmodifiableList(Arrays.asList(progressByIndex));
         waves = new HashMap<>(initialSituation.waves());
@@ -46,7 +50,7 @@ final class SimulationState {
     }
 
     void setProgress(ProgramMember member, ClusterProgress newProgress) {
-        progressByIndex[member.place()] = newProgress;
+        replaceProgress(member, newProgress);
         changed = true;
         failed |= newProgress.needsAttention() || newProgress.phase() == Phase.ROLLED_BACK;
         if (newProgress.phase() == Phase.SUCCEEDED || newProgress.phase() == Phase.ROLLED_BACK) {
@@ -59,7 +63,7 @@ final class SimulationState {
      * because starting one cluster never allows a waiting cluster to start.
      */
     void markStarted(ProgramMember member, Instant now) {
-        progressByIndex[member.place()] = ClusterProgress.of(Phase.MOVING, now);
+        replaceProgress(member, ClusterProgress.of(Phase.MOVING, now));
     }
 
     /**
@@ -68,8 +72,18 @@ final class SimulationState {
      */
     void markPastPointOfNoReturn(ProgramMember member) {
         ClusterProgress progress = progressOf(member);
-        progressByIndex[member.place()] =
-                new ClusterProgress(Phase.MOVING, progress.since(), true, progress.needsAttention(), Optional.empty());
+        replaceProgress(
+                member,
+                new ClusterProgress(Phase.MOVING, progress.since(), true, progress.needsAttention(), Optional.empty()));
+    }
+
+    private void replaceProgress(ProgramMember member, ClusterProgress newProgress) {
+        admission.update(member, progressOf(member), newProgress);
+        progressByIndex[member.place()] = newProgress;
+    }
+
+    AdmissionTracker admission() {
+        return admission;
     }
 
     /** Returns the clusters whose runs have ended since the last call. */

@@ -1,6 +1,7 @@
 package io.convoy.simulation.run;
 
 import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
 import io.convoy.program.decide.AdmissionDecision;
 import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.ClusterProgress;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +34,13 @@ import java.util.Optional;
  * <li>The event is applied to the runs, whose transitions follow {@link io.convoy.execution.run.RunState}.
  * <li>Waves with too many failures are paused according to {@link FailureThresholds}.
  * <li>If anything has changed, {@link io.convoy.program.decide.StepAdmission} decides which waiting runs continue, and
- * {@link ClusterAdmission} decides which clusters start.
+ * {@link io.convoy.program.decide.AdmissionTracker} decides which clusters start.
  * </ol>
  */
 public final class Simulator {
 
     /** The simulation stops if no event occurs for this long. */
-    private static final long MAX_IDLE_SECONDS = Duration.ofDays(400).toSeconds();
+    private static final long MAX_IDLE_SECONDS = Duration.ofDays(3650).toSeconds();
 
     private static final int MAX_RUNS_PER_CLUSTER = 3;
 
@@ -81,8 +83,8 @@ public final class Simulator {
         simulationRandom = new SimulationRandom(seed, scenario.randomness());
         eventQueue = new EventQueue(scenario.initialSituation().now());
         lastEventSecond = eventQueue.currentSecond();
-        simulationState = new SimulationState(scenario.initialSituation());
-        driver = new SimulatedRunDriver(roster, eventQueue, simulationState, simulationRandom, listener);
+        simulationState = new SimulationState(roster, scenario.initialSituation());
+        driver = new SimulatedRunDriver(eventQueue, simulationState, simulationRandom, listener);
         runCounts = new int[roster.size()];
         starts = new Instant[roster.size()];
         Arrays.fill(starts, Instant.MAX);
@@ -166,26 +168,10 @@ public final class Simulator {
     }
 
     private void runAdmission() {
-        List<AdmissionDecision> decisions =
-                ClusterAdmission.decideAll(roster, simulationState.situationAt(eventQueue.now()));
-        listener.onAdmissionDecided(eventQueue.now(), decisions);
-        nextAdmissionSecond = EventQueue.NEVER;
-        for (AdmissionDecision decision : decisions) {
-            if (decision instanceof AdmissionDecision.Withheld withheld) {
-                futureReleaseTime(withheld.reason())
-                        .ifPresent(releaseTime -> nextAdmissionSecond =
-                                Math.min(nextAdmissionSecond, EventQueue.ceilToEpochSecond(releaseTime)));
-            }
-        }
-        for (AdmissionDecision decision : decisions) {
-            if (decision instanceof AdmissionDecision.Start) {
-                startRun(decision.member());
-            }
-        }
-    }
-
-    private Optional<Instant> futureReleaseTime(WithholdReason withholdReason) {
-        return withholdReason.releaseTime().filter(eventQueue.now()::isBefore);
+        ProgramSituation situation = simulationState.situationAt(eventQueue.now());
+        listener.beforeAdmission(situation);
+        Instant next = simulationState.admission().startAdmitted(situation, this::startRun);
+        nextAdmissionSecond = next.equals(Instant.MAX) ? EventQueue.NEVER : EventQueue.ceilToEpochSecond(next);
     }
 
     private void startRun(ProgramMember member) {
@@ -226,7 +212,7 @@ public final class Simulator {
 
     private void pauseFailingWaves() {
         List<FailureThresholds.Breach> breaches =
-                FailureThresholds.findBreaches(roster, simulationState.situationAt(eventQueue.now()));
+                simulationState.admission().findBreaches(simulationState.situationAt(eventQueue.now()));
         if (breaches.isEmpty()) {
             return;
         }
@@ -249,8 +235,7 @@ public final class Simulator {
     }
 
     private void resumeWave(Wave wave) {
-        int failures =
-                FailureThresholds.countFailedClusters(roster, simulationState.situationAt(eventQueue.now()), wave);
+        int failures = simulationState.admission().countFailedClusters(wave);
         notifyWaveState(wave.name(), WaveState.STARTED, "", SimulatedRunDriver.SIMULATED_OPERATOR);
         simulationState.setWaveStatus(wave.name(), new WaveControlState(WaveState.STARTED, failures));
         runsInWave(wave).forEach(driver::resumeRun);
@@ -300,6 +285,26 @@ public final class Simulator {
                 unfinished.add(member);
             }
         }
-        return new SimulationResult(roster, scenario.initialSituation().now(), List.of(starts), ends, unfinished);
+        return new SimulationResult(
+                roster,
+                scenario.initialSituation().now(),
+                List.of(starts),
+                ends,
+                unfinished,
+                unfinished.isEmpty() ? Map.of() : findBlockers());
+    }
+
+    /** Returns what each cluster still waits for when nothing can happen any more. */
+    private Map<ClusterName, WithholdReason> findBlockers() {
+        Map<ClusterName, WithholdReason> blockers = new HashMap<>();
+        for (AdmissionDecision decision :
+                ClusterAdmission.decideAll(roster, simulationState.situationAt(eventQueue.now()))) {
+            if (decision instanceof AdmissionDecision.Withheld withheld) {
+                blockers.put(withheld.cluster(), withheld.reason());
+            }
+        }
+        activeRuns.values().forEach(run -> run.withholdReason()
+                .ifPresent(reason -> blockers.put(run.member.cluster(), reason)));
+        return blockers;
     }
 }

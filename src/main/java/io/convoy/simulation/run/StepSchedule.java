@@ -10,7 +10,7 @@ import java.util.List;
  * The steps of one cluster's simulated migration, and its position in them.
  *
  * @param currentIndex the index of the current step; 0 if nothing has started
- * @param elapsed the time since the current step started
+ * @param elapsed the time since the current step started; zero if it has not
  */
 public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration elapsed) {
 
@@ -54,6 +54,17 @@ public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration
      */
     public StepSchedule withPosition(int index, Duration newElapsed) {
         return new StepSchedule(steps, index, newElapsed);
+    }
+
+    public boolean hasBegunCurrentStep() {
+        return !elapsed.isZero();
+    }
+
+    /** Returns whether the two differ at most in how long their current step has been running. */
+    public boolean isAtSameStepAs(StepSchedule other) {
+        return currentIndex == other.currentIndex
+                && hasBegunCurrentStep() == other.hasBegunCurrentStep()
+                && steps.equals(other.steps);
     }
 
     public Duration expectedDuration() {

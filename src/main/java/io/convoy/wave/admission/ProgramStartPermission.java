@@ -1,6 +1,7 @@
 package io.convoy.wave.admission;
 
 import io.convoy.execution.engine.AdmissionLocks;
+import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.StartPermission;
 import io.convoy.execution.run.UpcomingStep;
@@ -31,25 +32,34 @@ class ProgramStartPermission implements StartPermission {
     private final SituationReader situationReader;
     private final AdmissionLocks admissionLocks;
     private final DurationCalibrator calibrator;
+    private final RunService runs;
 
     ProgramStartPermission(
             HoldStore holds,
             RosterCache rosterCache,
             SituationReader situationReader,
             AdmissionLocks admissionLocks,
-            DurationCalibrator calibrator) {
+            DurationCalibrator calibrator,
+            RunService runs) {
         this.holds = holds;
         this.rosterCache = rosterCache;
         this.situationReader = situationReader;
         this.admissionLocks = admissionLocks;
         this.calibrator = calibrator;
+        this.runs = runs;
     }
 
     @Override
     public Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
         ProgramRoster roster = rosterCache.current();
         ProgramMember member = rosterCache.memberOf(run, roster);
-        return StepAdmission.findWithholdReason(member, holds.listHolds(), toNextStep(upcomingStep), now)
+        // The run's steps are read only if an agreed date could withhold this one.
+        boolean beginsCutover = !upcomingStep.begun()
+                && member.agreed()
+                        .filter(times -> now.isBefore(times.cutover().from()))
+                        .isPresent()
+                && NextStepReader.beginsCutover(runs.listSteps(run), upcomingStep.planned());
+        return StepAdmission.findWithholdReason(member, holds.listHolds(), toNextStep(upcomingStep, beginsCutover), now)
                 .or(() -> checkPointOfNoReturnLimit(roster, member, upcomingStep))
                 .map(WithholdReason::description);
     }
@@ -74,11 +84,12 @@ class ProgramStartPermission implements StartPermission {
      * Extracts what the scheduling rules need to know about a step. {@code longest()} is its 90th-percentile duration,
      * and {@code isWayBack()} is true during a rollback.
      */
-    private static NextStep toNextStep(UpcomingStep upcomingStep) {
+    private static NextStep toNextStep(UpcomingStep upcomingStep, boolean beginsCutover) {
         return new NextStep(
                 upcomingStep.planned().apply().canBeInterrupted(),
                 upcomingStep.begun(),
                 upcomingStep.longest(),
-                upcomingStep.isWayBack());
+                upcomingStep.isWayBack(),
+                beginsCutover);
     }
 }

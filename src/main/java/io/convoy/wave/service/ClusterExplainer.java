@@ -4,11 +4,8 @@ import io.convoy.base.ClusterName;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
-import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.store.RunReport.StepReport;
-import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.program.decide.ClusterAdmission;
-import io.convoy.program.decide.NextStep;
 import io.convoy.program.decide.Phase;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
@@ -16,9 +13,11 @@ import io.convoy.program.decide.StepAdmission;
 import io.convoy.program.decide.WithholdReason;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.wave.admission.ApprovedPlans;
+import io.convoy.wave.admission.NextStepReader;
 import io.convoy.wave.admission.WaveReports;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -44,13 +43,20 @@ public class ClusterExplainer {
     private final WaveReports reports;
     private final RunService runs;
     private final ApprovedPlans plans;
-    private final ForecastService forecasts;
+    private final ScheduleService schedules;
+    private final NextStepReader nextSteps;
 
-    ClusterExplainer(WaveReports reports, RunService runs, ApprovedPlans plans, ForecastService forecasts) {
+    ClusterExplainer(
+            WaveReports reports,
+            RunService runs,
+            ApprovedPlans plans,
+            ScheduleService schedules,
+            NextStepReader nextSteps) {
         this.reports = reports;
         this.runs = runs;
         this.plans = plans;
-        this.forecasts = forecasts;
+        this.schedules = schedules;
+        this.nextSteps = nextSteps;
     }
 
     /**
@@ -88,21 +94,14 @@ public class ClusterExplainer {
     }
 
     private Explanation explainRun(Run run, Optional<ProgramMember> member, ProgramSituation situation) {
+        List<StepReport> steps = run.state() instanceof RunState.Active ? runs.listSteps(run) : List.of();
         Optional<StepReport> step = run.state() instanceof RunState.Active state
-                ? runs.listSteps(run).stream().skip(state.step()).findFirst()
+                ? steps.stream().skip(state.step()).findFirst()
                 : Optional.empty();
         Optional<WithholdReason> withholdReason =
                 member.flatMap(candidate -> step.flatMap(currentStep -> StepAdmission.findWithholdReason(
-                        candidate, situation.holds(), toNextStep(run, currentStep), situation.now())));
+                        candidate, situation.holds(), nextSteps.describe(run, steps, currentStep), situation.now())));
         return RunExplainer.explain(run, step, withholdReason);
-    }
-
-    private static NextStep toNextStep(Run run, StepReport step) {
-        return new NextStep(
-                step.planned().apply().canBeInterrupted(),
-                step.status() != StepStatus.PENDING,
-                step.planned().expected(),
-                run.state() instanceof RunState.Active state && state.direction() == Direction.BACK);
     }
 
     private Explanation explainWaitingCluster(ClusterName cluster) {
@@ -111,7 +110,10 @@ public class ClusterExplainer {
                 .orElseGet(() -> explainByReadingCluster(cluster));
         boolean resolvesByItself = explanation.expectedRelease().isPresent()
                 || explanation.keptBy().filter(SELF_RESOLVING_KINDS::contains).isPresent();
-        return resolvesByItself ? explanation.withExpectedStart(forecasts.findExpectedStart(cluster)) : explanation;
+        return resolvesByItself
+                ? explanation.withExpectedStart(
+                        schedules.current().findCluster(cluster).flatMap(ClusterDates::start))
+                : explanation;
     }
 
     /** Explains which scheduling rule keeps the cluster from starting, or returns empty if none does. */

@@ -1,171 +1,84 @@
 package io.convoy.wave.service;
 
-import io.convoy.base.ClusterName;
-import io.convoy.program.decide.ProgramRoster;
-import io.convoy.program.decide.ProgramSituation;
-import io.convoy.simulation.forecast.ChainLink;
-import io.convoy.simulation.forecast.MonteCarloForecast;
-import io.convoy.simulation.forecast.TimePercentiles;
-import io.convoy.simulation.run.RandomnessModel;
-import io.convoy.simulation.run.Scenario;
-import io.convoy.simulation.run.SimulationResult;
-import io.convoy.simulation.run.Simulator;
-import io.convoy.wave.admission.DurationCalibrator;
-import io.convoy.wave.admission.RosterCache;
-import io.convoy.wave.admission.WaveReports;
-import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.convoy.database.KeyedTasksFactory;
+import io.quarkus.runtime.ShutdownEvent;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.time.Instant;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
+import jakarta.enterprise.event.Observes;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 
 /**
- * Simulates the fleet's migration from its current state to its end. The state is read in one transaction, and the
- * simulation runs outside that transaction.
+ * Provides the forecast, which adds percentiles and the critical chain to the schedule. Pages get the last forecast of
+ * the current program and inventory, while a new one is computed in the background.
  */
 @ApplicationScoped
 public class ForecastService {
 
-    private static final int SIMULATION_COUNT = 200;
-    static final long SEED = 1;
-    /**
-     * The maximum number of clusters for which a request runs a simulation to find a cluster's expected start or the
-     * waves' expected ends. With more clusters, one simulation takes seconds, which is too slow for a request.
-     */
-    private static final int MAX_CLUSTERS_FOR_INLINE_FORECAST = 2_000;
+    private static final Duration MAX_AGE = Duration.ofMinutes(1);
+    /** Background refreshes are this many computation times apart, so that they take at most 5 % of the time. */
+    private static final int REFRESH_INTERVAL_FACTOR = 20;
+    /** How long a computation continues after a page has asked for it, because that page will be loaded again. */
+    private static final Duration PAGE_LEASE = Duration.ofSeconds(15);
 
-    private final WaveReports reports;
-    private final RosterCache rosterCache;
-    private final StepScheduleLoader scheduleLoader;
-    private final DurationCalibrator calibrator;
-    private final CoalescingSupplier<ProgramOutlook> outlookSupplier = new CoalescingSupplier<>(this::computeOutlook);
-    private final CoalescingSupplier<Optional<DeterministicForecast>> deterministicSupplier =
-            new CoalescingSupplier<>(this::computeDeterministicForecast);
+    private final ForecastWorker worker;
 
-    ForecastService(
-            WaveReports reports,
-            RosterCache rosterCache,
-            StepScheduleLoader scheduleLoader,
-            DurationCalibrator calibrator) {
-        this.reports = reports;
-        this.rosterCache = rosterCache;
-        this.scheduleLoader = scheduleLoader;
-        this.calibrator = calibrator;
+    ForecastService(KeyedTasksFactory tasksFactory) {
+        worker = new ForecastWorker(tasksFactory.create("Simulating"), ForecastSnapshot::of);
     }
 
     /**
-     * The forecast for the end of the fleet's migration.
+     * Returns a recent forecast. The result is empty if the program or the inventory has just changed and the new
+     * forecast is not ready within the timeout.
+     */
+    public Optional<ForecastSnapshot> findRecent(ScheduleSnapshot schedule, Duration timeout) {
+        Optional<ForecastWorker.Result> cached =
+                worker.findLatest().filter(result -> describes(result.snapshot(), schedule));
+        if (cached.isEmpty() || isStale(cached.get())) {
+            worker.requestInBackground(schedule, PAGE_LEASE);
+        }
+        long deadline = System.nanoTime() + timeout.toNanos();
+        return cached.map(ForecastWorker.Result::snapshot)
+                .or(() -> worker.await(schedule, () -> System.nanoTime() - deadline >= 0))
+                .filter(snapshot -> describes(snapshot, schedule));
+    }
+
+    /**
+     * Waits for the forecast of a schedule, or of a later one.
      *
-     * @param end that end at the 50th, 80th and 90th percentile
-     * @param waves the same percentiles for each wave
-     * @param criticalChain the sequence of clusters that wait for each other and so determine the end, assuming
-     *     expected step durations
-     * @param runs the number of simulations
-     * @param unfinished the number of simulations in which some cluster never finished
-     * @param left the clusters that would never finish, with what blocks them
+     * @param isCallerGone whether the client has disconnected, which stops the computation unless another caller waits
      */
-    public record ProgramOutlook(
-            FinishPercentiles end,
-            Map<String, FinishPercentiles> waves,
-            List<ChainLink> criticalChain,
-            int runs,
-            int unfinished,
-            Map<String, String> left) {}
-
-    /** The percentiles of an end time. A percentile is empty if the end may never come. */
-    public record FinishPercentiles(Optional<Instant> p50, Optional<Instant> p80, Optional<Instant> p90) {
-        static FinishPercentiles of(TimePercentiles percentiles) {
-            return new FinishPercentiles(
-                    unlessNever(percentiles.p50()), unlessNever(percentiles.p80()), unlessNever(percentiles.p90()));
-        }
-
-        private static Optional<Instant> unlessNever(Instant instant) {
-            return Optional.of(instant).filter(candidate -> !candidate.equals(Instant.MAX));
-        }
+    public ForecastSnapshot forecast(ScheduleSnapshot schedule, BooleanSupplier isCallerGone) {
+        return worker.await(schedule, isCallerGone).orElseThrow(ForecastService::notFinished);
     }
 
-    /** The simulation in which every step takes its expected time. */
-    private record DeterministicForecast(ProgramRoster roster, SimulationResult result) {}
-
-    public ProgramOutlook forecastProgram() {
-        return outlookSupplier.get();
+    /** Returns a check for long computations, which throws once the caller is gone or the server shuts down. */
+    public Runnable createCheckpoint(BooleanSupplier isCallerGone) {
+        return () -> {
+            if (worker.isStopped() || isCallerGone.getAsBoolean()) {
+                throw notFinished();
+            }
+        };
     }
 
-    private ProgramOutlook computeOutlook() {
-        ForecastSnapshot snapshot = readSimulationStart().forecast(SIMULATION_COUNT);
-        MonteCarloForecast forecast = snapshot.forecast();
-        Map<String, FinishPercentiles> waves = new LinkedHashMap<>();
-        forecast.waves().forEach((wave, percentiles) -> waves.put(wave, FinishPercentiles.of(percentiles)));
-        return new ProgramOutlook(
-                FinishPercentiles.of(forecast.end()),
-                waves,
-                snapshot.expectedSchedule().criticalChain(),
-                forecast.simulationCount(),
-                forecast.unfinishedCount(),
-                snapshot.expectedSchedule().unfinishedReasons());
+    void onShutdown(@Observes ShutdownEvent event) {
+        worker.stop();
     }
 
-    /**
-     * Reads the current state of all clusters and waves, as the starting point for simulating the stored migration
-     * schedule or an alternative one.
-     */
-    public SimulationStart readSimulationStart() {
-        return QuarkusTransaction.requiringNew()
-                .call(() -> new SimulationStart(
-                        buildScenario(reports.currentRoster(), RandomnessModel.DEFAULT), rosterCache.listFleet()));
+    private static CancellationException notFinished() {
+        return new CancellationException("The simulation was stopped or has failed");
     }
 
-    /**
-     * Returns the current ordered list of clusters to migrate. It is the same instance until the migration schedule or
-     * the inventory changes.
-     */
-    ProgramRoster currentRoster() {
-        return QuarkusTransaction.requiringNew().call(reports::currentRoster);
+    /** Returns whether a forecast is about the same program and inventory, and agrees on whether the program ends. */
+    private static boolean describes(ForecastSnapshot snapshot, ScheduleSnapshot schedule) {
+        return snapshot.source().roster() == schedule.roster()
+                && snapshot.source().schedule().status() == schedule.schedule().status();
     }
 
-    /**
-     * Returns when a cluster is expected to start, assuming that steps take their expected time and operators act
-     * promptly.
-     */
-    Optional<Instant> findExpectedStart(ClusterName cluster) {
-        return deterministicSupplier
-                .get()
-                .flatMap(forecast -> forecast.roster().findMember(cluster).flatMap(forecast.result()::startOf));
-    }
-
-    private Optional<DeterministicForecast> computeDeterministicForecast() {
-        Scenario scenario = readScenario(RandomnessModel.DETERMINISTIC);
-        return scenario.roster().size() > MAX_CLUSTERS_FOR_INLINE_FORECAST
-                ? Optional.empty()
-                : Optional.of(new DeterministicForecast(scenario.roster(), Simulator.simulate(scenario, SEED)));
-    }
-
-    /**
-     * Returns when each wave is expected to end, assuming expected step durations. Waves that never end are omitted,
-     * and the map is empty if the program is too large to simulate quickly.
-     */
-    Map<String, Instant> expectedWaveEnds() {
-        Map<String, Instant> ends = new LinkedHashMap<>();
-        deterministicSupplier
-                .get()
-                .ifPresent(forecast -> forecast.roster().program().waves().forEach(wave -> forecast.result()
-                        .waveCompletionTime(wave.name())
-                        .ifPresent(end -> ends.put(wave.name(), end))));
-        return ends;
-    }
-
-    private Scenario readScenario(RandomnessModel randomness) {
-        return QuarkusTransaction.requiringNew().call(() -> buildScenario(reports.currentRoster(), randomness));
-    }
-
-    private Scenario buildScenario(ProgramRoster roster, RandomnessModel randomness) {
-        ProgramSituation situation = reports.readSituation(roster);
-        return Scenario.fromSituation(
-                roster,
-                situation,
-                scheduleLoader.loadSchedules(roster, situation),
-                randomness.withCalibration(calibrator.current()));
+    private static boolean isStale(ForecastWorker.Result result) {
+        long interval =
+                Math.max(MAX_AGE.toNanos(), REFRESH_INTERVAL_FACTOR * (result.endNanos() - result.startNanos()));
+        return System.nanoTime() - result.endNanos() > interval;
     }
 }

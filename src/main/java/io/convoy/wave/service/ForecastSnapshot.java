@@ -1,25 +1,42 @@
 package io.convoy.wave.service;
 
-import io.convoy.program.decide.ProgramRoster;
-import io.convoy.simulation.forecast.ExpectedSchedule;
+import io.convoy.simulation.forecast.CriticalChain;
 import io.convoy.simulation.forecast.MonteCarloForecast;
-import io.convoy.simulation.run.Scenario;
 import java.time.Instant;
 
 /**
- * The simulation results for a fleet's migration, starting from its state at one instant.
+ * What takes many simulations to know about a schedule.
  *
- * @param forecast the percentiles from many random simulations
- * @param expectedSchedule the simulation in which every step takes its expected time
+ * @param source the schedule that was simulated
+ * @param forecast the percentiles from simulations with random durations and failures
  */
-public record ForecastSnapshot(
-        ProgramRoster roster, Instant startedAt, MonteCarloForecast forecast, ExpectedSchedule expectedSchedule) {
+public record ForecastSnapshot(ScheduleSnapshot source, MonteCarloForecast forecast, CriticalChain criticalChain) {
 
-    static ForecastSnapshot of(Scenario scenario, int simulationCount) {
+    private static final long SEED = 1;
+    private static final int MAX_SIMULATIONS = 200;
+    private static final int MIN_SIMULATIONS = 20;
+    /** The limit on the number of simulations times the number of clusters, which fleets above 2,500 clusters reach. */
+    private static final int SIMULATED_CLUSTER_BUDGET = 500_000;
+
+    /**
+     * Simulates a schedule as often as its size allows.
+     *
+     * @param checkpoint called often; it stops the computation by throwing
+     */
+    public static ForecastSnapshot of(ScheduleSnapshot source, Runnable checkpoint) {
+        int affordable = SIMULATED_CLUSTER_BUDGET / Math.max(1, source.roster().size());
+        return of(source, Math.max(MIN_SIMULATIONS, Math.min(MAX_SIMULATIONS, affordable)), checkpoint);
+    }
+
+    public static ForecastSnapshot of(ScheduleSnapshot source, int simulationCount, Runnable checkpoint) {
         return new ForecastSnapshot(
-                scenario.roster(),
-                scenario.initialSituation().now(),
-                MonteCarloForecast.of(scenario, simulationCount, ForecastService.SEED, () -> {}),
-                ExpectedSchedule.of(scenario, ForecastService.SEED));
+                source,
+                MonteCarloForecast.of(source.scenario(), simulationCount, SEED, checkpoint),
+                CriticalChain.of(source.scenario(), checkpoint));
+    }
+
+    /** Returns the time at which the simulations begin. */
+    public Instant startedAt() {
+        return source.schedule().computedAt();
     }
 }

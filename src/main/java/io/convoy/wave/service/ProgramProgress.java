@@ -6,13 +6,12 @@ import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.decide.WaveState;
 import io.convoy.wave.admission.WaveReports;
-import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,12 +22,12 @@ import java.util.Optional;
 public class ProgramProgress {
 
     private final WaveReports reports;
-    private final ForecastService forecasts;
+    private final ScheduleService schedules;
     private final Clock clock;
 
-    ProgramProgress(WaveReports reports, ForecastService forecasts, Clock clock) {
+    ProgramProgress(WaveReports reports, ScheduleService schedules, Clock clock) {
         this.reports = reports;
-        this.forecasts = forecasts;
+        this.schedules = schedules;
         this.clock = clock;
     }
 
@@ -38,21 +37,23 @@ public class ProgramProgress {
      * @param missing what operators must do before all its clusters can start; empty if nothing
      * @param expectedEnd when the wave ends if steps take their expected time and operators act promptly; empty if it
      *     never does
+     * @param slip how much later it ends than in the baseline; negative if it ends sooner
      */
     public record WaveSummary(
-            String name, WaveState state, WaveCounts counts, Optional<String> missing, Optional<Instant> expectedEnd) {}
+            String name,
+            WaveState state,
+            WaveCounts counts,
+            Optional<String> missing,
+            Optional<Instant> expectedEnd,
+            Optional<Instant> baselineEnd,
+            Optional<Duration> slip) {}
 
     /** Returns a summary of each wave, in program order. */
     public List<WaveSummary> summarizeWaves() {
-        // Simulate outside the transaction, to keep the transaction short.
-        Map<String, Instant> expectedEnds = forecasts.expectedWaveEnds();
-        return QuarkusTransaction.requiringNew().call(() -> summarizeWaves(expectedEnds));
-    }
-
-    private List<WaveSummary> summarizeWaves(Map<String, Instant> expectedEnds) {
-        ProgramRoster roster = reports.currentRoster();
-        ProgramSituation situation = reports.readSituation(roster);
-        return roster.program().waves().stream()
+        ScheduleSnapshot snapshot = schedules.currentSnapshot();
+        ProgramRoster roster = snapshot.roster();
+        ProgramSituation situation = snapshot.situation();
+        return snapshot.schedule().waves().stream()
                 .map(wave -> {
                     WaveCounts counts = WaveCounts.of(roster.members().stream()
                             .filter(member -> member.wave().name().equals(wave.name()))
@@ -63,7 +64,9 @@ public class ProgramProgress {
                             situation.waveStatusOf(wave.name()).state(),
                             counts,
                             counts.describeMissingApprovals(),
-                            Optional.ofNullable(expectedEnds.get(wave.name())));
+                            wave.end(),
+                            wave.baselineEnd(),
+                            wave.slip());
                 })
                 .toList();
     }

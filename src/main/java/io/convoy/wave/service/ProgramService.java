@@ -10,22 +10,26 @@ import io.convoy.execution.run.Run;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.form.CalendarFile;
 import io.convoy.program.form.ProgramAuditDetails;
+import io.convoy.program.form.ProgramValidator;
 import io.convoy.program.form.Selection;
 import io.convoy.program.model.ImportedCalendar;
 import io.convoy.program.model.Program;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.program.model.Wave;
 import io.convoy.program.selection.Selector;
+import io.convoy.program.times.AgreedCutover;
 import io.convoy.wave.admission.RosterCache;
 import io.convoy.wave.store.ProgramStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -99,9 +103,65 @@ public class ProgramService {
         ProgramSubscriptions.validateHooks(program);
         ProgramRoster roster = rosterCache.buildRoster(program);
         requireActiveClustersIncluded(roster);
+        requireAgreedClustersIncluded(roster);
         List<ClusterName> cycle = roster.findDependencyCycle();
         if (!cycle.isEmpty()) {
             throw Refusal.invalidAt("/dependencies", "These clusters would wait for each other forever: " + cycle);
+        }
+    }
+
+    /**
+     * Rejects an agreed cutover of a cluster that is in no wave, because it could not be met. One that an import has
+     * left without a wave is accepted, so that it does not block unrelated changes.
+     */
+    private void requireAgreedClustersIncluded(ProgramRoster roster) {
+        ProgramRoster stored = rosterCache.current();
+        List<AgreedCutover> cutovers = roster.program().cutovers();
+        for (int index = 0; index < cutovers.size(); index++) {
+            ClusterName cluster = cutovers.get(index).cluster();
+            boolean wasAccepted = stored.findMember(cluster).isEmpty()
+                    && stored.program().cutovers().contains(cutovers.get(index));
+            if (roster.findMember(cluster).isEmpty() && !wasAccepted) {
+                throw Refusal.invalidAt(
+                        "/cutovers/" + index + "/cluster",
+                        "Cluster '" + cluster
+                                + "' has a cutover date, but is in no wave: put it into one, or remove the date");
+            }
+        }
+    }
+
+    /** Sets or removes the program's deadline. */
+    @Transactional
+    public void setDeadline(Optional<LocalDate> deadline, Actor actor) {
+        amendProgram(
+                program -> program.withDeadline(deadline),
+                deadline.map(day -> "Deadline " + day).orElse("No deadline"),
+                actor);
+    }
+
+    /** Sets a cluster's agreed cutover date. It applies at once, also to a run whose cutover has not begun. */
+    @Transactional
+    public void agreeCutover(AgreedCutover cutover, Actor actor) {
+        amendProgram(
+                program -> program.withCutover(cutover),
+                "Cutover of " + cutover.cluster() + " on " + cutover.date(),
+                actor);
+    }
+
+    /** Removes a cluster's agreed cutover date. Removing it again has no effect. */
+    @Transactional
+    public void removeCutover(ClusterName cluster, Actor actor) {
+        amendProgram(program -> program.withoutCutover(cluster), "No cutover date for " + cluster, actor);
+    }
+
+    private void amendProgram(UnaryOperator<Program> amendment, String comment, Actor actor) {
+        store.lockProgram();
+        Program before = store.readProgram();
+        Program after = amendment.apply(before);
+        if (!after.equals(before)) {
+
+            ProgramValidator.validate(after);
+            replaceProgram(new ProgramChange(after, Optional.empty(), true, comment), actor);
         }
     }
 

@@ -47,8 +47,8 @@ class StepScheduleLoader {
     }
 
     /** Returns the steps to simulate for each cluster, indexed like {@code roster.members()}. */
-    List<StepSchedule> loadSchedules(ProgramRoster roster, ProgramSituation situation) {
-        Map<ClusterName, Run> latestRuns = runs.latestByCluster();
+    List<StepSchedule> loadSchedules(
+            ProgramRoster roster, ProgramSituation situation, Map<ClusterName, Run> latestRuns) {
         Map<ClusterName, StepSchedule> approved = approvedSchedules.schedulesByCluster();
         List<StepSchedule> schedules = new ArrayList<>();
         for (ProgramMember member : roster.members()) {
@@ -81,7 +81,9 @@ class StepScheduleLoader {
         return step.attempts().stream()
                 .map(Attempt::startedAt)
                 .max(Instant::compareTo)
-                .map(startedAt -> Duration.between(startedAt, now))
+
+                // Zero would mean that the step has not begun.
+                .map(startedAt -> now.isAfter(startedAt) ? Duration.between(startedAt, now) : Duration.ofMillis(1))
                 .orElse(Duration.ZERO);
     }
 

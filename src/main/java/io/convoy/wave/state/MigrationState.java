@@ -4,7 +4,7 @@ package io.convoy.wave.state;
 public enum MigrationState {
     MOVED("Moved", false),
     MOVING("Moving", false),
-    /** The run's next step waits for a maintenance window or for the end of a change freeze. */
+    /** The run's next step waits for a maintenance window, the end of a change freeze, or an agreed cutover date. */
     WAITING_FOR_WINDOW("Waiting for a window", false),
     /** The run waits for the answer to a gate, or for manual work on nodes. */
     WAITING_FOR_PERSON("Waiting for a person", true),

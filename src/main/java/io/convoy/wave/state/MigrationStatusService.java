@@ -9,11 +9,10 @@ import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanHeader;
 import io.convoy.plan.review.PlanService;
 import io.convoy.program.decide.Hold;
-import io.convoy.program.decide.NextStep;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.decide.StepAdmission;
-import io.convoy.wave.admission.DurationCalibrator;
+import io.convoy.wave.admission.NextStepReader;
 import io.convoy.wave.admission.RosterCache;
 import io.convoy.wave.admission.WaveReports;
 import io.convoy.wave.store.FailedStartCheckStore;
@@ -36,7 +35,7 @@ public class MigrationStatusService {
     private final PlanService plans;
     private final HoldStore holds;
     private final FailedStartCheckStore failedChecks;
-    private final DurationCalibrator calibrator;
+    private final NextStepReader nextSteps;
     private final Clock clock;
 
     MigrationStatusService(
@@ -46,7 +45,7 @@ public class MigrationStatusService {
             PlanService plans,
             HoldStore holds,
             FailedStartCheckStore failedChecks,
-            DurationCalibrator calibrator,
+            NextStepReader nextSteps,
             Clock clock) {
         this.reports = reports;
         this.rosterCache = rosterCache;
@@ -54,7 +53,7 @@ public class MigrationStatusService {
         this.plans = plans;
         this.holds = holds;
         this.failedChecks = failedChecks;
-        this.calibrator = calibrator;
+        this.nextSteps = nextSteps;
         this.clock = clock;
     }
 
@@ -103,19 +102,14 @@ public class MigrationStatusService {
         if (!(run.state() instanceof RunState.Active)) {
             return RunStatus.withoutStep(run);
         }
+        List<StepReport> steps = runs.listSteps(run);
         return RunStatus.of(
                 run,
-                runs.listSteps(run),
+                steps,
                 step -> StepAdmission.findWithholdReason(
-                        rosterCache.memberOf(run, roster), storedHolds, toNextStep(run, step), clock.instant()));
-    }
-
-    private NextStep toNextStep(Run run, StepReport step) {
-        RunState.Direction direction = run.state().currentDirection();
-        return new NextStep(
-                step.planned().apply().canBeInterrupted(),
-                step.attempts().stream().anyMatch(attempt -> attempt.isOpen() && attempt.direction() == direction),
-                calibrator.current().p90Duration(step.planned().expected()),
-                direction == RunState.Direction.BACK);
+                        rosterCache.memberOf(run, roster),
+                        storedHolds,
+                        nextSteps.describe(run, steps, step),
+                        clock.instant()));
     }
 }

@@ -72,6 +72,11 @@ public record RunStatus(
         if (withholdReason.filter(WithholdReason.Held.class::isInstance).isPresent()) {
             return MigrationState.HELD;
         }
+        if (withholdReason
+                .filter(WithholdReason.AgreedCutoverAhead.class::isInstance)
+                .isPresent()) {
+            return MigrationState.WAITING_FOR_WINDOW;
+        }
         if (isAtGate) {
             return MigrationState.WAITING_FOR_PERSON;
         }

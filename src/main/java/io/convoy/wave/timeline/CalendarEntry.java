@@ -119,6 +119,6 @@ public record CalendarEntry(
                 Optional.of(bar.cluster()),
                 Optional.empty(),
                 new Span(at, at.plus(MILESTONE_DURATION)),
-                kind == Kind.MOVED ? "" : "Forecast, assuming that every step takes its expected time");
+                kind == Kind.MOVED ? "" : "Scheduled, assuming that every step takes its expected time");
     }
 }

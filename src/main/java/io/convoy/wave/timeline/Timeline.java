@@ -8,6 +8,7 @@ import io.convoy.wave.admission.WaveReports.Waits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
  * The past and forecast schedule of the fleet's migration.
  *
  * @param now when the clusters' states were read
- * @param forecastAt when the expected times were simulated; empty while the simulation is running
+ * @param forecastAt when the P90 ends and the critical chain were simulated; empty while they are being computed.
+ *     All other times come from the schedule, which is always available.
  * @param end when the whole migration is expected to end
  * @param windows the maintenance windows within the requested time range
  * @param freezes the change freezes
@@ -49,15 +51,21 @@ public record Timeline(
     /**
      * An estimated end time.
      *
-     * @param likely the median (P50)
-     * @param latest the 90th percentile (P90)
+     * @param likely the time in the schedule; empty if it never comes
+     * @param latest the 90th percentile (P90); empty while it is being computed
      */
     public record Outcome(Optional<Instant> likely, Optional<Instant> latest) {
 
         public static final Outcome UNKNOWN = new Outcome(Optional.empty(), Optional.empty());
+        /** Returns the latest of several ends. A time is empty if it is empty for one of them, or if there are none. */
+        public static Outcome latestOf(List<Outcome> ends) {
+            return new Outcome(latestOf(ends, Outcome::likely), latestOf(ends, Outcome::latest));
+        }
 
-        static Outcome exactlyAt(Instant instant) {
-            return new Outcome(Optional.of(instant), Optional.of(instant));
+        private static Optional<Instant> latestOf(List<Outcome> ends, Function<Outcome, Optional<Instant>> timeOf) {
+            return ends.stream().map(timeOf).anyMatch(Optional::isEmpty)
+                    ? Optional.empty()
+                    : ends.stream().map(timeOf).flatMap(Optional::stream).max(Instant::compareTo);
         }
     }
 
@@ -137,7 +145,8 @@ public record Timeline(
                 .min(Instant::compareTo)
                 .orElse(now);
         Instant to = Stream.concat(
-                        Stream.of(now.plusSeconds(86_400)), clusters().flatMap(bar -> bar.end().latest().stream()))
+                        Stream.of(now.plusSeconds(86_400)),
+                        clusters().flatMap(bar -> bar.end().latest().or(bar.end()::likely).stream()))
                 .max(Instant::compareTo)
                 .orElse(now);
         return new Span(from, to);

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.toSet;
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.ClusterProgress;
-import io.convoy.program.decide.Phase;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.decide.WithholdReason;
@@ -14,11 +13,13 @@ import io.convoy.program.times.ChangeFreeze;
 import io.convoy.program.times.Span;
 import io.convoy.program.times.Window;
 import io.convoy.simulation.forecast.ChainLink;
-import io.convoy.simulation.forecast.ExpectedSchedule;
 import io.convoy.simulation.forecast.TimePercentiles;
 import io.convoy.wave.admission.WaveReports;
 import io.convoy.wave.admission.WaveReports.Waits;
+import io.convoy.wave.service.ClusterDates;
 import io.convoy.wave.service.ForecastSnapshot;
+import io.convoy.wave.service.ProgramSchedule;
+import io.convoy.wave.service.ScheduleSnapshot;
 import io.convoy.wave.timeline.Timeline.Bar;
 import io.convoy.wave.timeline.Timeline.Lane;
 import io.convoy.wave.timeline.Timeline.Outcome;
@@ -28,16 +29,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
- * Builds a {@link Timeline} from the stored state of the fleet's migration and its forecast.
+ * Builds a {@link Timeline} from the schedule and its forecast.
  *
  * <p>The timeline is shown as a Gantt chart. A {@code Bar} is one cluster's migration, and a {@code Lane} is one
- * maintenance window or change freeze. An {@code Outcome} is an end time, with its median ({@code likely}) and 90th
+ * maintenance window or change freeze. An {@code Outcome} is an end time, with its scheduled time ({@code likely}) and 90th
  * percentile ({@code latest}). The roster lists the scheduled clusters (members), and the situation is a snapshot of
  * their progress.
  */
@@ -51,7 +52,8 @@ final class TimelineBuilder {
 
     private final ProgramRoster roster;
     private final ProgramSituation situation;
-    private final Map<ClusterName, Instant> runStarts;
+    private final ProgramSchedule schedule;
+    private final Map<ClusterName, ClusterDates> datesByCluster;
     private final Optional<ForecastSnapshot> forecastSnapshot;
     private final Map<ClusterName, WithholdReason> withholdReasons;
     private final Set<ClusterName> criticalClusters;
@@ -59,36 +61,30 @@ final class TimelineBuilder {
     /**
      * Creates a builder.
      *
-     * @param runStarts the start of each cluster's latest run
+     * @param forecastSnapshot adds the P90 ends and the critical chain; empty while it is being computed
      */
-    TimelineBuilder(
-            ProgramRoster roster,
-            ProgramSituation situation,
-            Map<ClusterName, Instant> runStarts,
-            Optional<ForecastSnapshot> forecastSnapshot) {
-        this.roster = roster;
-        this.situation = situation;
-        this.runStarts = runStarts;
+    TimelineBuilder(ScheduleSnapshot snapshot, Optional<ForecastSnapshot> forecastSnapshot) {
+        roster = snapshot.roster();
+        situation = snapshot.situation();
+        schedule = snapshot.schedule();
+        datesByCluster = schedule.byCluster();
         this.forecastSnapshot = forecastSnapshot;
         withholdReasons = WaveReports.withholdReasonsByCluster(ClusterAdmission.decideAll(roster, situation));
         criticalClusters = forecastSnapshot.stream()
-                .flatMap(snapshot -> snapshot.expectedSchedule().criticalChain().stream())
+                .flatMap(forecast -> forecast.criticalChain().links().stream())
                 .map(ChainLink::cluster)
                 .collect(toSet());
     }
 
     Timeline build(Span range) {
         Map<String, List<ProgramMember>> members = roster.members().stream()
-                .collect(java.util.stream.Collectors.groupingBy(
-                        member -> member.wave().name()));
+                .collect(Collectors.groupingBy(member -> member.wave().name()));
         return new Timeline(
                 situation.now(),
                 forecastSnapshot.map(ForecastSnapshot::startedAt),
-                forecastSnapshot
-                        .map(snapshot -> toOutcome(snapshot.forecast().end()))
-                        .orElse(Outcome.UNKNOWN),
-                roster.program().waves().stream()
-                        .map(wave -> buildWave(wave.name(), members.getOrDefault(wave.name(), List.of())))
+                programEnd(schedule, forecastSnapshot),
+                schedule.waves().stream()
+                        .map(wave -> buildWave(wave, members.getOrDefault(wave.name(), List.of())))
                         .toList(),
                 windowLanes(range),
                 roster.program().freezes().stream().map(TimelineBuilder::toLane).toList(),
@@ -97,95 +93,59 @@ final class TimelineBuilder {
                         .toList());
     }
 
-    private Wave buildWave(String name, List<ProgramMember> members) {
-        List<Bar> bars = members.stream().map(this::buildBar).toList();
-        Optional<Outcome> forecast = forecastSnapshot
-                .map(snapshot -> snapshot.forecast().waves().get(name))
-                .map(TimelineBuilder::toOutcome);
-        Wave wave = new Wave(name, situation.waveStatusOf(name).state(), forecast.orElse(Outcome.UNKNOWN), bars);
-        return wave.isOver() ? new Wave(name, wave.state(), latestEnd(bars), bars) : wave;
+    static Outcome programEnd(ProgramSchedule schedule, Optional<ForecastSnapshot> forecastSnapshot) {
+        return toOutcome(
+                schedule.end(),
+                schedule.status() == ProgramSchedule.Status.ENDED,
+                forecastSnapshot.map(snapshot -> snapshot.forecast().end()));
     }
 
-    private static Outcome latestEnd(List<Bar> bars) {
-        return bars.stream()
-                .flatMap(bar -> bar.end().latest().stream())
-                .max(Instant::compareTo)
-                .map(Outcome::exactlyAt)
-                .orElse(Outcome.UNKNOWN);
+    private Wave buildWave(ProgramSchedule.WaveDates wave, List<ProgramMember> members) {
+        boolean hasEnded = members.stream()
+                .allMatch(member -> situation.progressOf(member).phase().hasEnded());
+        return new Wave(
+                wave.name(),
+                situation.waveStatusOf(wave.name()).state(),
+                toOutcome(wave.end(), hasEnded, forecastSnapshot.map(snapshot -> snapshot.forecast()
+                        .waves()
+                        .get(wave.name()))),
+                members.stream().map(this::buildBar).toList());
     }
 
     private Bar buildBar(ProgramMember member) {
-        ClusterProgress clusterProgress = situation.progressOf(member);
-        Optional<WithholdReason> withholdReason = Optional.ofNullable(withholdReasons.get(member.cluster()));
-        Outcome end = estimateEnd(member, clusterProgress);
+        ClusterDates dates = Objects.requireNonNull(datesByCluster.get(member.cluster()));
         return new Bar(
                 member.cluster(),
-                toProgress(clusterProgress, end),
-                findStart(member, clusterProgress),
-                end,
-                findMilestone(member, ExpectedSchedule::cutovers),
-                findMilestone(member, ExpectedSchedule::pointsOfNoReturn),
+                toProgress(situation.progressOf(member), dates),
+                dates.start(),
+                toOutcome(dates.end(), dates.phase().hasEnded(), forecastSnapshot.map(snapshot -> snapshot.forecast()
+                        .ends()
+                        .get(member.cluster()))),
+                dates.cutover(),
+                dates.noReturn(),
                 criticalClusters.contains(member.cluster()),
                 situation.holds().stream()
                         .anyMatch(hold ->
                                 hold.isActiveAt(situation.now()) && hold.scope().covers(member)),
-                withholdReason.map(Waits::of));
+                Optional.ofNullable(withholdReasons.get(member.cluster())).map(Waits::of));
     }
 
-    private Optional<Instant> findMilestone(
-            ProgramMember member, Function<ExpectedSchedule, Map<ClusterName, Instant>> milestonesOf) {
-        return situation.progressOf(member).phase() == Phase.SUCCEEDED
-                ? Optional.empty()
-                : forecastSnapshot
-                        .map(ForecastSnapshot::expectedSchedule)
-                        .map(milestonesOf)
-                        .map(timesByCluster -> timesByCluster.get(member.cluster()));
-    }
-
-    private Progress toProgress(ClusterProgress clusterProgress, Outcome end) {
+    private static Progress toProgress(ClusterProgress clusterProgress, ClusterDates dates) {
         return switch (clusterProgress.phase()) {
             case SUCCEEDED -> Progress.MOVED;
             case MOVING -> clusterProgress.needsAttention() ? Progress.NEEDS_ATTENTION : Progress.MOVING;
             case ROLLED_BACK -> Progress.ROLLED_BACK;
             case SKIPPED -> Progress.SKIPPED;
-            case NOT_STARTED ->
-                forecastSnapshot.isPresent() && end.likely().isEmpty() ? Progress.NEVER : Progress.EXPECTED;
+            case NOT_STARTED -> dates.neverBecause().isPresent() ? Progress.NEVER : Progress.EXPECTED;
         };
     }
 
-    private Optional<Instant> findStart(ProgramMember member, ClusterProgress clusterProgress) {
-        return switch (clusterProgress.phase()) {
-            case MOVING -> Optional.of(clusterProgress.since());
-            case SUCCEEDED, ROLLED_BACK -> Optional.ofNullable(runStarts.get(member.cluster()));
-            case SKIPPED -> Optional.empty();
-            case NOT_STARTED ->
-                forecastSnapshot
-                        .flatMap(snapshot ->
-                                Optional.ofNullable(snapshot.forecast().starts().get(member.cluster())))
-                        .flatMap(percentiles -> unlessNever(percentiles.p50()));
-        };
-    }
-
-    private Outcome estimateEnd(ProgramMember member, ClusterProgress clusterProgress) {
-        return switch (clusterProgress.phase()) {
-            case SUCCEEDED, ROLLED_BACK -> Outcome.exactlyAt(clusterProgress.since());
-            case SKIPPED -> Outcome.UNKNOWN;
-            case MOVING, NOT_STARTED ->
-                forecastSnapshot
-                        .map(snapshot -> snapshot.forecast().ends().get(member.cluster()))
-                        .map(TimelineBuilder::toOutcome)
-                        .orElse(Outcome.UNKNOWN);
-        };
-    }
-
-    static Outcome toOutcome(@Nullable TimePercentiles percentiles) {
-        return percentiles == null
-                ? Outcome.UNKNOWN
-                : new Outcome(unlessNever(percentiles.p50()), unlessNever(percentiles.p90()));
-    }
-
-    private static Optional<Instant> unlessNever(Instant instant) {
-        return Optional.of(instant).filter(candidate -> !candidate.equals(Instant.MAX));
+    /** Pairs a scheduled end with its P90. The P90 is never shown as earlier, which an older forecast might make it. */
+    private static Outcome toOutcome(Optional<Instant> end, boolean hasEnded, Optional<TimePercentiles> percentiles) {
+        Optional<Instant> p90 = percentiles.map(TimePercentiles::p90).filter(time -> !time.equals(Instant.MAX));
+        return new Outcome(
+                end,
+                hasEnded ? end : end.flatMap(scheduled -> p90.map(time -> time.isAfter(scheduled) ? time : scheduled)));
     }
 
     private List<Lane> windowLanes(Span range) {

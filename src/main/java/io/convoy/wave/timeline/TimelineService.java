@@ -1,17 +1,12 @@
 package io.convoy.wave.timeline;
 
-import static java.util.stream.Collectors.toMap;
-
 import io.convoy.base.ClusterName;
-import io.convoy.execution.engine.RunService;
-import io.convoy.execution.run.Run;
-import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.times.Span;
-import io.convoy.wave.admission.WaveReports;
-import io.convoy.wave.service.ForecastCache;
-import io.convoy.wave.service.ForecastSnapshot;
+import io.convoy.wave.service.ClusterDates;
+import io.convoy.wave.service.ForecastService;
+import io.convoy.wave.service.ScheduleService;
+import io.convoy.wave.service.ScheduleSnapshot;
 import io.convoy.wave.timeline.Timeline.Outcome;
-import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,54 +14,47 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Provides the timeline of the fleet's migration, with past and forecast times. */
+/** Provides the timeline of the fleet's migration, which is the schedule with its forecast, windows and holds. */
 @ApplicationScoped
 public class TimelineService {
 
-    private final WaveReports reports;
-    private final RunService runs;
-    private final ForecastCache forecastCache;
+    private final ScheduleService schedules;
+    private final ForecastService forecasts;
 
-    TimelineService(WaveReports reports, RunService runs, ForecastCache forecastCache) {
-        this.reports = reports;
-        this.runs = runs;
-        this.forecastCache = forecastCache;
+    TimelineService(ScheduleService schedules, ForecastService forecasts) {
+        this.schedules = schedules;
+        this.forecasts = forecasts;
     }
 
     /**
-     * Returns the expected end of the fleet's migration according to the latest forecast. The result is {@code
-     * Outcome.UNKNOWN} if no forecast exists yet for the current schedule.
+     * Returns the scheduled end of the fleet's migration with its P90.
      *
-     * @param timeout how long to wait for a forecast
+     * @param timeout how long to wait for the P90 if none is cached
      */
     public Outcome forecastEnd(Duration timeout) {
-        return forecastCache
-                .findRecent(timeout)
-                .map(snapshot -> TimelineBuilder.toOutcome(snapshot.forecast().end()))
-                .orElse(Outcome.UNKNOWN);
+        ScheduleSnapshot snapshot = schedules.currentSnapshot();
+        return TimelineBuilder.programEnd(snapshot.schedule(), forecasts.findRecent(snapshot, timeout));
     }
 
-    /** Returns each cluster's expected start according to the latest forecast, without waiting for a new one. */
+    /** Returns each cluster's start in the schedule. */
     public Function<ClusterName, Optional<Instant>> expectedStarts() {
-        Optional<ForecastSnapshot> latestSnapshot = forecastCache.findRecent(Duration.ZERO);
-        return cluster -> latestSnapshot.flatMap(snapshot -> snapshot.roster()
-                .findMember(cluster)
-                .flatMap(snapshot.expectedSchedule().result()::startOf));
+        Map<ClusterName, ClusterDates> dates = schedules.current().byCluster();
+        return cluster -> Optional.ofNullable(dates.get(cluster)).flatMap(ClusterDates::start);
     }
 
     /**
      * Returns the current timeline.
      *
      * @param range the time range for which maintenance windows are computed
-     * @param timeout how long to wait for a forecast if none is cached
+     * @param timeout how long to wait for the P90 ends and the critical chain if none are cached
      */
     public Timeline currentTimeline(Span range, Duration timeout) {
-        Optional<ForecastSnapshot> snapshot = forecastCache.findRecent(timeout);
-        return QuarkusTransaction.requiringNew().call(() -> {
-            ProgramRoster roster = reports.currentRoster();
-            Map<ClusterName, Instant> runStarts =
-                    runs.latestByCluster().values().stream().collect(toMap(Run::cluster, Run::createdAt));
-            return new TimelineBuilder(roster, reports.readSituation(roster), runStarts, snapshot).build(range);
-        });
+        ScheduleSnapshot snapshot = schedules.currentSnapshot();
+        return new TimelineBuilder(snapshot, forecasts.findRecent(snapshot, timeout)).build(range);
+    }
+
+    /** Returns the current timeline without P90 ends and the critical chain, and so without starting a forecast. */
+    public Timeline scheduledTimeline(Span range) {
+        return new TimelineBuilder(schedules.currentSnapshot(), Optional.empty()).build(range);
     }
 }

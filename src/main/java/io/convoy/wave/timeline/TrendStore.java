@@ -34,7 +34,7 @@ public class TrendStore {
         this.entityManager = entityManager;
     }
 
-    /** The median forecast for the end of the fleet's migration, as made in the given hour. */
+    /** The end of the fleet's migration, as scheduled in the given hour. */
     public record EndSample(Instant hour, Instant likely) {}
 
     /**

@@ -3,16 +3,22 @@ package io.convoy.wave.timeline;
 import io.convoy.program.form.LineChange;
 import io.convoy.program.form.ProgramSerializer;
 import io.convoy.program.model.Program;
-import io.convoy.simulation.forecast.TimePercentiles;
+import io.convoy.program.times.Span;
+import io.convoy.simulation.forecast.Bottleneck;
+import io.convoy.simulation.forecast.ChainLink;
 import io.convoy.wave.service.ForecastSnapshot;
+import io.convoy.wave.service.ProgramSchedule;
 import io.convoy.wave.timeline.Timeline.Outcome;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The predicted effect on end times of a proposed change to the fleet's migration schedule. Nothing is stored.
@@ -22,11 +28,21 @@ import java.util.Set;
  * @param waves the shift of each wave that is in the current or the proposed schedule
  * @param clusters the clusters whose end changes, largest shift first
  * @param never the clusters that would never migrate, each with the reason
+ * @param schedule all dates under the proposed change
+ * @param boundBy the rules that determine the end under the proposed change, the most important first
+ * @param note names the rule that binds if the change leaves the end where it is
  */
 public record Trial(
-        List<LineChange> changes, Shift end, List<Shift> waves, List<Shift> clusters, Map<String, String> never) {
+        List<LineChange> changes,
+        Shift end,
+        List<Shift> waves,
+        List<Shift> clusters,
+        Map<String, String> never,
+        ProgramSchedule schedule,
+        List<Bottleneck> boundBy,
+        Optional<String> note) {
 
-    /** The smallest change in a cluster's forecast end that is reported. Smaller changes are simulation noise. */
+    /** The smallest change in a cluster's forecast end that is reported. */
     private static final Duration MIN_SIGNIFICANT_SHIFT = Duration.ofHours(1);
 
     /**
@@ -60,23 +76,61 @@ public record Trial(
         waves = List.copyOf(waves);
         clusters = List.copyOf(clusters);
         never = Map.copyOf(never);
+        boundBy = List.copyOf(boundBy);
     }
 
     static Trial compare(ForecastSnapshot current, ForecastSnapshot proposed) {
+        Timeline before = toTimeline(current);
+        Timeline after = toTimeline(proposed);
+        Shift end = new Shift("program", before.end(), after.end());
+        ProgramSchedule schedule = proposed.source().schedule();
+        List<Bottleneck> boundBy = proposed.criticalChain().bottlenecks();
+        Map<String, String> never = new HashMap<>();
+        schedule.clusters().forEach(dates -> dates.neverBecause()
+                .ifPresent(reason -> never.put(dates.cluster().value(), reason)));
         return new Trial(
-                diffPrograms(current.roster().program(), proposed.roster().program()),
-                new Shift(
-                        "program",
-                        TimelineBuilder.toOutcome(current.forecast().end()),
-                        TimelineBuilder.toOutcome(proposed.forecast().end())),
-                compareEnds(current.forecast().waves(), proposed.forecast().waves()),
-                compareEnds(current.forecast().ends(), proposed.forecast().ends()).stream()
+                diffPrograms(
+                        current.source().roster().program(),
+                        proposed.source().roster().program()),
+                end,
+                compareEnds(waveEnds(before), waveEnds(after)),
+                compareEnds(clusterEnds(before), clusterEnds(after)).stream()
                         .filter(Shift::isNoticed)
                         .sorted(Comparator.comparing(Shift::magnitude)
                                 .reversed()
                                 .thenComparing(Shift::name))
                         .toList(),
-                proposed.expectedSchedule().unfinishedReasons());
+                never,
+                schedule,
+                boundBy,
+                end.isNoticed() || schedule.status() != ProgramSchedule.Status.SCHEDULED
+                        ? Optional.empty()
+                        : Optional.of(describeBinding(
+                                boundBy, proposed.criticalChain().links())));
+    }
+
+    private static String describeBinding(List<Bottleneck> boundBy, List<ChainLink> chain) {
+        return "The end stays the same, because it is set by "
+                + boundBy.stream()
+                        .findFirst()
+                        .map(bottleneck -> bottleneck.description() + " (" + bottleneck.rule() + ")")
+                        .orElseGet(() -> "the migration of "
+                                + chain.get(chain.size() - 1).cluster() + ", which waits for no other cluster");
+    }
+
+    private static Timeline toTimeline(ForecastSnapshot forecast) {
+        return new TimelineBuilder(forecast.source(), Optional.of(forecast))
+                .build(new Span(forecast.startedAt(), forecast.startedAt()));
+    }
+
+    private static Map<String, Outcome> waveEnds(Timeline timeline) {
+        Map<String, Outcome> ends = new LinkedHashMap<>();
+        timeline.waves().forEach(wave -> ends.put(wave.name(), wave.end()));
+        return ends;
+    }
+
+    private static Map<String, Outcome> clusterEnds(Timeline timeline) {
+        return timeline.clusters().collect(Collectors.toMap(bar -> bar.cluster().value(), Timeline.Bar::end));
     }
 
     /** Returns the diff of two schedules as YAML, with two lines of context. */
@@ -85,14 +139,14 @@ public record Trial(
                 LineChange.between(ProgramSerializer.toYaml(current), ProgramSerializer.toYaml(proposed)), 2);
     }
 
-    private static <K> List<Shift> compareEnds(Map<K, TimePercentiles> current, Map<K, TimePercentiles> proposed) {
-        Set<K> names = new LinkedHashSet<>(current.keySet());
+    private static List<Shift> compareEnds(Map<String, Outcome> current, Map<String, Outcome> proposed) {
+        Set<String> names = new LinkedHashSet<>(current.keySet());
         names.addAll(proposed.keySet());
         return names.stream()
                 .map(name -> new Shift(
-                        String.valueOf(name),
-                        TimelineBuilder.toOutcome(current.get(name)),
-                        TimelineBuilder.toOutcome(proposed.get(name))))
+                        name,
+                        current.getOrDefault(name, Outcome.UNKNOWN),
+                        proposed.getOrDefault(name, Outcome.UNKNOWN)))
                 .toList();
     }
 

@@ -1,46 +1,79 @@
 package io.convoy.wave.timeline;
 
+import io.convoy.base.Refusal;
+import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.model.Program;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.times.Span;
+import io.convoy.simulation.forecast.ClusterOrderOptimizer;
+import io.convoy.simulation.forecast.ExpectedSchedule;
 import io.convoy.simulation.forecast.LimitCost;
 import io.convoy.simulation.forecast.ProgramPatcher;
+import io.convoy.simulation.forecast.ProgramProposer;
+import io.convoy.simulation.run.Scenario;
+import io.convoy.wave.admission.RosterCache;
 import io.convoy.wave.service.ForecastService;
+import io.convoy.wave.service.ForecastSnapshot;
 import io.convoy.wave.service.ProgramService;
-import io.convoy.wave.service.SimulationStart;
+import io.convoy.wave.service.ScheduleService;
+import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Simulates alternative migration schedules to predict the effect of a change. */
+/** Predicts the effect of changes to the program, and proposes programs. Nothing is stored. */
 @ApplicationScoped
 public class WhatIfService {
 
-    /** The limit on the number of simulations times the number of clusters, which bounds the cost of one forecast. */
-    private static final int SIMULATED_CLUSTER_BUDGET = 10_000;
-
+    private final ScheduleService schedules;
     private final ForecastService forecasts;
     private final ProgramService programs;
-    /** Only one evaluation runs at a time, because each uses all cores for seconds. */
+    private final RosterCache rosterCache;
+    /** Only one evaluation runs at a time, because each uses all cores. */
     private final Semaphore simulationSlot = new Semaphore(1, true);
 
-    WhatIfService(ForecastService forecasts, ProgramService programs) {
+    WhatIfService(
+            ScheduleService schedules, ForecastService forecasts, ProgramService programs, RosterCache rosterCache) {
+        this.schedules = schedules;
         this.forecasts = forecasts;
         this.programs = programs;
+        this.rosterCache = rosterCache;
+    }
+
+    /** The effect of a change, with the timeline before and after it. Both begin at the same instant. */
+    public record Preview(Trial trial, Timeline current, Timeline proposed) {}
+
+    private record Comparison(ForecastSnapshot current, ForecastSnapshot proposed) {}
+
+    public Trial evaluate(Program program, List<String> changes) {
+        return evaluate(program, changes, () -> false);
     }
 
     /**
-     * Applies the changes to {@code program} and predicts how the resulting migration schedule would shift end times
-     * compared with the stored one. Throws if a change cannot be parsed or the resulting schedule is invalid.
+     * Applies the changes to {@code program} and compares the resulting schedule with the current one. Throws if a
+     * change cannot be parsed or the resulting program is invalid.
+     *
+     * @param isCallerGone whether the client has disconnected, which stops the simulations
      */
-    public Trial evaluate(Program program, List<String> changes) {
-        Program proposed = applyChanges(program, changes);
-        programs.validateProgram(proposed);
-        return runExclusively(() -> {
-            SimulationStart start = forecasts.readSimulationStart();
-            int simulationCount = start.simulationCountFor(SIMULATED_CLUSTER_BUDGET);
-            return Trial.compare(
-                    start.forecast(simulationCount), start.withProgram(proposed).forecast(simulationCount));
-        });
+    public Trial evaluate(Program program, List<String> changes, BooleanSupplier isCallerGone) {
+        Comparison comparison = compare(applyChanges(program, changes), isCallerGone);
+        return Trial.compare(comparison.current(), comparison.proposed());
+    }
+
+    /**
+     * Compares the schedule under an unsaved program with the current one. Throws if the program is invalid.
+     *
+     * @param range the time range for which maintenance windows are computed
+     */
+    public Preview preview(Program program, Span range) {
+        Comparison comparison = compare(program, () -> false);
+        return new Preview(
+                Trial.compare(comparison.current(), comparison.proposed()),
+                new TimelineBuilder(comparison.current().source(), Optional.of(comparison.current())).build(range),
+                new TimelineBuilder(comparison.proposed().source(), Optional.of(comparison.proposed())).build(range));
     }
 
     /** Applies changes such as {@code limits.clusters=12} to a program. Throws if one cannot be parsed. */
@@ -52,16 +85,50 @@ public class WhatIfService {
         return result;
     }
 
-    /**
-     * Returns how much time each concurrency limit and other scheduling rule adds to the fleet's migration, largest
-     * first.
-     */
+    /** Returns how much time each concurrency limit and other scheduling rule adds to the program, largest first. */
     public List<LimitCost> estimateRuleCosts() {
+        Runnable checkpoint = forecasts.createCheckpoint(() -> false);
         return runExclusively(() -> {
-            SimulationStart start = forecasts.readSimulationStart();
-            return LimitCost.estimateAll(
-                    start.program(), program -> start.withProgram(program).expectedDuration());
+            Scenario scenario = schedules.currentSnapshot().scenario();
+            List<SchedulingSubject> fleet = listFleet();
+            return LimitCost.estimateAll(scenario.roster().program(), program -> {
+                checkpoint.run();
+                return ExpectedSchedule.of(scenario.withRoster(ProgramRoster.of(program, fleet)))
+                        .result()
+                        .duration();
+            });
         });
+    }
+
+    /** Returns the stored program with waves that are proposed for the whole inventory. */
+    public Program proposeProgram() {
+        List<SchedulingSubject> fleet = listFleet();
+        if (fleet.isEmpty()) {
+            throw Refusal.conflict("There is no cluster to put into a wave: import an inventory first");
+        }
+        return ProgramProposer.propose(fleet, programs.readProgram().program());
+    }
+
+    /** Returns the stored program with each wave's clusters listed in the fastest order that was found. */
+    public Program proposeOrder() {
+        Runnable checkpoint = forecasts.createCheckpoint(() -> false);
+        return runExclusively(
+                () -> ClusterOrderOptimizer.optimize(schedules.currentSnapshot().scenario(), listFleet(), checkpoint));
+    }
+
+    private Comparison compare(Program program, BooleanSupplier isCallerGone) {
+        programs.validateProgram(program);
+        return runExclusively(() -> {
+            ForecastSnapshot current = forecasts.forecast(schedules.currentSnapshot(), isCallerGone);
+            ProgramRoster roster = QuarkusTransaction.requiringNew().call(() -> rosterCache.buildRoster(program));
+            return new Comparison(
+                    current,
+                    ForecastSnapshot.of(current.source().withRoster(roster), forecasts.createCheckpoint(isCallerGone)));
+        });
+    }
+
+    private List<SchedulingSubject> listFleet() {
+        return QuarkusTransaction.requiringNew().call(rosterCache::listFleet);
     }
 
     private <T> T runExclusively(Supplier<T> task) {

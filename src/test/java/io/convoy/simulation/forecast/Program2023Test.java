@@ -93,6 +93,18 @@ class Program2023Test {
         assertThat(sharedZooKeepersInSeveralWaves(result.roster())).isEmpty();
     }
 
+    @Test
+    void aProposalForAnExistingProgramKeepsItsRulesAndRespectsItsDependencies() {
+        Program base = Program2023.program();
+
+        Program proposed = ProgramProposer.propose(Program2023.fleet(base.durationModelOrDefault()), base);
+
+        SimulationResult result = Simulator.simulate(Program2023.scenario(proposed, RandomnessModel.DETERMINISTIC), 1);
+        assertThat(proposed.withWaves(base.waves())).isEqualTo(base);
+        assertThat(result.roster().size()).isEqualTo(212);
+        assertThat(result.describeUnfinished()).isEmpty();
+    }
+
     private static List<String> sharedZooKeepersInSeveralWaves(ProgramRoster roster) {
         return roster.members().stream()
                 .collect(java.util.stream.Collectors.groupingBy(

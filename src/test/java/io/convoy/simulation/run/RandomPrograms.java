@@ -9,8 +9,11 @@ import io.convoy.program.model.Program;
 import io.convoy.program.selection.ClusterTraits;
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.program.times.AgreedCutover;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
  * Generates small random programs with all kinds of limits, windows and holds. The same seed gives the same program.
@@ -43,7 +47,7 @@ public final class RandomPrograms {
         for (int number = 0; number < clusters; number++) {
             fleet.add(randomCluster(number));
         }
-        Program program = ProgramSerializer.parse(randomProgramYaml());
+        Program program = ProgramSerializer.parse(randomProgramYaml()).withCutovers(randomCutovers());
         FailureModel failureModel = new FailureModel(
                 random.nextInt(3) * 0.03, random.nextDouble(), Duration.ofHours(2), Duration.ofHours(20));
         RandomnessModel randomness = new RandomnessModel(
@@ -151,5 +155,16 @@ public final class RandomPrograms {
             interventions.add(new Intervention.ResumeWave(startTime.plusSeconds(40_000), "two"));
         }
         return interventions;
+    }
+
+    /** Half of the programs have agreed dates, some of which have passed or leave too little lead. */
+    private List<AgreedCutover> randomCutovers() {
+        return IntStream.range(0, random.nextBoolean() ? 0 : 1 + random.nextInt(5))
+                .mapToObj(number -> new AgreedCutover(
+                        new ClusterName("c" + number),
+                        LocalDate.of(2026, 3, 19).plusDays(random.nextInt(14)) + (random.nextBoolean() ? "" : "T21:30"),
+                        Optional.of(ZoneId.of(ZONES.get(random.nextInt(ZONES.size())))),
+                        random.nextBoolean() ? Optional.empty() : Optional.of(Duration.ofHours(random.nextInt(48)))))
+                .toList();
     }
 }

@@ -12,7 +12,8 @@ import io.convoy.simulation.run.RandomnessModel;
 import io.convoy.simulation.run.Scenario;
 import io.convoy.simulation.run.SimulationResult;
 import io.convoy.simulation.run.Simulator;
-import io.convoy.wave.service.SimulationStart;
+import io.convoy.wave.service.ForecastSnapshot;
+import io.convoy.wave.service.ScheduleSnapshot;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,6 +35,13 @@ public final class MidwayTimeline {
      * @param simulationCount the number of simulations for the forecast of the remaining work
      */
     public static Timeline buildAt(Instant now, int simulationCount) {
+        ScheduleSnapshot snapshot = snapshotAt(now);
+        return new TimelineBuilder(snapshot, Optional.of(ForecastSnapshot.of(snapshot, simulationCount, () -> {})))
+                .build(new Span(now, now.plusSeconds(86_400 * 14)));
+    }
+
+    /** Returns the schedule of the sample fleet at an instant up to which everything went as expected. */
+    public static ScheduleSnapshot snapshotAt(Instant now) {
         Scenario wholeProgram = Program2023.scenario(Program2023.program(), RandomnessModel.DETERMINISTIC);
         SimulationResult simulation = Simulator.simulate(wholeProgram, 1);
         ProgramRoster roster = wholeProgram.roster();
@@ -47,10 +55,7 @@ public final class MidwayTimeline {
                 progressList, wholeProgram.initialSituation().waves(), List.of(), now);
         Scenario remainingProgram =
                 Scenario.fromSituation(roster, situation, wholeProgram.schedules(), RandomnessModel.DEFAULT);
-        SimulationStart simulationStart = new SimulationStart(
-                remainingProgram, Program2023.fleet(Program2023.program().durationModelOrDefault()));
-        return new TimelineBuilder(roster, situation, runStarts, Optional.of(simulationStart.forecast(simulationCount)))
-                .build(new Span(now, now.plusSeconds(86_400 * 14)));
+        return ScheduleSnapshot.of(situation, remainingProgram, runStarts, List.of());
     }
 
     private static ClusterProgress progressAt(ProgramMember member, SimulationResult simulation, Instant now) {

@@ -4,17 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import biweekly.Biweekly;
 import biweekly.ICalendar;
+import io.convoy.base.ClusterName;
+import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.form.ProgramSerializer;
+import io.convoy.program.model.Program;
 import io.convoy.program.times.Span;
+import io.convoy.simulation.forecast.ProgramPatcher;
 import io.convoy.simulation.run.Program2023;
-import io.convoy.simulation.run.RandomnessModel;
-import io.convoy.wave.service.SimulationStart;
+import io.convoy.wave.service.ClusterDates;
+import io.convoy.wave.service.ForecastSnapshot;
+import io.convoy.wave.service.ScheduleSnapshot;
 import io.convoy.wave.timeline.CalendarEntry.Kind;
 import io.convoy.wave.timeline.Timeline.Progress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -71,17 +78,61 @@ class TimelineTest {
     @Test
     void moreClustersAtOnceEndSoonerAndTheProgramsLinesSayWhatHasChanged() {
         var program = Program2023.program();
-        SimulationStart now = new SimulationStart(
-                Program2023.scenario(program, RandomnessModel.DETERMINISTIC),
-                Program2023.fleet(program.durationModelOrDefault()));
+        ScheduleSnapshot now = MidwayTimeline.snapshotAt(Program2023.START_TIME);
         var other = ProgramSerializer.parse(
                 ProgramSerializer.toYaml(program).replaceFirst("clusters: \\d+", "clusters: 3"));
 
-        Trial trial = Trial.compare(now.forecast(1), now.withProgram(other).forecast(1));
+        Trial trial = compare(now, other);
 
         assertThat(trial.end().later())
                 .hasValueSatisfying(later -> assertThat(later).isPositive());
         assertThat(trial.changes()).extracting(change -> change.text().strip()).contains("clusters: 3");
         assertThat(trial.later()).isGreaterThan(trial.sooner());
+    }
+
+    @Test
+    void aChangeWithoutEffectNamesTheLimitThatBinds() {
+        Program tight = ProgramPatcher.applyChange(Program2023.program(), "limits.onCall={people: 1, clustersEach: 2}");
+        ScheduleSnapshot start = MidwayTimeline.snapshotAt(Program2023.START_TIME);
+        ScheduleSnapshot current =
+                start.withRoster(ProgramRoster.of(tight, Program2023.fleet(tight.durationModelOrDefault())));
+
+        Trial trial = compare(current, ProgramPatcher.applyChange(tight, "limits.clusters=12"));
+
+        assertThat(trial.end().later()).hasValue(Duration.ZERO);
+        assertThat(trial.clusters()).isEmpty();
+        assertThat(trial.note().orElseThrow()).contains("the limit of 2 clusters at once (limits.onCall)");
+    }
+
+    @Test
+    void theBarsAndTheCalendarShowTheDatesOfTheSchedule() {
+        Map<ClusterName, ClusterDates> schedule =
+                MidwayTimeline.snapshotAt(NOW).schedule().byCluster();
+        Timeline timeline = MidwayTimeline.buildAt(NOW, 5);
+
+        assertThat(timeline.clusters()).hasSize(212).allSatisfy(bar -> {
+            ClusterDates dates = Objects.requireNonNull(schedule.get(bar.cluster()));
+            assertThat(List.of(
+                            bar.start(),
+                            bar.cutover(),
+                            bar.noReturn(),
+                            bar.end().likely()))
+                    .containsExactly(dates.start(), dates.cutover(), dates.noReturn(), dates.end());
+            assertThat(bar.end().latest().orElseThrow())
+                    .isAfterOrEqualTo(dates.end().orElseThrow());
+        });
+        assertThat(CalendarEntry.listInRange(timeline, timeline.fullRange()))
+                .filteredOn(entry -> entry.kind() == Kind.CUTOVER)
+                .hasSizeGreaterThan(50)
+                .allSatisfy(entry -> assertThat(Objects.requireNonNull(
+                                        schedule.get(entry.cluster().orElseThrow()))
+                                .cutover())
+                        .hasValue(entry.span().from()));
+    }
+
+    private static Trial compare(ScheduleSnapshot current, Program proposed) {
+        ScheduleSnapshot changed =
+                current.withRoster(ProgramRoster.of(proposed, Program2023.fleet(proposed.durationModelOrDefault())));
+        return Trial.compare(ForecastSnapshot.of(current, 1, () -> {}), ForecastSnapshot.of(changed, 1, () -> {}));
     }
 }

@@ -1,0 +1,26 @@
+package io.convoy.api.program;
+
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.wave.service.ProgramSchedule;
+import io.convoy.wave.service.ScheduleService;
+import jakarta.enterprise.context.ApplicationScoped;
+
+/** Provides the schedule as the caller may see it. A tenant gets the dates of its own clusters, and totals of those. */
+@ApplicationScoped
+public class VisibleSchedule {
+
+    private final ScheduleService schedules;
+    private final CallerPermissions permissions;
+
+    VisibleSchedule(ScheduleService schedules, CallerPermissions permissions) {
+        this.schedules = schedules;
+        this.permissions = permissions;
+    }
+
+    public ProgramSchedule load() {
+        ProgramSchedule schedule = schedules.current();
+        return permissions.canSeeAllClusters()
+                ? schedule
+                : schedule.restrictTo(permissions::canSeeCluster, CallerPermissions.REDACTED_REASON);
+    }
+}

@@ -1,0 +1,182 @@
+package io.convoy.cli.commands;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.convoy.base.ClusterName;
+import io.convoy.cli.client.ApiResponses;
+import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.client.UrlText;
+import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.ScheduleText;
+import io.convoy.cli.output.TimestampFormatter;
+import io.convoy.wave.service.ProgramSchedule;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The {@code schedule} command, which shows the program's dates and sets those against which they are measured. */
+@Command(
+        name = "schedule",
+        description =
+                "Show the dates of waves and clusters and their slip; set the baseline, the deadline and cutover dates.",
+        subcommands = WhatIfCommand.class,
+        mixinStandardHelpOptions = true)
+final class ScheduleCommand implements Callable<Integer> {
+
+    private static final String SCHEDULE = "/program/schedule";
+
+    @Option(names = "--clusters", description = "List clusters instead of waves.")
+    boolean listsClusters;
+
+    @Option(names = "--wave", paramLabel = "NAME", description = "List the clusters of one wave.")
+    @Nullable
+    String wave;
+
+    @Mixin
+    CommandSession session;
+
+    @Override
+    public Integer call() {
+        JsonNode response = session.client().get(SCHEDULE);
+        ProgramSchedule schedule = ApiResponses.read(response, ProgramSchedule.class);
+        if (wave != null && schedule.findWave(wave).isEmpty()) {
+            throw new IllegalStateException("There is no wave '" + wave + "': ./convoy schedule lists them");
+        }
+        session.printMessages(ScheduleText.summarize(schedule));
+        session.printMessages(List.of(""));
+        if (listsClusters || wave != null) {
+            ArrayNode clusters = JsonNodeFactory.instance.arrayNode();
+            response.path("clusters")
+                    .valueStream()
+                    .filter(cluster ->
+                            wave == null || wave.equals(cluster.path("wave").asText()))
+                    .forEach(clusters::add);
+            session.printList(clusters, ScheduleText.CLUSTER_COLUMNS);
+        } else {
+            session.printList(session.isJsonOrYaml() ? response : response.path("waves"), ScheduleText.WAVE_COLUMNS);
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "baseline",
+            description = "Save the current schedule as the baseline, against which slip is measured.",
+            mixinStandardHelpOptions = true)
+    static int baseline(
+            @Option(names = "--remove", description = "Remove the baseline instead.") boolean remove,
+            @Mixin CommandSession session) {
+        return putOrDelete(
+                session, "/program/baseline", remove ? Optional.empty() : Optional.of(Map.of()), response -> List.of());
+    }
+
+    @Command(
+            name = "deadline",
+            description = "Set the last day (UTC) on which the program should end.",
+            mixinStandardHelpOptions = true)
+    static int deadline(
+            @Parameters(paramLabel = "DATE", arity = "0..1", description = "Such as 2027-09-30.") @Nullable String date,
+            @Option(names = "--remove", description = "Remove the deadline instead.") boolean remove,
+            @Mixin CommandSession session) {
+        return putOrDelete(
+                session,
+                "/program/deadline",
+                dateOrRemoval(date, remove, session).map(day -> Map.of("date", day)),
+                response -> List.of());
+    }
+
+    @Command(
+            name = "cutover",
+            description = "Set the date that was agreed for a cluster's cutover. It does not begin earlier.",
+            mixinStandardHelpOptions = true)
+    static int cutover(
+            @Parameters(index = "0", paramLabel = "CLUSTER") String cluster,
+            @Parameters(
+                            index = "1",
+                            paramLabel = "DATE",
+                            arity = "0..1",
+                            description = "Such as 2027-02-17 or 2027-02-17T09:00.")
+                    @Nullable
+                    String date,
+            @Option(names = "--time-zone", paramLabel = "ZONE", description = "The zone of the date (default: UTC).")
+                    @Nullable
+                    String timeZone,
+            @Option(
+                            names = "--lead",
+                            paramLabel = "DURATION",
+                            description = "How long before the date the cluster may start, such as 14d.")
+                    @Nullable
+                    String lead,
+            @Option(names = "--remove", description = "Remove the date instead.") boolean remove,
+            @Mixin CommandSession session) {
+        Optional<Map<String, String>> request = dateOrRemoval(date, remove, session)
+                .map(day -> {
+                    Map<String, String> fields = new HashMap<>(Map.of("date", day));
+                    Optional.ofNullable(timeZone).ifPresent(zone -> fields.put("timeZone", zone));
+                    Optional.ofNullable(lead).ifPresent(length -> fields.put("lead", length));
+                    return fields;
+                });
+        return putOrDelete(session, "/program/cutovers/" + UrlText.encode(cluster), request, schedule -> schedule
+                .findCluster(new ClusterName(cluster))
+                .map(dates -> dates.cutover()
+                        .map(time -> "The cutover of " + cluster + " is scheduled for "
+                                + TimestampFormatter.formatToMinute(time))
+                        .orElse("No cutover of " + cluster + " is ahead in the schedule"))
+                .stream()
+                .toList());
+    }
+
+    @Command(
+            name = "propose",
+            description = "Print the program with proposed waves for the server's inventory. Nothing is stored.",
+            mixinStandardHelpOptions = true)
+    static int propose(
+            @Option(
+                            names = "--keep-waves",
+                            description = "Keep the waves, and only list their clusters in the fastest order found.")
+                    boolean keepWaves,
+            @Mixin CommandSession session) {
+        String path = "/program/proposal?keepWaves=" + keepWaves;
+        if (session.isHumanReadable()) {
+            session.printMessages(
+                    session.client().getAs(path, "application/yaml").lines().toList());
+        } else {
+            session.printResult(session.client().get(path), List.of(), List.of());
+        }
+        return 0;
+    }
+
+    private static Optional<String> dateOrRemoval(@Nullable String date, boolean remove, CommandSession session) {
+        if (remove == (date != null)) {
+            throw session.usageError("Give either a DATE or --remove");
+        }
+        return Optional.ofNullable(date);
+    }
+
+    /** Stores a value, or deletes it if there is none, and then summarises the schedule. */
+    private static int putOrDelete(
+            CommandSession session,
+            String path,
+            Optional<Map<String, String>> value,
+            Function<ProgramSchedule, List<String>> firstLines) {
+        ConvoyClient client = session.client();
+        value.ifPresentOrElse(body -> client.put(path, body), () -> client.delete(path));
+        JsonNode response = client.get(SCHEDULE);
+        ProgramSchedule schedule = ApiResponses.read(response, ProgramSchedule.class);
+        session.printResult(
+                response,
+                List.of(),
+                Stream.concat(firstLines.apply(schedule).stream(), ScheduleText.summarize(schedule).stream())
+                        .toList());
+        return 0;
+    }
+}

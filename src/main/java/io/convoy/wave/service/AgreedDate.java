@@ -1,0 +1,81 @@
+package io.convoy.wave.service;
+
+import io.convoy.base.DurationText;
+import io.convoy.program.decide.Phase;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.program.times.AgreedCutover;
+import io.convoy.program.times.Span;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.eclipse.microprofile.openapi.annotations.media.Schema;
+
+/**
+ * A cluster's agreed cutover, compared with the schedule.
+ *
+ * @param from the cutover does not begin before this time
+ * @param until the end of the agreed day
+ * @param problem why the date cannot be met, and what to do; empty if it can
+ */
+public record AgreedDate(Instant from, Instant until, Status status, Optional<String> problem) {
+
+    /** Whether the schedule meets the date. */
+    @Schema(name = "AgreedDateStatus")
+    public enum Status {
+        ON_TIME,
+        LATE,
+        /** The cluster never reaches its cutover as things are. */
+        NEVER,
+        /** The cutover has already begun, so the date has no effect any more. */
+        PASSED
+    }
+
+    static AgreedDate assess(
+            ProgramMember member,
+            AgreedCutover.Times times,
+            Phase phase,
+            Optional<Instant> cutover,
+            boolean neverEnds) {
+        Span day = times.cutover();
+        String subject = "The cutover of " + member + " is agreed for " + DurationText.formatInstant(day.from());
+        if (cutover.isPresent()) {
+            return cutover.get().isBefore(day.to())
+                    ? new AgreedDate(day.from(), day.to(), Status.ON_TIME, Optional.empty())
+                    : missed(
+                            day,
+                            Status.LATE,
+                            subject + ", but scheduled for " + DurationText.formatInstant(cutover.get()) + ". "
+                                    + advise(member, day, phase));
+        }
+        if (phase == Phase.SKIPPED || phase == Phase.ROLLED_BACK) {
+            return missed(
+                    day,
+                    Status.NEVER,
+                    subject + ", but the cluster "
+                            + (phase == Phase.SKIPPED ? "is skipped" : "was rolled back or abandoned")
+                            + ". Start it again, or remove the date");
+        }
+        return neverEnds
+                ? missed(
+                        day,
+                        Status.NEVER,
+                        subject + ", but the cluster never ends as things are: ./convoy explain " + member)
+                : new AgreedDate(day.from(), day.to(), Status.PASSED, Optional.empty());
+    }
+
+    private static AgreedDate missed(Span day, Status status, String problem) {
+        return new AgreedDate(day.from(), day.to(), status, Optional.of(problem));
+    }
+
+    private static String advise(ProgramMember member, Span day, Phase phase) {
+        if (member.open()
+                .findNextOpening(Duration.ZERO, day.from())
+                .filter(day.to()::isAfter)
+                .isEmpty()) {
+            return "Its windows and freezes allow no work on that day: add a window, or agree on another date";
+        }
+        return phase == Phase.NOT_STARTED
+                ? "Let it start sooner, with an earlier wave or a longer lead, or agree on another date"
+                : "Agree on another date";
+    }
+}

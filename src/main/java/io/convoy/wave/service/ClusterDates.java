@@ -1,0 +1,42 @@
+package io.convoy.wave.service;
+
+import io.convoy.base.ClusterName;
+import io.convoy.program.decide.Phase;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * One cluster in the schedule. Past dates are actual ones. The dates that are present are in the order {@code start},
+ * {@code cutover}, {@code noReturn}, {@code end}.
+ *
+ * @param cutover when its clients begin to move to the new nodes; empty once they have
+ * @param noReturn when it passes its point of no return; empty once it has
+ * @param end when its run ends, or was rolled back; empty if it is skipped or never ends
+ * @param slip how much later it ends than in the baseline; negative if it ends sooner
+ * @param neverBecause what keeps it from ever ending as things are
+ */
+public record ClusterDates(
+        ClusterName cluster,
+        String wave,
+        Phase phase,
+        Optional<Instant> start,
+        Optional<Instant> cutover,
+        Optional<Instant> noReturn,
+        Optional<Instant> end,
+        Optional<Instant> baselineStart,
+        Optional<Instant> baselineEnd,
+        Optional<Duration> slip,
+        Optional<AgreedDate> agreed,
+        Optional<String> neverBecause) {
+
+    /** Returns when the cluster was or will be migrated. */
+    Optional<Instant> movedAt() {
+        return end.filter(time -> phase != Phase.ROLLED_BACK);
+    }
+
+    ClusterDates withNeverBecause(Optional<String> reason) {
+        return new ClusterDates(
+                cluster, wave, phase, start, cutover, noReturn, end, baselineStart, baselineEnd, slip, agreed, reason);
+    }
+}

@@ -1,0 +1,124 @@
+package io.convoy.wave.service;
+
+import io.convoy.base.ClusterName;
+import io.convoy.base.Plurals;
+import io.convoy.program.decide.Phase;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.decide.WithholdReason;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.simulation.forecast.ExpectedSchedule;
+import io.convoy.simulation.run.Scenario;
+import io.convoy.wave.store.BaselineEntry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Builds a {@link ProgramSchedule} from one simulation of the rest of the program, its past runs and its baseline. */
+final class ScheduleBuilder {
+
+    private final ProgramRoster roster;
+    private final ProgramSituation situation;
+    private final ExpectedSchedule expected;
+    private final Map<String, String> neverReasons;
+    private final Map<ClusterName, Instant> runStarts;
+    private final Map<String, BaselineEntry> baseline;
+
+    ScheduleBuilder(Scenario scenario, Map<ClusterName, Instant> runStarts, List<BaselineEntry> baseline) {
+        roster = scenario.roster();
+        situation = scenario.initialSituation();
+        expected = ExpectedSchedule.of(scenario);
+        neverReasons = expected.result().describeUnfinished();
+        this.runStarts = runStarts;
+        this.baseline = baseline.stream().collect(Collectors.toMap(BaselineEntry::cluster, Function.identity()));
+    }
+
+    ProgramSchedule build() {
+        List<ClusterDates> clusters =
+                roster.members().stream().map(this::buildCluster).toList();
+        Map<String, List<ClusterDates>> byWave = ProgramSchedule.groupByWave(clusters);
+        Map<String, Instant> baselineEnds = baseline.values().stream()
+                .collect(Collectors.toMap(
+                        BaselineEntry::wave, BaselineEntry::end, BinaryOperator.maxBy(Instant::compareTo)));
+        List<ProgramSchedule.WaveDates> waves = roster.program().waves().stream()
+                .map(wave -> ProgramSchedule.WaveDates.of(
+                        wave.name(),
+                        byWave.getOrDefault(wave.name(), List.of()),
+                        Optional.ofNullable(baselineEnds.get(wave.name()))))
+                .toList();
+        Optional<Instant> end = ProgramSchedule.endOf(clusters);
+        Optional<Instant> baselineEnd = baselineEnds.values().stream().max(Instant::compareTo);
+        return new ProgramSchedule(
+                situation.now(),
+                ProgramSchedule.statusOf(clusters),
+                explainNeverEnding(),
+                end,
+                baselineEnd,
+                ProgramSchedule.between(baselineEnd, end),
+                assessDeadline(end),
+                baseline.values().stream()
+                        .findAny()
+                        .map(entry -> new ProgramSchedule.SavedBaseline(entry.savedAt(), entry.savedBy())),
+                waves,
+                clusters);
+    }
+
+    private ClusterDates buildCluster(ProgramMember member) {
+        ClusterName cluster = member.cluster();
+        Phase phase = situation.progressOf(member).phase();
+        Optional<Instant> start = phase == Phase.SUCCEEDED || phase == Phase.ROLLED_BACK
+                ? Optional.ofNullable(runStarts.get(cluster))
+                : expected.result().startOf(member);
+        Optional<Instant> cutover = Optional.ofNullable(expected.cutovers().get(cluster));
+        Optional<Instant> end = expected.result().endOf(member).filter(time -> phase != Phase.SKIPPED);
+        Optional<BaselineEntry> saved = Optional.ofNullable(baseline.get(cluster.value()));
+        Optional<String> neverBecause = Optional.ofNullable(neverReasons.get(cluster.value()));
+        return new ClusterDates(
+                cluster,
+                member.wave().name(),
+                phase,
+                start,
+                cutover,
+                Optional.ofNullable(expected.pointsOfNoReturn().get(cluster)),
+                end,
+                saved.map(BaselineEntry::start),
+                saved.map(BaselineEntry::end),
+                ProgramSchedule.between(saved.map(BaselineEntry::end), end.filter(time -> phase != Phase.ROLLED_BACK)),
+                member.agreed()
+                        .map(times -> AgreedDate.assess(member, times, phase, cutover, neverBecause.isPresent())),
+                neverBecause);
+    }
+
+    private Optional<ProgramSchedule.Deadline> assessDeadline(Optional<Instant> end) {
+        Optional<Duration> margin =
+                ProgramSchedule.between(end, roster.program().findDeadlineEnd());
+        boolean met = margin.map(time -> !time.isNegative()).orElse(neverReasons.isEmpty());
+        return roster.program().deadline().map(date -> new ProgramSchedule.Deadline(date, met, margin));
+    }
+
+    /** Names the first cluster that is blocked by something other than a cluster that is itself blocked. */
+    private Optional<String> explainNeverEnding() {
+        List<ProgramMember> unfinished = expected.result().unfinished();
+        String others =
+                unfinished.size() > 1 ? " (" + Plurals.format(unfinished.size(), "cluster") + " cannot end)" : "";
+        return unfinished.stream()
+                .filter(member -> !waitsForBlockedCluster(member))
+                .findFirst()
+                .or(() -> unfinished.stream().findFirst())
+                .map(member -> member + ": " + neverReasons.get(member.cluster().value()) + others);
+    }
+
+    private boolean waitsForBlockedCluster(ProgramMember member) {
+        WithholdReason blocker = expected.result().blockers().get(member.cluster());
+        return blocker instanceof WithholdReason.WaveAfter
+                || blocker instanceof WithholdReason.Pilots
+                || blocker instanceof WithholdReason.AtLimit
+                || (blocker instanceof WithholdReason.After after
+                        && !after.phase().hasEnded());
+    }
+}

@@ -1,0 +1,122 @@
+package io.convoy.wave.service;
+
+import io.convoy.base.ClusterName;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Run;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.simulation.run.RandomnessModel;
+import io.convoy.simulation.run.Scenario;
+import io.convoy.wave.admission.DurationCalibrator;
+import io.convoy.wave.admission.WaveReports;
+import io.convoy.wave.store.BaselineEntry;
+import io.convoy.wave.store.BaselineStore;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Provides the one schedule of the program. Each call reads the stored state, so the schedule is never out of date.
+ * While that state is unchanged, the same dates are returned for a minute; otherwise those that depend on the current
+ * time would differ from one page to the next.
+ *
+ * <p>Call it outside a transaction: concurrent callers wait for one of them, which needs a connection of its own.
+ */
+@ApplicationScoped
+public class ScheduleService {
+
+    private static final Duration MAX_AGE = Duration.ofMinutes(1);
+
+    private final WaveReports reports;
+    private final RunService runs;
+    private final StepScheduleLoader scheduleLoader;
+    private final DurationCalibrator calibrator;
+    private final BaselineStore baselines;
+    private final CoalescingSupplier<ScheduleSnapshot> snapshots = new CoalescingSupplier<>(this::computeSnapshot);
+    private volatile @Nullable ScheduleSnapshot latest;
+
+    private record StoredState(
+            ProgramSituation situation,
+            Scenario scenario,
+            Map<ClusterName, Instant> runStarts,
+            List<BaselineEntry> baseline) {}
+
+    ScheduleService(
+            WaveReports reports,
+            RunService runs,
+            StepScheduleLoader scheduleLoader,
+            DurationCalibrator calibrator,
+            BaselineStore baselines) {
+        this.reports = reports;
+        this.runs = runs;
+        this.scheduleLoader = scheduleLoader;
+        this.calibrator = calibrator;
+        this.baselines = baselines;
+    }
+
+    public ProgramSchedule current() {
+        return currentSnapshot().schedule();
+    }
+
+    public ScheduleSnapshot currentSnapshot() {
+        return snapshots.get();
+    }
+
+    private ScheduleSnapshot computeSnapshot() {
+        RandomnessModel randomness = RandomnessModel.DEFAULT.withCalibration(calibrator.current());
+        StoredState state = QuarkusTransaction.requiringNew().call(() -> readState(randomness));
+        ScheduleSnapshot previous = latest;
+        ScheduleSnapshot snapshot;
+        if (previous == null || !isUnchanged(previous, state)) {
+            snapshot = ScheduleSnapshot.of(state.situation(), state.scenario(), state.runStarts(), state.baseline());
+        } else if (previous.baseline().equals(state.baseline())) {
+            snapshot = new ScheduleSnapshot(
+                    state.situation(), previous.scenario(), state.runStarts(), state.baseline(), previous.schedule());
+        } else {
+            // The scenario is kept, so that a new baseline shows no slip merely because seconds have passed.
+            snapshot = ScheduleSnapshot.of(state.situation(), previous.scenario(), state.runStarts(), state.baseline());
+        }
+        latest = snapshot;
+        return snapshot;
+    }
+
+    private StoredState readState(RandomnessModel randomness) {
+        ProgramRoster roster = reports.currentRoster();
+        ProgramSituation situation = reports.readSituation(roster);
+        Map<ClusterName, Run> latestRuns = runs.latestByCluster();
+        return new StoredState(
+                situation,
+                Scenario.fromSituation(
+                        roster, situation, scheduleLoader.loadSchedules(roster, situation, latestRuns), randomness),
+                latestRuns.values().stream().collect(Collectors.toMap(Run::cluster, Run::createdAt)),
+                baselines.listEntries());
+    }
+
+    /** The roster is compared by identity, because it stays the same instance until the program or inventory changes. */
+    private static boolean isUnchanged(ScheduleSnapshot previous, StoredState state) {
+        Scenario before = previous.scenario();
+        Scenario after = state.scenario();
+        Duration age = Duration.between(
+                before.initialSituation().now(), state.situation().now());
+        return before.roster() == after.roster()
+                && !age.isNegative()
+                && age.compareTo(MAX_AGE) < 0
+                && before.randomness().equals(after.randomness())
+                && previous.situation().holds().equals(state.situation().holds())
+                && before.initialSituation()
+                        .waves()
+                        .equals(after.initialSituation().waves())
+                && before.initialSituation()
+                        .clusterProgress()
+                        .equals(after.initialSituation().clusterProgress())
+                && IntStream.range(0, after.roster().size()).allMatch(place -> before.schedules()
+                        .get(place)
+                        .isAtSameStepAs(after.schedules().get(place)));
+    }
+}

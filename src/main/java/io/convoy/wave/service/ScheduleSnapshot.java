@@ -1,0 +1,54 @@
+package io.convoy.wave.service;
+
+import io.convoy.base.ClusterName;
+import io.convoy.program.decide.ClusterProgress;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.simulation.run.Scenario;
+import io.convoy.wave.store.BaselineEntry;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The schedule together with the state from which it was computed.
+ *
+ * @param situation the stored state; unlike that of the scenario, it assumes no approval and no start of a wave
+ * @param runStarts the start of each cluster's latest run
+ */
+public record ScheduleSnapshot(
+        ProgramSituation situation,
+        Scenario scenario,
+        Map<ClusterName, Instant> runStarts,
+        List<BaselineEntry> baseline,
+        ProgramSchedule schedule) {
+
+    /** Simulates a scenario. */
+    public static ScheduleSnapshot of(
+            ProgramSituation situation,
+            Scenario scenario,
+            Map<ClusterName, Instant> runStarts,
+            List<BaselineEntry> baseline) {
+        return new ScheduleSnapshot(
+                situation, scenario, runStarts, baseline, new ScheduleBuilder(scenario, runStarts, baseline).build());
+    }
+
+    public ProgramRoster roster() {
+        return scenario.roster();
+    }
+
+    /** Returns the schedule that the same clusters would have under another program. */
+    public ScheduleSnapshot withRoster(ProgramRoster other) {
+        List<ClusterProgress> progress = other.members().stream()
+                .map(member -> roster().findMember(member.cluster())
+                        .map(situation::progressOf)
+                        .orElseGet(() -> ClusterProgress.notStarted(Optional.empty())))
+                .toList();
+        return of(
+                new ProgramSituation(progress, situation.waves(), situation.holds(), situation.now()),
+                scenario.withRoster(other),
+                runStarts,
+                baseline);
+    }
+}
