@@ -2,7 +2,7 @@
 (() => {
   const live = document.getElementById('live');
   const silence = 12_000;
-  const skew = Date.parse(live?.dataset.now) - Date.now();
+  let skew = Date.parse(live?.dataset.now) - Date.now();
   const pause = 3_000;
   let pulse = live?.dataset.pulse;
   let heard = Date.now();
@@ -17,7 +17,7 @@
     const stale = lost || behind;
     const words = stale ? `Stale since ${clock(heard)}: Convoy does not answer, trying again` : 'Live';
     if (live.textContent !== words) live.textContent = words;
-    live.classList.toggle('stale', stale);
+    live.className = stale ? 'stale' : 'connected';
   };
   // The page is fetched at most once per interval. htmx's own throttle would drop the last change of a burst.
   const refreshInterval = 900;
@@ -63,6 +63,9 @@
       if (event.target.id !== 'page') return;
       const {status} = event.detail.xhr;
       behind = status === 0 || status >= 500;
+      // A sandbox's clock runs faster than the browser's.
+      const now = /id="live"[^>]* data-now="([^"]+)"/.exec(event.detail.xhr.responseText)?.[1];
+      if (now) skew = Date.parse(now) - Date.now();
       tell();
     });
     // A browser has six connections to a server: tabs in the background keep none.
@@ -100,6 +103,18 @@
       for (const other of document.querySelectorAll('details.act[open]')) if (other !== event.target) other.open = false;
     }
   }, true);
+
+  document.addEventListener('keydown', event => {
+    const act = event.key === 'Escape' && document.querySelector('details.act[open]');
+    if (!act) return;
+    act.open = false;
+    act.querySelector('summary').focus();
+  });
+
+  // On a phone the navigation scrolls sideways.
+  const nav = document.querySelector('.bar nav');
+  const current = nav?.querySelector('[aria-current]');
+  if (current) nav.scrollLeft = current.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2;
 
   // Keys: / searches, g and a letter open a page, ? lists them.
   const keys = document.getElementById('keys');
@@ -157,6 +172,71 @@
       const stops = [typed, ...palette.querySelectorAll('a')];
       stops.at((stops.indexOf(document.activeElement) + move) % stops.length).focus();
     }
+  });
+
+  // Forms are sent in the background, so that an error appears in the form and what was typed stays.
+  const showProblem = (form, problem) => {
+    problem.removeAttribute('id');
+    problem.classList.add('form-problem');
+    (form.querySelector('[data-errors]') ?? form).prepend(problem);
+    const fields = [...problem.querySelectorAll('[data-pointer]')]
+      .map(item => form.elements.namedItem(item.dataset.pointer.slice(1)))
+      .filter(field => field instanceof Element);
+    for (const field of fields) field.setAttribute('aria-invalid', 'true');
+    fields[0]?.focus({preventScroll: true});
+    problem.scrollIntoView({block: 'nearest'});
+  };
+  const plainProblem = text => Object.assign(document.createElement('p'), {className: 'problem', role: 'alert', textContent: text});
+  const goTo = address => {
+    const target = new URL(address, location);
+    const isSamePage = target.pathname === location.pathname && target.search === location.search;
+    if (!isSamePage) return location.assign(target);
+    history.replaceState(null, '', target);
+    location.reload();
+  };
+  // Some forms answer with a page that has no address of its own, such as a preview or a secret that is shown once.
+  const showPage = answer => {
+    const page = document.getElementById('page');
+    for (const sheet of answer.querySelectorAll('link[rel=stylesheet]')) {
+      if (![...document.styleSheets].some(loaded => loaded.href?.endsWith(sheet.getAttribute('href')))) document.head.append(sheet);
+    }
+    document.title = answer.title;
+    page.dataset.live = 'no';
+    page.replaceChildren(...answer.getElementById('page').childNodes);
+    htmx.process(page);
+    page.focus();
+    scrollTo(0, 0);
+  };
+  const send = async (form, submitter) => {
+    const fields = new FormData(form, submitter);
+    const response = await fetch(submitter?.getAttribute('formaction') ?? form.getAttribute('action') ?? location.href, {
+      method: 'POST',
+      headers: {'Convoy-In-Place': 'yes', Accept: 'text/html'},
+      body: form.getAttribute('enctype') === 'multipart/form-data' ? fields : new URLSearchParams(fields),
+    });
+    const next = response.redirected ? response.url : response.status === 204 && response.headers.get('Location');
+    if (next) return goTo(form.hasAttribute('data-stay') && !next.includes('/sign-in') ? location.pathname + location.search : next);
+    const answer = new DOMParser().parseFromString(await response.text(), 'text/html');
+    if (answer.getElementById('page') && !answer.getElementById('problem')) return showPage(answer);
+    showProblem(form, answer.getElementById('problem') ?? plainProblem(`The request has failed with status ${response.status}.`));
+    form.removeAttribute('aria-busy');
+  };
+  document.addEventListener('submit', event => {
+    const form = event.target;
+    const method = event.submitter?.getAttribute('formmethod') ?? form.getAttribute('method');
+    if (event.defaultPrevented || method !== 'post' || !form.matches('.will, [data-in-place]')) return;
+    event.preventDefault();
+    if (form.hasAttribute('aria-busy')) return;
+    form.setAttribute('aria-busy', 'true');
+    form.querySelector('.form-problem')?.remove();
+    for (const field of form.elements) field.removeAttribute('aria-invalid');
+    send(form, event.submitter).catch(() => {
+      showProblem(form, plainProblem('Convoy does not answer. The request may or may not have been carried out: check before you repeat it.'));
+      form.removeAttribute('aria-busy');
+    });
+  });
+  addEventListener('pageshow', () => {
+    for (const form of document.querySelectorAll('form[aria-busy]')) form.removeAttribute('aria-busy');
   });
 
   // Paper cannot unfold anything.

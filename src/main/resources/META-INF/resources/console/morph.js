@@ -43,7 +43,7 @@
   const morphAttributes = (current, fresh) => {
     for (const name of new Set([...current.getAttributeNames(), ...fresh.getAttributeNames()])) {
       const value = fresh.getAttribute(name);
-      if (name === 'open' || value === current.getAttribute(name)) continue;
+      if (['open', 'aria-invalid', 'aria-busy'].includes(name) || value === current.getAttribute(name)) continue;
       if (value === null) current.removeAttribute(name);
       else current.setAttribute(name, value);
     }
@@ -52,9 +52,11 @@
   const morphChildren = (current, fresh) => {
     const freshNodes = [...fresh.childNodes];
     const {pairs, unpaired} = pairNodes([...current.childNodes], freshNodes);
-    for (const node of unpaired) node.remove();
+    // An error that console.js has put into a form is not part of the server's page.
+    for (const node of unpaired) if (!node.matches?.('.form-problem')) node.remove();
     let position = current.firstChild;
     for (const node of freshNodes) {
+      while (position?.matches?.('.form-problem')) position = position.nextSibling;
       const kept = pairs.get(node);
       if (kept === position) position = position.nextSibling;
       else current.insertBefore(kept ?? node, position);
@@ -73,6 +75,7 @@
   };
 
   htmx.defineExtension('morph', {
+    isInlineSwap: style => style === 'morph',
     handleSwap(style, target, fragment) {
       if (style !== 'morph') return false;
       const focused = document.activeElement;

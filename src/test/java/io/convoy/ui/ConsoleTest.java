@@ -95,7 +95,7 @@ class ConsoleTest {
                 .then()
                 .statusCode(404)
                 .contentType(startsWith("text/html"))
-                .body(containsString("What needs attention now"));
+                .body(containsString("Open the overview"));
     }
 
     @Test

@@ -102,12 +102,22 @@ public class FourEyesPolicy {
         }
     }
 
-    private void rejectIfApprover(Run run, Permission permission, String action) {
-        plans.listApprovals(run.cluster()).stream()
+    /** Returns the approver of the run's plan if {@link #checkAnswer} would reject that person's answer to the step. */
+    Optional<Actor> findBarredFromAnswering(Run run, StepId step) {
+        return requiresTwoPeople(run.cluster()) && isPointOfNoReturn(run, step) ? findApprover(run) : Optional.empty();
+    }
+
+    private Optional<Actor> findApprover(Run run) {
+        return plans.listApprovals(run.cluster()).stream()
                 .filter(approval -> approval.revision() == run.planRevision())
                 .findFirst()
-                .ifPresent(approval -> rejectIfSamePerson(
-                        permission, approval.by(), "You approved this plan: someone else must " + action));
+                .map(Approval::by);
+    }
+
+    private void rejectIfApprover(Run run, Permission permission, String action) {
+        findApprover(run)
+                .ifPresent(approver -> rejectIfSamePerson(
+                        permission, approver, "You approved this plan: someone else must " + action));
     }
 
     private boolean isPointOfNoReturn(Run run, StepId step) {

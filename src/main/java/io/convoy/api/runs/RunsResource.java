@@ -4,6 +4,7 @@ import io.convoy.api.http.CallerPermissions;
 import io.convoy.api.http.Page;
 import io.convoy.api.http.Paging;
 import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.identity.GateAnswerers;
 import io.convoy.api.inventory.RunStateNames;
 import io.convoy.base.RunId;
 import io.convoy.base.StepId;
@@ -13,6 +14,7 @@ import io.convoy.execution.run.Run;
 import io.convoy.execution.store.RunReport;
 import io.convoy.identity.roles.Permission;
 import io.convoy.wave.state.MigrationStatusService;
+import io.convoy.wave.state.RunStatus;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -21,6 +23,7 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.parameters.RequestBody;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +43,7 @@ class RunsResource {
     private final RunAbandonment abandonment;
     private final CallerPermissions permissions;
     private final MigrationStatusService statuses;
+    private final GateAnswerers answerers;
     private final Clock clock;
 
     RunsResource(
@@ -49,6 +53,7 @@ class RunsResource {
             RunAbandonment abandonment,
             CallerPermissions permissions,
             MigrationStatusService statuses,
+            GateAnswerers answerers,
             Clock clock) {
         this.runs = runs;
         this.commands = commands;
@@ -56,6 +61,7 @@ class RunsResource {
         this.abandonment = abandonment;
         this.permissions = permissions;
         this.statuses = statuses;
+        this.answerers = answerers;
         this.clock = clock;
     }
 
@@ -92,7 +98,18 @@ class RunsResource {
     @Operation(summary = "One run with its steps, attempts, progress and evidence")
     public RunDetail getRun(@PathParam("id") String id) {
         RunReport report = runs.createReport(RunId.parse(id));
-        return RunDetail.of(report, summarize(report.run()), abandonment.listLeftovers(report.run()), clock.instant());
+        RunStatus status = statuses.readRun(report.run());
+        Optional<String> whoMayAnswer = status.position()
+                .filter(position -> status.isAtGate())
+                .map(position -> answerers.describe(
+                        report.run(),
+                        report.steps().get(position.step() - 1).planned().id()));
+        return RunDetail.of(
+                report,
+                RunSummary.of(status, permissions),
+                abandonment.listLeftovers(report.run()),
+                whoMayAnswer,
+                clock.instant());
     }
 
     /** The request body with the reason for a command. The reason is stored in the audit log. */

@@ -1,23 +1,33 @@
 package io.convoy.ui.calendar;
 
-import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.toList;
-
-import io.convoy.program.times.Span;
+import io.convoy.ui.page.StateStyle;
 import io.convoy.wave.timeline.CalendarEntry;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeMap;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * One day of the calendar page with its entries, in the user's time zone. Entries that started before the visible range
- * appear on its first day.
+ * One day of the calendar page with its entries, in the user's time zone.
  */
 record CalendarDay(LocalDate date, List<CalendarLine> lines) {
 
+    private static final int MAX_HIGHLIGHTS = 4;
+    private static final Set<CalendarEntry.Kind> PERIOD_KINDS =
+            Set.of(CalendarEntry.Kind.FREEZE, CalendarEntry.Kind.HOLD, CalendarEntry.Kind.WINDOW);
+    private static final List<CalendarEntry.Kind> CELL_ORDER = List.of(
+            CalendarEntry.Kind.FREEZE,
+            CalendarEntry.Kind.HOLD,
+            CalendarEntry.Kind.CUTOVER,
+            CalendarEntry.Kind.NO_RETURN,
+            CalendarEntry.Kind.START,
+            CalendarEntry.Kind.END,
+            CalendarEntry.Kind.MOVED);
     private static final DateTimeFormatter DAY_FORMAT = DateTimeFormatter.ofPattern("EEEE d MMMM uuuu", Locale.UK);
     private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm", Locale.UK);
     private static final DateTimeFormatter DATE_TIME_FORMAT = DateTimeFormatter.ofPattern("d MMM HH:mm", Locale.UK);
@@ -29,8 +39,8 @@ record CalendarDay(LocalDate date, List<CalendarLine> lines) {
      */
     record CalendarLine(String time, CalendarEntry entry) {
 
-        public String kind() {
-            return entry.kind().label();
+        public StateStyle style() {
+            return styleOf(entry.kind());
         }
 
         /**
@@ -46,28 +56,61 @@ record CalendarDay(LocalDate date, List<CalendarLine> lines) {
         }
     }
 
-    static List<CalendarDay> groupByDay(List<CalendarEntry> entries, Span visibleRange, ZoneId zone) {
-        TreeMap<LocalDate, List<CalendarEntry>> entriesByDay = entries.stream()
-                .collect(groupingBy(entry -> displayDate(entry, visibleRange, zone), TreeMap::new, toList()));
-        return entriesByDay.entrySet().stream()
-                .map(day -> new CalendarDay(
-                        day.getKey(),
-                        day.getValue().stream()
-                                .map(entry -> new CalendarLine(formatTime(entry, zone), entry))
-                                .toList()))
+    /** Selects a day's entries. A period belongs to every day that it touches, and a cluster's milestone to the day of its start. */
+    static CalendarDay of(LocalDate date, List<CalendarEntry> entries, ZoneId zone) {
+        Instant from = date.atStartOfDay(zone).toInstant();
+        Instant to = date.plusDays(1).atStartOfDay(zone).toInstant();
+        return new CalendarDay(
+                date,
+                entries.stream()
+                        .map(entry -> new CalendarLine(formatTime(entry, zone), entry))
+                        .filter(line -> line.entry().span().from().isBefore(to))
+                        .filter(line -> isPeriod(line.entry())
+                                ? line.entry().span().to().isAfter(from)
+                                : !line.entry().span().from().isBefore(from))
+                        .toList());
+    }
+
+    private static boolean isPeriod(CalendarEntry entry) {
+        return PERIOD_KINDS.contains(entry.kind());
+    }
+
+    /** Returns what the day's cell shows: freezes and holds, then the milestones that matter most to clients. */
+    public List<CalendarLine> highlights() {
+        return lines.stream()
+                .filter(line -> CELL_ORDER.contains(line.entry().kind()))
+                .sorted(Comparator.comparing(
+                        line -> CELL_ORDER.indexOf(line.entry().kind())))
+                .limit(MAX_HIGHLIGHTS)
                 .toList();
     }
 
-    private static LocalDate displayDate(CalendarEntry entry, Span visibleRange, ZoneId zone) {
-        boolean startsBeforeRange = entry.span().from().isBefore(visibleRange.from());
-        return LocalDate.ofInstant(
-                startsBeforeRange ? visibleRange.from() : entry.span().from(), zone);
+    /** Returns the number of entries, other than windows, for which the cell has no room. */
+    public long hiddenCount() {
+        return lines.stream()
+                        .filter(line -> line.entry().kind() != CalendarEntry.Kind.WINDOW)
+                        .count()
+                - highlights().size();
+    }
+
+    /** Returns the names of the windows that are open at some time of the day, or an empty string. */
+    public String windows() {
+        return lines.stream()
+                .map(CalendarLine::entry)
+                .filter(entry -> entry.kind() == CalendarEntry.Kind.WINDOW)
+                .map(CalendarEntry::name)
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    public boolean isFrozen() {
+        return lines.stream().anyMatch(line -> line.entry().kind() == CalendarEntry.Kind.FREEZE);
     }
 
     private static String formatTime(CalendarEntry entry, ZoneId zone) {
         var from = entry.span().from().atZone(zone);
         var to = entry.span().to().atZone(zone);
-        if (entry.cluster().isPresent()) {
+        if (!isPeriod(entry)) {
             return TIME_FORMAT.format(from);
         }
         return from.toLocalDate().equals(to.toLocalDate())
@@ -77,5 +120,18 @@ record CalendarDay(LocalDate date, List<CalendarLine> lines) {
 
     public String title() {
         return DAY_FORMAT.format(date);
+    }
+
+    static StateStyle styleOf(CalendarEntry.Kind kind) {
+        return switch (kind) {
+            case FREEZE -> new StateStyle("locked", "quiet", kind.label());
+            case HOLD -> new StateStyle("held", "held", kind.label());
+            case WINDOW -> new StateStyle("waiting", "idle", kind.label());
+            case START -> new StateStyle("runs", "moving", kind.label());
+            case CUTOVER -> new StateStyle("cutover", "person", kind.label());
+            case NO_RETURN -> new StateStyle("no-return", "back", kind.label());
+            case END -> new StateStyle("end", "good", kind.label());
+            case MOVED -> new StateStyle("done", "good", kind.label());
+        };
     }
 }

@@ -4,10 +4,11 @@ import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.program.CalendarFeedIssuer;
 import io.convoy.api.program.VisibleTimeline;
 import io.convoy.identity.roles.Permission;
-import io.convoy.program.times.Span;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
+import io.convoy.ui.page.StateStyle;
+import io.convoy.wave.timeline.CalendarEntry;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;
@@ -21,17 +22,16 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the calendar page, which lists maintenance windows, change freezes and expected migrations by day. */
+/** Serves the calendar page, which shows maintenance windows, change freezes and expected migrations by month. */
 @Path("/ui/calendar")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
 class CalendarResource {
-
-    private static final int DAYS_PER_PAGE = 14;
 
     private final PageSupport pages;
     private final VisibleTimeline timelines;
@@ -43,9 +43,10 @@ class CalendarResource {
         this.feedIssuer = feedIssuer;
     }
 
-    /** The template for two weeks of the calendar. */
+    /** The template for one month of the calendar, with the entries of one day in full. */
     @CheckedTemplate(basePath = "calendar", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record CalendarPage(PageView page, List<CalendarDay> days, LocalDate earlier, LocalDate later)
+    record CalendarPage(
+            PageView page, CalendarMonth month, CalendarDay chosen, LocalDate today, List<StateStyle> legend)
             implements TemplateInstance {}
 
     /** The template that shows the URL of a new calendar feed. The URL is shown only once. */
@@ -57,16 +58,21 @@ class CalendarResource {
     @Operation(hidden = true)
     public TemplateInstance showCalendar(@QueryParam("from") @Nullable String from) {
         PageView page = pages.createView(Section.CALENDAR, "Calendar");
-        LocalDate firstDay = parseDateOrToday(from, LocalDate.ofInstant(page.now(), page.zone()));
-        LocalDate endDay = firstDay.plusDays(DAYS_PER_PAGE);
-        Span visibleRange = new Span(
-                firstDay.atStartOfDay(page.zone()).toInstant(),
-                endDay.atStartOfDay(page.zone()).toInstant());
+        LocalDate today = LocalDate.ofInstant(page.now(), page.zone());
+        LocalDate chosen = parseDateOrToday(from, today);
+        YearMonth month = YearMonth.from(chosen);
+        List<CalendarEntry> entries = timelines.listCalendarEntries(CalendarMonth.spanOf(month, page.zone()));
         return new CalendarPage(
                 page,
-                CalendarDay.groupByDay(timelines.listCalendarEntries(visibleRange), visibleRange, page.zone()),
-                firstDay.minusDays(DAYS_PER_PAGE),
-                endDay);
+                CalendarMonth.of(month, entries, page.zone()),
+                CalendarDay.of(chosen, entries, page.zone()),
+                today,
+                entries.stream()
+                        .map(CalendarEntry::kind)
+                        .distinct()
+                        .sorted()
+                        .map(CalendarDay::styleOf)
+                        .toList());
     }
 
     private static LocalDate parseDateOrToday(@Nullable String text, LocalDate today) {

@@ -5,14 +5,19 @@ import io.convoy.execution.run.Run;
 import io.convoy.hooks.permits.OperatorFreeze;
 import io.convoy.hooks.permits.Permit;
 import io.convoy.inventory.model.ClusterKind;
-import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.store.ClusterHistory;
 import io.convoy.nodestatus.ClusterStatus;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanRevision;
+import io.convoy.ui.page.ActionButton;
+import io.convoy.ui.page.ActionButtons;
+import io.convoy.ui.page.MoveDrawing;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.StateStyle;
 import io.convoy.wave.service.Explanation;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.PlanState;
+import io.convoy.wave.state.RunStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data on a cluster's page.
  *
- * @param datacenters the datacenters in the inventory, which are shown until the live nodes have been probed
+ * @param reason why the cluster is in its state; may be empty
  * @param why the explanation of why the cluster is or is not migrating
  * @param status the last known state of the nodes
  * @param permits the time-limited permissions that client jobs currently hold to change the schema
@@ -32,7 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 record ClusterView(
         ClusterSummary cluster,
-        List<Datacenter> datacenters,
+        MoveDrawing drawing,
+        String reason,
         Explanation why,
         ClusterStatus status,
         List<Permit> permits,
@@ -43,14 +49,27 @@ record ClusterView(
         List<ClusterHistory.ImportedChange> history) {
 
     /** One row in the list of the cluster's runs. */
-    record ClusterRunRow(Run run) {
-        public StateStyle style() {
-            return StateStyle.ofRun(run.state().word());
-        }
-    }
+    record ClusterRunRow(Run run, StateStyle style) {}
 
     public StateStyle style() {
-        return StateStyle.ofRun(cluster.state());
+        return StateStyle.of(cluster.migrationState());
+    }
+
+    public StateStyle planStyle() {
+        return StateStyle.of(cluster.planState());
+    }
+
+    /** Returns the buttons for a cluster without an active run. Those of a run are on the run's page. */
+    public List<ActionButton> buttons() {
+        return activeRun() != null || cluster.strategy() == null
+                ? List.of()
+                : ActionButtons.forCluster(cluster.name(), cluster.migrationState(), cluster.planState());
+    }
+
+    public boolean needsReview() {
+        return activeRun() == null
+                && cluster.planState() == PlanState.IN_REVIEW
+                && cluster.migrationState() != MigrationState.MOVED;
     }
 
     /** Returns the formatted data size, or an empty string if it is unknown. */
@@ -67,10 +86,6 @@ record ClusterView(
         return cluster.kind().equals(ClusterKind.CASSANDRA.word());
     }
 
-    public TopologyView topology() {
-        return TopologyView.of(status.nodes());
-    }
-
     public @Nullable Instant expectedStart() {
         return why.expectedStart().orElse(null);
     }
@@ -81,7 +96,13 @@ record ClusterView(
     }
 
     public List<ClusterRunRow> runRows() {
-        return runs.stream().map(ClusterRunRow::new).toList();
+        return runs.stream()
+                .map(run -> new ClusterRunRow(
+                        run,
+                        run.state().isFinal()
+                                ? StateStyle.of(RunStatus.withoutStep(run).state())
+                                : style()))
+                .toList();
     }
 
     /** Returns the active run, or null if there is none. */

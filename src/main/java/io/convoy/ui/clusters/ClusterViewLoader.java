@@ -1,14 +1,21 @@
 package io.convoy.ui.clusters;
 
+import io.convoy.api.http.CallerPermissions;
 import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.execution.engine.RunService;
 import io.convoy.hooks.freeze.OperatorFreezes;
 import io.convoy.hooks.permits.SchemaPermits;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.ClusterHistory;
+import io.convoy.nodestatus.ClusterStatus;
 import io.convoy.nodestatus.NodeStatusService;
 import io.convoy.plan.review.PlanService;
+import io.convoy.ui.page.CommandAdvice;
+import io.convoy.ui.page.MoveDrawing;
 import io.convoy.wave.service.Explanation;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.MigrationStatus;
+import io.convoy.wave.state.MigrationStatusService;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +30,8 @@ class ClusterViewLoader {
     private final PlanService plans;
     private final RunService runs;
     private final ClusterHistory history;
+    private final MigrationStatusService migrationStatuses;
+    private final CallerPermissions permissions;
 
     ClusterViewLoader(
             NodeStatusService statuses,
@@ -30,27 +39,50 @@ class ClusterViewLoader {
             OperatorFreezes freezes,
             PlanService plans,
             RunService runs,
-            ClusterHistory history) {
+            ClusterHistory history,
+            MigrationStatusService migrationStatuses,
+            CallerPermissions permissions) {
         this.statuses = statuses;
         this.permits = permits;
         this.freezes = freezes;
         this.plans = plans;
         this.runs = runs;
         this.history = history;
+        this.migrationStatuses = migrationStatuses;
+        this.permissions = permissions;
     }
 
     ClusterView loadView(Cluster cluster, ClusterSummary summary, Explanation explanation) {
+        ClusterStatus status = statuses.readLastKnown(cluster);
         return new ClusterView(
                 summary,
-                cluster.datacenters(),
+                MoveDrawing.of(cluster, status.nodes(), List.of()),
+                describeState(cluster, explanation),
                 explanation,
-                statuses.readLastKnown(cluster),
+                status,
                 permits.listOpen(cluster.name()),
                 freezes.find(cluster.name()),
                 plans.listRevisions(cluster.name()),
                 plans.findActiveApproval(cluster.name()),
                 runs.listByCluster(cluster.name()),
                 history.listRecentChanges(cluster.name()));
+    }
+
+    /**
+     * Explains the cluster's state without the commands that the page offers as buttons. A run's own reason is kept whole,
+     * because it may quote a command that has no button.
+     */
+    private String describeState(Cluster cluster, Explanation explanation) {
+        MigrationStatus status = migrationStatuses.readCluster(cluster.name());
+        boolean hasActiveRun =
+                status.run().filter(run -> !run.state().isFinal()).isPresent();
+        if (hasActiveRun || status.state() == MigrationState.ABANDONED) {
+            return permissions.redactReason(status.reason());
+        }
+        boolean hasHiddenObstacle = status.state() == MigrationState.BLOCKED
+                && permissions.canSeeAllClusters()
+                && explanation.keptBy().filter("BLOCKED"::equals).isEmpty();
+        return hasHiddenObstacle ? status.reason() : CommandAdvice.removeFrom(explanation.reason());
     }
 
     Optional<List<String>> listClients(Cluster cluster) {

@@ -7,6 +7,7 @@ import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ContainerResponseContext;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
+import java.util.Objects;
 import org.jboss.resteasy.reactive.server.ServerResponseFilter;
 
 /**
@@ -15,15 +16,22 @@ import org.jboss.resteasy.reactive.server.ServerResponseFilter;
  */
 class ConsoleResponseFilter {
 
+    /** Marks a form that {@code console.js} has sent. A script cannot read a redirect, so it gets 204 with the location. */
+    private static final String IN_PLACE_HEADER = "Convoy-In-Place";
+
     private final PageSupport pages;
 
     ConsoleResponseFilter(PageSupport pages) {
         this.pages = pages;
     }
 
-    /** The template of an error page. */
+    /**
+     * The template of an error page.
+     *
+     * @param back the console page from which the request came; empty if unknown
+     */
     @CheckedTemplate(basePath = "page", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record ProblemPage(PageView page, ProblemBody problem) implements TemplateInstance {}
+    record ProblemPage(PageView page, ProblemBody problem, String back) implements TemplateInstance {}
 
     @ServerResponseFilter
     void filterResponse(ContainerRequestContext request, ContainerResponseContext response) {
@@ -32,11 +40,34 @@ class ConsoleResponseFilter {
         }
         response.getHeaders().putSingle(HttpHeaders.CACHE_CONTROL, "no-store");
         if (response.getEntity() instanceof ProblemBody problem) {
-            String html = new ProblemPage(pages.createProblemView(problem.title()), problem).render();
+            String html = new ProblemPage(
+                            pages.createProblemView(titleOf(problem.status())), problem, findReferringPage(request))
+                    .render();
             response.setEntity(html, null, MediaType.TEXT_HTML_TYPE.withCharset("UTF-8"));
+        }
+        if (response.getStatus() == 303 && request.getHeaderString(IN_PLACE_HEADER) != null) {
+            response.setStatus(204);
         }
         if (request.getCookies().containsKey(PageSupport.FLASH_COOKIE) && response.getStatus() == 200) {
             response.getHeaders().add(HttpHeaders.SET_COOKIE, PageSupport.flashCookie("", 0));
         }
+    }
+
+    private static String titleOf(int status) {
+        return switch (status) {
+            case 401, 403 -> "You may not do this";
+            case 404 -> "Not found";
+            case 409, 423 -> "This is not possible now";
+            case 412 -> "Something has changed meanwhile";
+            case 400, 413, 422 -> "Check what you entered";
+            default -> "The request has failed";
+        };
+    }
+
+    /** Returns the path and query of the referring page. The host is dropped, so the link never leaves the console. */
+    private static String findReferringPage(ContainerRequestContext request) {
+        String referrer = Objects.requireNonNullElse(request.getHeaderString("Referer"), "")
+                .replaceFirst("^https?://[^/]+", "");
+        return referrer.matches("/ui([/?].*)?") ? referrer : "";
     }
 }

@@ -1,6 +1,7 @@
 package io.convoy.ui.page;
 
 import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.program.VisibleHolds;
 import io.convoy.base.Refusal;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.ws.rs.core.Cookie;
@@ -29,13 +30,21 @@ public class PageSupport {
     private final UriInfo uri;
     private final HttpHeaders headers;
     private final ChangeToken changeToken;
+    private final VisibleHolds holds;
     private final Clock clock;
 
-    PageSupport(CallerIdentity caller, UriInfo uri, HttpHeaders headers, ChangeToken changeToken, Clock clock) {
+    PageSupport(
+            CallerIdentity caller,
+            UriInfo uri,
+            HttpHeaders headers,
+            ChangeToken changeToken,
+            VisibleHolds holds,
+            Clock clock) {
         this.caller = caller;
         this.uri = uri;
         this.headers = headers;
         this.changeToken = changeToken;
+        this.holds = holds;
         this.clock = clock;
     }
 
@@ -62,17 +71,21 @@ public class PageSupport {
      * changes. Call this before reading the page's content, so that a change in between still triggers a refresh.
      */
     public PageView createView(Section section, String title) {
-        return buildView(section, title, changeToken.current());
+        return buildView(
+                section,
+                title,
+                changeToken.current(),
+                HoldBanner.of(holds.listActive()).orElse(null));
     }
 
     /**
      * Creates the layout data for an error page. It does not query the database, which may be the cause of the error.
      */
     PageView createProblemView(String title) {
-        return buildView(Section.TODAY, title, "");
+        return buildView(Section.TODAY, title, "", null);
     }
 
-    private PageView buildView(Section section, String title, String token) {
+    private PageView buildView(Section section, String title, String token, @Nullable HoldBanner hold) {
         URI requestUri = uri.getRequestUri();
         String query = requestUri.getRawQuery();
         DisplayPreferences preferences = DisplayPreferences.fromCookies(this::readCookie);
@@ -87,7 +100,8 @@ public class PageSupport {
                 preferences.zone(),
                 preferences.theme(),
                 token,
-                readCookie(FLASH_COOKIE).orElse(""));
+                readCookie(FLASH_COOKIE).orElse(""),
+                hold);
     }
 
     private Optional<String> readCookie(String name) {

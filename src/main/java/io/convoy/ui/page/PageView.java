@@ -10,11 +10,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The data that every page needs for its layout, and the template helpers that format times, durations and sizes.
@@ -27,6 +29,7 @@ import java.util.Optional;
  * @param pulse a token for the state at rendering time, from which {@code /ui/live} detects changes; empty disables
  *     live updates
  * @param said the flash message about the user's last action; empty if there is none
+ * @param hold the banner about active holds; null if there is none
  */
 public record PageView(
         Section section,
@@ -39,12 +42,14 @@ public record PageView(
         ZoneId zone,
         String theme,
         String pulse,
-        String said) {
+        String said,
+        @Nullable HoldBanner hold) {
 
     private static final DateTimeFormatter FULL_FORMAT =
             DateTimeFormatter.ofPattern("EEE d MMM uuuu HH:mm:ss zzz", Locale.UK);
     private static final DateTimeFormatter SHORT_FORMAT = DateTimeFormatter.ofPattern("EEE d MMM HH:mm", Locale.UK);
     private static final DateTimeFormatter DAY_FORMAT = DateTimeFormatter.ofPattern("d MMM uuuu", Locale.UK);
+    private static final DateTimeFormatter SHORT_DAY_FORMAT = DateTimeFormatter.ofPattern("d MMM", Locale.UK);
     private static final Duration JUST_NOW_THRESHOLD = Duration.ofSeconds(5);
 
     /** Returns the sections that the user may open. */
@@ -66,7 +71,7 @@ public record PageView(
 
     /** Returns a copy that does not refresh itself, for pages with a form or with content that is shown only once. */
     public PageView withoutLiveUpdates() {
-        return new PageView(section, title, address, caller, signedIn, grants, now, zone, theme, "", said);
+        return new PageView(section, title, address, caller, signedIn, grants, now, zone, theme, "", said, hold);
     }
 
     /** Renders an instant like {@code 5 min ago} or {@code in 2 d 3 h}, with the exact time as a tooltip. */
@@ -82,6 +87,20 @@ public record PageView(
     /** Renders an instant like {@code 17 Dec 2026}, for times that are not known to the minute. */
     public RawString day(Instant instant) {
         return timeElement(instant, DAY_FORMAT.format(instant.atZone(zone)), "moment");
+    }
+
+    /** Renders an instant like {@code 17 Dec}, with the year only if it is not the current one. */
+    public RawString shortDay(Instant instant) {
+        ZonedDateTime time = instant.atZone(zone);
+        return timeElement(
+                instant,
+                (time.getYear() == now.atZone(zone).getYear() ? SHORT_DAY_FORMAT : DAY_FORMAT).format(time),
+                "moment");
+    }
+
+    /** Removes the advice to type a command from an explanation, for pages that offer a button instead. */
+    public String withoutCommands(String explanation) {
+        return CommandAdvice.removeFrom(explanation);
     }
 
     private RawString timeElement(Instant instant, String text, String cssClass) {
@@ -116,7 +135,7 @@ public record PageView(
 
     /** Returns a copy with another title, for a title that depends on the loaded content. */
     public PageView withTitle(String newTitle) {
-        return new PageView(section, newTitle, address, caller, signedIn, grants, now, zone, theme, pulse, said);
+        return new PageView(section, newTitle, address, caller, signedIn, grants, now, zone, theme, pulse, said, hold);
     }
 
     /** Encodes a value for use in a URL. */

@@ -4,11 +4,13 @@ import io.convoy.api.http.CallerPermissions;
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.RunStateNames;
 import io.convoy.execution.engine.RunService;
-import io.convoy.execution.run.Run;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.MigrationStatusService;
+import io.convoy.wave.state.RunStatus;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;
@@ -17,8 +19,9 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
+import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
@@ -30,15 +33,18 @@ class RunListResource {
 
     private final PageSupport pages;
     private final RunService runs;
+    private final MigrationStatusService statuses;
     private final CallerPermissions permissions;
 
-    RunListResource(PageSupport pages, RunService runs, CallerPermissions permissions) {
+    RunListResource(
+            PageSupport pages, RunService runs, MigrationStatusService statuses, CallerPermissions permissions) {
         this.pages = pages;
         this.runs = runs;
+        this.statuses = statuses;
         this.permissions = permissions;
     }
 
-    /** The template of the run list, newest run first. */
+    /** The template of the run list, with the active runs first. */
     @CheckedTemplate(basePath = "runs", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record RunListPage(PageView page, RunListView list) implements TemplateInstance {}
 
@@ -46,13 +52,18 @@ class RunListResource {
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
     public TemplateInstance showRuns(
-            @QueryParam("state") @Nullable String state, @QueryParam("page") @Nullable String number) {
+            @QueryParam("state") @Nullable String state,
+            @QueryParam("migrationState") @Nullable String migrationState,
+            @QueryParam("page") @Nullable String number) {
         PageView page = pages.createView(Section.RUNS, "Runs");
-        List<Run> visibleRuns = runs.listAll().stream()
+        String runState = state == null || state.isBlank() ? null : RunStateNames.parse(state);
+        List<RunStatus> visibleRuns = runs.listAll().stream()
                 .filter(run -> permissions.canSeeCluster(run.cluster()))
+                .filter(run -> runState == null || run.state().word().equals(runState))
+                .sorted(Comparator.comparing(run -> run.state().isFinal()))
+                .map(statuses::readRun)
                 .toList();
-        String stateFilter =
-                state == null || state.isBlank() ? "" : Objects.requireNonNullElse(RunStateNames.parse(state), "");
+        Optional<MigrationState> stateFilter = RunStateNames.parse(migrationState, MigrationState.class);
         return new RunListPage(
                 page,
                 new RunListView(visibleRuns, stateFilter, PageSupport.parsePageNumber(number), pages.currentUrl()));

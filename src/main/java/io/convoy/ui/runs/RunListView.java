@@ -3,61 +3,72 @@ package io.convoy.ui.runs;
 import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
 
-import io.convoy.api.inventory.RunStateNames;
 import io.convoy.execution.run.Run;
 import io.convoy.ui.page.ConsoleUrl;
 import io.convoy.ui.page.StateStyle;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.RunPosition;
+import io.convoy.wave.state.RunStatus;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One page of the run list.
  *
- * @param all the runs that the user may see, newest first
+ * @param all the runs that the user may see, the active ones first
  * @param state the state by which runs are filtered; empty for all states
  * @param number the one-based page number
  */
-record RunListView(List<Run> all, String state, int number, ConsoleUrl address) {
+record RunListView(List<RunStatus> all, Optional<MigrationState> state, int number, ConsoleUrl address) {
 
     private static final int ROWS_PER_PAGE = 50;
 
     /** One row of the run list. */
-    record RunListRow(Run run) {
-        public StateStyle style() {
-            return StateStyle.ofRun(run.state().word());
+    record RunListRow(Run run, StateStyle style, @Nullable RunPosition position) {
+
+        static RunListRow of(RunStatus status) {
+            return new RunListRow(
+                    status.run(),
+                    StateStyle.of(status.state()),
+                    status.position().orElse(null));
         }
     }
 
     /** A link that filters by one state, with the number of runs in that state. */
     record StateFilter(StateStyle style, long runs, String address, boolean chosen) {}
 
-    private List<Run> matchingRuns() {
-        return state.isEmpty()
-                ? all
-                : all.stream().filter(run -> run.state().word().equals(state)).toList();
+    private List<RunStatus> matchingRuns() {
+        return all.stream()
+                .filter(run -> state.map(run.state()::equals).orElse(true))
+                .toList();
     }
 
     public List<RunListRow> rows() {
         return matchingRuns().stream()
                 .skip((number - 1L) * ROWS_PER_PAGE)
                 .limit(ROWS_PER_PAGE)
-                .map(RunListRow::new)
+                .map(RunListRow::of)
                 .toList();
     }
 
     public List<StateFilter> groups() {
-        Map<String, Long> counts =
-                all.stream().collect(groupingBy(run -> run.state().word(), counting()));
-        return RunStateNames.listRunStates().stream()
-                .filter(counts::containsKey)
-                .map(stateName -> new StateFilter(
-                        StateStyle.ofRun(stateName),
-                        counts.getOrDefault(stateName, 0L),
-                        address.withoutParameter("page")
-                                .withParameter("state", stateName.equals(state) ? "" : stateName)
-                                .toString(),
-                        stateName.equals(state)))
+        return all.stream().collect(groupingBy(RunStatus::state, TreeMap::new, counting())).entrySet().stream()
+                .map(count -> toFilter(count.getKey(), count.getValue()))
                 .toList();
+    }
+
+    private StateFilter toFilter(MigrationState candidate, long runs) {
+        boolean isChosen = state.equals(Optional.of(candidate));
+        return new StateFilter(
+                StateStyle.of(candidate),
+                runs,
+                address.withoutParameter("page")
+                        .withoutParameter("state")
+                        .withParameter("migrationState", isChosen ? "" : candidate.name())
+                        .toString(),
+                isChosen);
     }
 
     /** Returns the URL of the previous page, or an empty string on the first page. */

@@ -8,6 +8,9 @@ import io.convoy.execution.store.RunReport;
 import io.convoy.execution.store.RunReport.StepReport;
 import io.convoy.plan.model.Step;
 import io.convoy.ui.page.StateStyle;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.RunPosition;
+import io.convoy.wave.state.RunStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param shown the phase whose steps are listed
  */
 record RunPageView(
-        Run run,
+        RunStatus status,
         String reason,
         @Nullable RunStepRow currentStep,
         @Nullable GateQuestion question,
@@ -35,7 +38,7 @@ record RunPageView(
     /** A step that waits for an operator's answer. */
     record GateQuestion(String step, String title, String why) {}
 
-    static RunPageView of(RunReport report, String reason, Optional<Integer> phase, Instant now) {
+    static RunPageView of(RunReport report, RunStatus status, String reason, Optional<Integer> phase, Instant now) {
         List<StepView> steps =
                 report.steps().stream().map(step -> StepView.of(step, now)).toList();
         List<PhaseView> phases = PhaseView.groupByPhase(steps);
@@ -44,7 +47,7 @@ record RunPageView(
                 .map(number -> phases.get(number - 1))
                 .orElseGet(() -> defaultPhase(phases));
         return new RunPageView(
-                report.run(),
+                status,
                 reason,
                 currentStep.map(step -> new RunStepRow(StepView.of(step, now))).orElse(null),
                 currentStep.flatMap(step -> findQuestion(report.run(), step)).orElse(null),
@@ -105,7 +108,43 @@ record RunPageView(
     }
 
     public StateStyle style() {
-        return StateStyle.ofRun(run.state().word());
+        return StateStyle.of(status.state());
+    }
+
+    public Run run() {
+        return status.run();
+    }
+
+    public @Nullable RunPosition position() {
+        return status.position().orElse(null);
+    }
+
+    /** Returns whether the run only waits for the answer to a planned gate, so that the question says all there is to say. */
+    public boolean isOnlyAsking() {
+        return question != null && status.isAtGate() && status.request().isEmpty();
+    }
+
+    /** Returns the reason below the heading, or an empty string if the question or the current step already gives it. */
+    public String lead() {
+        boolean isRepeated = status.state() != MigrationState.HELD
+                && (isOnlyAsking()
+                        || (status.state() == MigrationState.MOVING
+                                && currentStep != null
+                                && currentStep.progress() != null));
+        return isRepeated ? "" : reason;
+    }
+
+    public boolean isAskedNow(RunStepRow row) {
+        return isOnlyAsking()
+                && question != null
+                && question.step().equals(row.step().id());
+    }
+
+    /** Returns the classes of the arrow between the old and the new nodes. */
+    public String arrowClasses() {
+        boolean isFlowing = status.state() == MigrationState.MOVING || status.state() == MigrationState.ROLLING_BACK;
+        return "tone-" + style().colour() + (isFlowing ? " flowing" : "")
+                + (run().state().currentDirection() == RunState.Direction.BACK ? " reversed" : "");
     }
 
     public List<RunStepRow> steps() {

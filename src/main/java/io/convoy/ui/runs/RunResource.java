@@ -14,6 +14,7 @@ import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
+import io.convoy.wave.state.RunStatus;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;
@@ -43,6 +44,7 @@ class RunResource {
     private final CallerPermissions permissions;
     private final RunOverrides overrides;
     private final RunAbandonment abandonment;
+    private final RunContextLoader contextLoader;
 
     RunResource(
             PageSupport pages,
@@ -51,7 +53,8 @@ class RunResource {
             ExternalActivityLoader activityLoader,
             CallerPermissions permissions,
             RunOverrides overrides,
-            RunAbandonment abandonment) {
+            RunAbandonment abandonment,
+            RunContextLoader contextLoader) {
         this.pages = pages;
         this.runs = runs;
         this.commands = commands;
@@ -59,6 +62,7 @@ class RunResource {
         this.permissions = permissions;
         this.overrides = overrides;
         this.abandonment = abandonment;
+        this.contextLoader = contextLoader;
     }
 
     /**
@@ -68,6 +72,7 @@ class RunResource {
     record RunPage(
             PageView page,
             RunPageView view,
+            RunContextLoader.RunContext context,
             @Nullable ClientLatencyView clients,
             ExternalActivityLoader.ExternalActivity activity,
             RunOverrideOptions overrideOptions)
@@ -82,10 +87,13 @@ class RunResource {
         Optional<Integer> phaseNumber = Optional.ofNullable(phase)
                 .filter(text -> text.matches("\\d{1,4}"))
                 .map(Integer::parseInt);
-        String reason = permissions.redactReason(report.run().state().reason());
+        RunStatus status = contextLoader.loadStatus(report.run());
+        RunPageView view =
+                RunPageView.of(report, status, permissions.redactReason(status.reason()), phaseNumber, page.now());
         return new RunPage(
                 page.withTitle("Run of " + report.run().cluster()),
-                RunPageView.of(report, reason, phaseNumber, page.now()),
+                view,
+                contextLoader.loadContext(view),
                 activityLoader.loadClientLatency(report.run(), page.zone()).orElse(null),
                 activityLoader.loadActivity(report.run()),
                 RunOverrideOptions.of(

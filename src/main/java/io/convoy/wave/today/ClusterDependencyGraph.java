@@ -1,5 +1,6 @@
 package io.convoy.wave.today;
 
+import io.convoy.program.decide.DependencyGraph;
 import io.convoy.program.decide.Phase;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
@@ -14,6 +15,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * The graph of which clusters must wait for which. A cluster may wait because of an explicit dependency, for an earlier
@@ -87,6 +89,20 @@ final class ClusterDependencyGraph {
                         .map(member -> longestChainFrom(member.place()))
                         .max(Duration::compareTo)
                         .orElse(Duration.ZERO));
+    }
+
+    /**
+     * Returns unstarted clusters that wait for each other, or an empty list. An import can create such a cycle after the
+     * program was checked, and so can a pilot that depends on another cluster of its wave.
+     */
+    List<ProgramMember> findDeadlock() {
+        List<List<Integer>> openEdges = IntStream.range(0, successors.size())
+                .mapToObj(node -> node >= roster.size() || isWaiting(node) ? successors.get(node) : List.<Integer>of())
+                .toList();
+        return DependencyGraph.findCycle(openEdges).stream()
+                .filter(node -> node < roster.size())
+                .map(roster.members()::get)
+                .toList();
     }
 
     private static void visit(int node, BitSet visited, Deque<Integer> queue) {

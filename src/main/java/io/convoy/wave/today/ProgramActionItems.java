@@ -159,14 +159,9 @@ final class ProgramActionItems {
                         dependencyGraph));
     }
 
-    /** Reports a cycle. A program is checked when it is saved, but a later import can change which clusters its selectors match. */
     private Optional<ActionItem> findCycleItem() {
-        List<ProgramMember> cycle = fleet.roster().findDependencyCycle().stream()
-                .distinct()
-                .flatMap(cluster -> fleet.roster().findMember(cluster).stream())
-                .toList();
-        return Optional.of(cycle)
-                .filter(members -> members.stream().anyMatch(member -> phaseOf(member) == Phase.NOT_STARTED))
+        return Optional.of(dependencyGraph.findDeadlock())
+                .filter(members -> !members.isEmpty())
                 .map(members -> ActionItem.ofMembers(
                         Remedy.CHANGE_PROGRAM,
                         members,

@@ -1,0 +1,66 @@
+package io.convoy.api.identity;
+
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.ClusterScopeResolver;
+import io.convoy.base.Actor;
+import io.convoy.base.StepId;
+import io.convoy.execution.run.Run;
+import io.convoy.identity.roles.FleetLocation;
+import io.convoy.identity.roles.Permission;
+import io.convoy.identity.roles.Role;
+import io.convoy.identity.tokens.TokenHolders;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Says who may answer the step at which a run waits. */
+@ApplicationScoped
+public class GateAnswerers {
+
+    private static final int MAX_NAMES = 8;
+
+    private final TokenHolders tokenHolders;
+    private final ClusterScopeResolver scopeResolver;
+    private final FourEyesPolicy fourEyes;
+    private final CallerPermissions permissions;
+
+    GateAnswerers(
+            TokenHolders tokenHolders,
+            ClusterScopeResolver scopeResolver,
+            FourEyesPolicy fourEyes,
+            CallerPermissions permissions) {
+        this.tokenHolders = tokenHolders;
+        this.scopeResolver = scopeResolver;
+        this.fourEyes = fourEyes;
+        this.permissions = permissions;
+    }
+
+    /** Returns a sentence that names the roles. Callers who may see the whole fleet also get the names of token holders. */
+    public String describe(Run run, StepId step) {
+        Optional<String> barred = fourEyes.findBarredFromAnswering(run, step).map(Actor::person);
+        String exception = barred.isPresent() ? " The approver of the plan may not." : "";
+        if (!tokenHolders.isTokenRequired()) {
+            return "Anyone who can reach this server may answer." + exception;
+        }
+        String roles = Arrays.stream(Role.values())
+                .filter(role -> role.allows(Permission.GATE_ANSWER))
+                .map(Role::word)
+                .collect(Collectors.joining(" or "));
+        FleetLocation location = scopeResolver.findScopes(run.cluster()).orElse(FleetLocation.FLEET);
+        List<String> people = !permissions.canSeeAllClusters()
+                ? List.of()
+                : tokenHolders.listHolders().stream()
+                        .filter(holder -> holder.grants().allows(Permission.GATE_ANSWER, location))
+                        .map(holder -> holder.actor().person())
+                        .filter(person -> !barred.equals(Optional.of(person)))
+                        .distinct()
+                        .sorted()
+                        .toList();
+        String names = people.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (people.size() > MAX_NAMES ? " and " + (people.size() - MAX_NAMES) + " more" : "");
+        return "Users with the role " + roles + " may answer" + (names.isEmpty() ? "." : ": " + names + ".")
+                + exception;
+    }
+}

@@ -1,0 +1,24 @@
+package io.convoy.ui.page;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Removes the advice to type a command from an explanation, for pages that offer a button instead. */
+public final class CommandAdvice {
+
+    private static final Pattern IN_PARENTHESES = Pattern.compile(" \\(\\./convoy [^)]*\\)");
+    private static final List<String> CLAUSE_SEPARATORS = List.of(": ", "; ", ". ");
+
+    private CommandAdvice() {}
+
+    /** Removes commands in parentheses, and everything from the first clause that contains a command. */
+    public static String removeFrom(String explanation) {
+        String text = IN_PARENTHESES.matcher(explanation).replaceAll("");
+        int command = text.indexOf("./convoy ");
+        int clauseStart = CLAUSE_SEPARATORS.stream()
+                .mapToInt(separator -> text.lastIndexOf(separator, command))
+                .max()
+                .orElse(-1);
+        return clauseStart > 0 ? text.substring(0, clauseStart) : text;
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.convoy.ui.calendar;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package io.convoy.ui.page;
+
+import org.jspecify.annotations.NullMarked;
