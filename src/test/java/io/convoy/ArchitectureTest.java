@@ -67,6 +67,9 @@ class ArchitectureTest {
                             "program",
                             "simulation",
                             "wave")),
+            Map.entry(
+                    "notify",
+                    Set.of("base", "database", "audit", "inventory", "plan", "hooks", "execution", "program", "wave")),
             Map.entry("chart", Set.of("base", "program", "simulation", "wave")),
             Map.entry("provision", Set.of("base", "inventory", "plan", "execution")),
             Map.entry(
@@ -112,6 +115,7 @@ class ArchitectureTest {
                     "api",
                     Set.of(
                             "base",
+                            "notify",
                             "database",
                             "audit",
                             "identity",
@@ -130,6 +134,7 @@ class ArchitectureTest {
                     "ui",
                     Set.of(
                             "base",
+                            "notify",
                             "chart",
                             "database",
                             "audit",
@@ -172,6 +177,7 @@ class ArchitectureTest {
             Map.entry("javax.management..", Set.of("jmx", "cassandra", "kafka", "lab")),
             Map.entry("jakarta.ws.rs..", Set.of("api", "ui")),
             Map.entry("io.quarkus.qute..", Set.of("ui", "evidence")),
+            Map.entry("io.quarkus.mailer..", Set.of("notify")),
             Map.entry("picocli..", Set.of("cli")),
             Map.entry("io.micrometer..", Set.of("api")),
             Map.entry("io.zonky..", Set.of("cli")),

@@ -60,6 +60,11 @@ final class PackageRules {
             wave.service              store admission state
             wave.timeline             admission service state
             wave.today                admission state
+            notify.model
+            notify.format             model
+            notify.routing            model
+            notify.outbox             model format routing
+            notify.watch              outbox
             provision.files
             provision.adapters        files
             provision.orders          files
@@ -124,12 +129,14 @@ final class PackageRules {
             api.runs                  http inventory identity
             api.program               http identity
             api.status                http inventory
+            api.notifications         http
             api.description
             api.metrics               inventory
             api.audit                 http
             api.identity              http
             ui.page
             ui.session
+            ui.notifications          page
             ui.live                   page
             ui.today                  page
             ui.palette                page

@@ -17,7 +17,13 @@ public final class SteeringCommands {
      * command becomes their parent.
      */
     public static void addTo(CommandLine rootCommand) {
-        List.of(new TodayCommand(), new OpenCommand(), new WaveCommand(), new ApprovalCommand(), new CalendarCommand())
+        List.of(
+                        new TodayCommand(),
+                        new OpenCommand(),
+                        new WaveCommand(),
+                        new ApprovalCommand(),
+                        new CalendarCommand(),
+                        new NotifyCommand())
                 .forEach(rootCommand::addSubcommand);
         Stream.of(
                         new RunControlCommands(),

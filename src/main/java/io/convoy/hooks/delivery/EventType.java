@@ -21,7 +21,17 @@ public enum EventType {
     WAVE_STARTED("wave.started"),
     WAVE_PAUSED("wave.paused"),
     WAVE_ABORTED("wave.aborted"),
-    AUDIT_CHECKPOINT("audit.checkpoint");
+    AUDIT_CHECKPOINT("audit.checkpoint"),
+    // The following names avoid the prefixes above, so that a subscription to run.* or step.* keeps its meaning.
+    GATE_WAITING("gate.waiting"),
+    ACTION_WAITING("action.waiting"),
+    WAIT_ENDED("wait.ended"),
+    PLAN_NEEDS_REVIEW("plan.made plan.approval-withdrawn"),
+    PLAN_COMMENTED("plan.commented plan.comment-reopened"),
+    HOLD_SET("hold.set"),
+    HOLD_REMOVED("hold.removed"),
+    CUTOVER_UPCOMING("cutover.upcoming"),
+    FORECAST_SLIPPED("forecast.slipped");
 
     /** The names of the audit log actions that produce this event, separated by spaces. */
     private final String auditActions;

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.http.io.entity.StringEntity;
 
 /**
  * Sends one event as a signed POST request. It follows no redirects, waits at most {@code convoy.hooks.webhook-timeout}
@@ -28,6 +29,8 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 @Startup
 @ApplicationScoped
 public class HookSender {
+
+    private static final NoResponse SANDBOX_REFUSAL = new NoResponse("not sent: this server is a sandbox");
 
     private final HooksConfig config;
     private final Clock clock;
@@ -63,13 +66,31 @@ public class HookSender {
 
     HookReply send(HookReceiver receiver, HookEvent event) {
         if (!sandbox.allowsNotifications()) {
-            return new NoResponse("not sent: this server is a sandbox");
+            return SANDBOX_REFUSAL;
         }
         try {
             return client.send(buildRequest(receiver, event, System.getenv()));
         } catch (IllegalStateException e) {
             return new NoResponse(String.valueOf(e.getMessage()));
         }
+    }
+
+    /**
+     * Posts an unsigned JSON document in a receiver's own format, under the same restrictions as an event.
+     *
+     * @param url the URL, which may be a secret
+     */
+    public HookReply postJson(String url, String messageId, String json) {
+        if (!sandbox.allowsNotifications()) {
+            return SANDBOX_REFUSAL;
+        }
+        Optional<HttpPost> request = parseHttpUrl(url).map(HttpPost::new);
+        if (request.isEmpty()) {
+            return new NoResponse("not sent: its URL is not one of http or https");
+        }
+        request.get().setEntity(new StringEntity(json, ContentType.APPLICATION_JSON));
+        request.get().setHeader("webhook-id", messageId);
+        return client.send(request.get());
     }
 
     private HttpPost buildRequest(HookReceiver receiver, HookEvent event, Map<String, String> environment) {

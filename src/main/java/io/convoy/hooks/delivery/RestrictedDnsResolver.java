@@ -10,8 +10,8 @@ import org.apache.hc.client5.http.DnsResolver;
 /**
  * A DNS resolver that restricts the addresses to which webhooks are sent. Webhook URLs come from the server's own
  * secrets, but the owner of a URL's host name can point that name at any address. Cloud metadata addresses are
- * therefore rejected, and so is loopback unless it is allowed. If {@code convoy.hooks.addresses} is set, exactly the
- * listed ranges are allowed.
+ * therefore always rejected, and so is loopback unless it is allowed. If {@code convoy.hooks.addresses} is set, only
+ * the listed ranges are allowed.
  */
 record RestrictedDnsResolver(List<AddressRange> allowedRanges, boolean allowLoopback) implements DnsResolver {
 
@@ -40,8 +40,11 @@ record RestrictedDnsResolver(List<AddressRange> allowedRanges, boolean allowLoop
     }
 
     boolean isAllowed(InetAddress address) {
+        if (AddressRange.mayBeMetadataService(address)) {
+            return false;
+        }
         return allowedRanges.isEmpty()
-                ? !AddressRange.mayBeMetadataService(address) && (allowLoopback || !address.isLoopbackAddress())
+                ? allowLoopback || !address.isLoopbackAddress()
                 : isInAnyRange(allowedRanges, address);
     }
 

@@ -11,7 +11,7 @@ import java.util.Optional;
  * Decides when an event is sent again after a subscriber did not accept it. Retries never stop and use exponential
  * backoff.
  */
-final class RedeliveryPolicy {
+public final class RedeliveryPolicy {
 
     static final Duration INITIAL_DELAY = Duration.ofSeconds(5);
     static final Duration MAX_DELAY = Duration.ofMinutes(5);
@@ -25,7 +25,7 @@ final class RedeliveryPolicy {
      *
      * @param attempt the number of the failed attempt, starting at 1
      */
-    static Duration delayAfter(int attempt, WebhookAnswer answer) {
+    public static Duration delayAfter(int attempt, WebhookAnswer answer) {
         Optional<Duration> requestedDelay = answer instanceof NotYet notYet ? notYet.retryAfter() : Optional.empty();
         return requestedDelay.orElseGet(() -> computeBackoff(attempt));
     }
@@ -39,7 +39,7 @@ final class RedeliveryPolicy {
      * Describes why a delivery failed. The subscriber's response body is omitted, because only administrators may read
      * it.
      */
-    static String describeFailure(WebhookAnswer answer) {
+    public static String describeFailure(WebhookAnswer answer) {
         if (answer instanceof Failed failed) {
             return failed.reason();
         }

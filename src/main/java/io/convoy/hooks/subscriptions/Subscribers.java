@@ -44,6 +44,10 @@ public class Subscribers {
         return List.copyOf(byReceiver.values());
     }
 
+    public boolean hasSubscribers() {
+        return !listSubscriptions().isEmpty();
+    }
+
     @Transactional
     public List<SubscriberReport> listReports() {
         return listSubscriptions().stream().map(backlogs::createReport).toList();

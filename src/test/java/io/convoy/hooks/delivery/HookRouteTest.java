@@ -14,6 +14,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HookRouteTest {
 
     private final RestrictedDnsResolver usual = new RestrictedDnsResolver(List.of(), false);
+    private final RestrictedDnsResolver wide = new RestrictedDnsResolver(
+            List.of(AddressRange.parse("0.0.0.0/0"), AddressRange.parse("::/0"), AddressRange.parse("169.254.0.0/16")),
+            false);
 
     @ParameterizedTest
     @ValueSource(
@@ -30,12 +33,16 @@ class HookRouteTest {
             })
     void noMessageReachesWhereACloudTellsAMachinesCredentials(String address) throws UnknownHostException {
         assertThat(usual.isAllowed(InetAddress.getByName(address))).isFalse();
+        assertThat(wide.isAllowed(InetAddress.getByName(address)))
+                .as("in a configured range that contains it")
+                .isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"10.2.0.1", "93.184.216.34", "2001:db8::1"})
     void receiversMayBeInThePrivateNetworkAndOutside(String address) throws UnknownHostException {
         assertThat(usual.isAllowed(InetAddress.getByName(address))).isTrue();
+        assertThat(wide.isAllowed(InetAddress.getByName(address))).isTrue();
     }
 
     @ParameterizedTest

@@ -1,0 +1,103 @@
+package io.convoy.api.notifications;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.http.Page;
+import io.convoy.api.http.Paging;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.base.Refusal;
+import io.convoy.identity.roles.Permission;
+import io.convoy.notify.model.RouteDefinition;
+import io.convoy.notify.outbox.RouteReport;
+import io.convoy.notify.outbox.RouteService;
+import io.convoy.notify.outbox.RouteTester;
+import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.DELETE;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import java.util.List;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Manages the routes by which people are notified. */
+@Path("/api/v1/notification-routes")
+@Tag(name = "Notifications")
+@Blocking
+class NotificationRoutesResource {
+
+    private final RouteService routes;
+    private final RouteTester tester;
+    private final CallerIdentity caller;
+
+    NotificationRoutesResource(RouteService routes, RouteTester tester, CallerIdentity caller) {
+        this.routes = routes;
+        this.tester = tester;
+        this.caller = caller;
+    }
+
+    /** The request body for a {@link RouteDefinition}. As a record of the API, it rejects misspelled keys. */
+    public record RouteOrder(
+            @Nullable String channel,
+            @Nullable List<String> to,
+            @Nullable String secret,
+            @Nullable List<String> events,
+            @Nullable String select,
+            @Nullable String audience) {}
+
+    @GET
+    @RequiresPermission(Permission.FLEET_READ)
+    @Operation(summary = "Notification routes, and what they have not delivered yet")
+    public Page<RouteReport> listRoutes(
+            @QueryParam("limit") @Nullable String limit, @QueryParam("after") @Nullable String after) {
+        return Paging.of(limit, after).selectPage(routes.listReports(), RouteReport::name);
+    }
+
+    @PUT
+    @Path("/{name}")
+    @RequiresPermission(Permission.PROGRAM_WRITE)
+    @Operation(summary = "Create or replace a notification route")
+    public RouteReport saveRoute(@PathParam("name") String name, @Nullable RouteOrder order) {
+        if (order == null) {
+            throw Refusal.invalidAt("", "Describe the route: {\"channel\": \"email\", \"to\": [\"owner\"]}");
+        }
+        RouteDefinition definition = new RouteDefinition(
+                order.channel(), order.to(), order.secret(), order.events(), order.select(), order.audience());
+        return routes.saveRoute(definition.toRoute(name), caller.actor());
+    }
+
+    @DELETE
+    @Path("/{name}")
+    @RequiresPermission(Permission.PROGRAM_WRITE)
+    @Operation(summary = "Delete a notification route, and withdraw what it has not sent")
+    public void deleteRoute(@PathParam("name") String name) {
+        routes.deleteRoute(name, caller.actor());
+    }
+
+    @POST
+    @Path("/{name}/test")
+    @RequiresPermission(Permission.PROGRAM_WRITE)
+    @Operation(summary = "Send a test message now, and report the result for each recipient")
+    public Page<RouteTester.RouteTestResult> testRoute(@PathParam("name") String name) {
+        return new Page<>(tester.testRoute(name, caller.actor()), null);
+    }
+
+    @POST
+    @Path("/{name}/retry")
+    @RequiresPermission(Permission.PROGRAM_WRITE)
+    @Operation(summary = "Repeat a route's failed messages without waiting for their backoff")
+    public RouteReport retryRoute(@PathParam("name") String name) {
+        return routes.retryNow(name);
+    }
+
+    @POST
+    @Path("/{name}/discard")
+    @RequiresPermission(Permission.PROGRAM_WRITE)
+    @Operation(summary = "Give up a route's failed and unroutable notices")
+    public RouteReport discardFailed(@PathParam("name") String name) {
+        return routes.discardFailed(name, caller.actor());
+    }
+}

@@ -1,0 +1,34 @@
+package io.convoy.notify.format;
+
+import io.convoy.notify.model.Message;
+import io.convoy.notify.model.Notice;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Renders a message as a plain-text e-mail. It has no HTML part, so no text can become markup. */
+public final class EmailFormat {
+
+    private EmailFormat() {}
+
+    public static String formatSubject(Message message, MessageStyle style) {
+        // Mail programs would decode "=?charset?...?=" into arbitrary characters (RFC 2047).
+        return style.formatTitle(message).replace("=?", "= ?");
+    }
+
+    public static String formatMessageId(Message message) {
+        return "<" + message.id() + "@convoy.invalid>";
+    }
+
+    public static String formatBody(Message message, MessageStyle style) {
+        List<String> paragraphs = new ArrayList<>();
+        if (message.isDigest()) {
+            paragraphs.add("All of them in Convoy:\n" + style.linkToOverview(message));
+        }
+        for (Notice notice : message.notices()) {
+            paragraphs.add(notice.title() + "\n" + notice.text() + "\n" + style.linkTo(notice));
+        }
+        // The route's name is left out, because it could name another customer.
+        paragraphs.add("-- \nSent by Convoy. The team that runs the migration can change what you receive.\n");
+        return String.join("\n\n", paragraphs);
+    }
+}

@@ -1,0 +1,39 @@
+package io.convoy.notify.model;
+
+import io.convoy.hooks.delivery.EventType;
+import java.time.Instant;
+
+/**
+ * What one reader is told about one event. The title and the text are single lines without control characters.
+ *
+ * @param event the event's name, such as {@code gate.waiting}
+ * @param key identifies the matter: notices about the same wait, or the same cluster's plan, have the same key
+ * @param subject the cluster or the hold's scope
+ * @param path the console page on which the reader acts
+ */
+public record Notice(String event, String key, String subject, String title, String text, String path, Instant at) {
+
+    private static final int MAX_TITLE_LENGTH = 150;
+    private static final int MAX_TEXT_LENGTH = 1000;
+
+    public Notice {
+        subject = toLine(subject, MAX_TITLE_LENGTH);
+        title = toLine(title, MAX_TITLE_LENGTH);
+        text = toLine(text, MAX_TEXT_LENGTH);
+    }
+
+    /** Returns whether this notice only resolves the incident with the same key. */
+    public boolean endsWait() {
+        return event.equals(EventType.WAIT_ENDED.wireName());
+    }
+
+    /** Returns the text as one printable line of at most the given number of characters. */
+    public static String toLine(String text, int maxLength) {
+        String line = text.replaceAll("[\\p{Cc}\\p{Cf}\\p{Z}]+", " ").strip();
+        if (line.length() <= maxLength) {
+            return line;
+        }
+        boolean splitsPair = Character.isHighSurrogate(line.charAt(maxLength - 2));
+        return line.substring(0, maxLength - (splitsPair ? 2 : 1)) + "…";
+    }
+}

@@ -1,0 +1,8 @@
+package io.convoy.notify.outbox;
+
+/**
+ * One queue of notices. Each e-mail address has its own, so that a rejected address does not delay the others.
+ *
+ * @param address empty for the other channels
+ */
+record Destination(String route, String address) {}

@@ -1,0 +1,75 @@
+package io.convoy.notify.outbox;
+
+import io.convoy.hooks.delivery.WebhookAnswer;
+import io.convoy.notify.format.EmailFormat;
+import io.convoy.notify.format.MessageStyle;
+import io.convoy.notify.model.Message;
+import io.convoy.notify.model.Notice;
+import io.quarkus.mailer.Mail;
+import io.quarkus.mailer.Mailer;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Objects;
+import java.util.Optional;
+import org.eclipse.microprofile.config.Config;
+
+/** Hands e-mails to the mail server. Without a configured server it opens no connection and reports a failure. */
+@ApplicationScoped
+public class MailSender {
+
+    /** The value of {@code quarkus.mailer.host} in {@code application.properties}, which replaces Quarkus's "localhost". */
+    private static final String NO_HOST = "none.invalid";
+
+    private static final int SMTP_OK = 250;
+    private static final int MAX_REASON_LENGTH = 300;
+
+    private final Mailer mailer;
+    private final Config config;
+
+    MailSender(Mailer mailer, Config config) {
+        this.mailer = mailer;
+        this.config = config;
+    }
+
+    /** Returns why this server cannot send e-mail, if it cannot. */
+    public Optional<String> findConfigurationProblem() {
+        boolean hasHost =
+                findSetting("host").filter(host -> !host.equals(NO_HOST)).isPresent();
+        if (!hasHost || findSetting("from").isEmpty()) {
+            return Optional.of(
+                    "no mail server is configured: set quarkus.mailer.host, quarkus.mailer.port and quarkus.mailer.from");
+        }
+        // With these settings the mailer would report success for e-mails that it drops.
+        if (config.getOptionalValue("quarkus.mailer.mock", Boolean.class).orElse(false)
+                || findSetting("approved-recipients").isPresent()) {
+            return Optional.of(
+                    "quarkus.mailer.mock or quarkus.mailer.approved-recipients would drop e-mails: remove it");
+        }
+        return Optional.empty();
+    }
+
+    private Optional<String> findSetting(String name) {
+        return config.getOptionalValue("quarkus.mailer." + name, String.class);
+    }
+
+    WebhookAnswer send(Message message, MessageStyle style) {
+        Optional<String> problem = findConfigurationProblem();
+        if (problem.isPresent()) {
+            return new WebhookAnswer.Failed(Optional.empty(), problem.get());
+        }
+        try {
+            mailer.send(Mail.withText(
+                            message.address(),
+                            EmailFormat.formatSubject(message, style),
+                            EmailFormat.formatBody(message, style))
+                    .addHeader("Message-ID", EmailFormat.formatMessageId(message))
+                    .addHeader("Auto-Submitted", "auto-generated"));
+            return new WebhookAnswer.Agreed(SMTP_OK);
+        } catch (RuntimeException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            String detail = Objects.requireNonNullElse(
+                    cause.getMessage(), cause.getClass().getSimpleName());
+            return new WebhookAnswer.Failed(
+                    Optional.empty(), Notice.toLine("the mail server did not take it: " + detail, MAX_REASON_LENGTH));
+        }
+    }
+}

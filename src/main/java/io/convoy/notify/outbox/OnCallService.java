@@ -1,0 +1,45 @@
+package io.convoy.notify.outbox;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.convoy.notify.model.OnCallRota;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.persistence.EntityManager;
+import jakarta.transaction.Transactional;
+import java.util.Map;
+import java.util.Optional;
+
+/** Stores the on-call rota, which names the recipient {@code on-call} of e-mail routes. */
+@ApplicationScoped
+@Transactional
+public class OnCallService {
+
+    private final EntityManager entityManager;
+    private final AuditLog audit;
+
+    OnCallService(EntityManager entityManager, AuditLog audit) {
+        this.entityManager = entityManager;
+        this.audit = audit;
+    }
+
+    public OnCallRota loadRota() {
+        return Optional.ofNullable(entityManager.find(OnCallRow.class, true))
+                .map(OnCallRow::toRota)
+                .orElse(OnCallRota.NONE);
+    }
+
+    public void saveRota(OnCallRota rota, Actor actor) {
+        entityManager.merge(new OnCallRow(rota));
+        audit.record(
+                actor,
+                "notification.rota-saved",
+                "notification:on-call",
+                Map.of(
+                        "addresses",
+                        rota.addresses(),
+                        "start",
+                        rota.start().toString(),
+                        "shift",
+                        rota.shift().toString()));
+    }
+}

@@ -1,0 +1,33 @@
+package io.convoy.notify.outbox;
+
+import io.convoy.base.Plurals;
+import io.convoy.wave.today.ActionItem;
+import io.convoy.wave.today.ActionItemSource;
+import io.convoy.wave.today.Remedy;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+
+/** Reports the routes that cannot deliver, so that a lost notification does not go unnoticed. */
+@ApplicationScoped
+class RouteActionItems implements ActionItemSource {
+
+    private final RouteService routes;
+
+    RouteActionItems(RouteService routes) {
+        this.routes = routes;
+    }
+
+    @Override
+    public List<ActionItem> listItems() {
+        return routes.listReports().stream()
+                .filter(route -> route.problem().isPresent())
+                .map(route -> ActionItem.ofServer(
+                        Remedy.REPAIR_NOTIFICATION_ROUTE,
+                        "Repair the notification route " + route.name(),
+                        Plurals.format(route.waiting() + route.unroutable(), "notice is", "notices are") + " not sent: "
+                                + route.problem().orElseThrow(),
+                        "notify list",
+                        route.problemSince()))
+                .toList();
+    }
+}

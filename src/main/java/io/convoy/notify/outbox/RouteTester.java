@@ -1,0 +1,107 @@
+package io.convoy.notify.outbox;
+
+import io.convoy.base.Actor;
+import io.convoy.base.Plurals;
+import io.convoy.hooks.delivery.EventType;
+import io.convoy.hooks.delivery.WebhookAnswer;
+import io.convoy.hooks.subscriptions.RedeliveryPolicy;
+import io.convoy.notify.model.Message;
+import io.convoy.notify.model.Notice;
+import io.convoy.notify.model.NotificationChannel;
+import io.convoy.notify.model.Route;
+import io.convoy.notify.routing.ClusterContact;
+import io.convoy.notify.routing.ClusterDirectory;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.util.List;
+import java.util.UUID;
+
+/** Sends a test message through a route at once, and reports the result for each recipient. */
+@ApplicationScoped
+public class RouteTester {
+
+    private final RouteService routes;
+    private final OnCallService onCall;
+    private final ClusterDirectory directory;
+    private final MessageSender sender;
+    private final Clock clock;
+
+    RouteTester(
+            RouteService routes, OnCallService onCall, ClusterDirectory directory, MessageSender sender, Clock clock) {
+        this.routes = routes;
+        this.onCall = onCall;
+        this.directory = directory;
+        this.sender = sender;
+        this.clock = clock;
+    }
+
+    /**
+     * The result of a route's test for one recipient.
+     *
+     * @param to the e-mail address, {@code owner}, {@code on-call} or the channel's name
+     */
+    public record RouteTestResult(String to, boolean ok, String detail) {}
+
+    public List<RouteTestResult> testRoute(String name, Actor actor) {
+        Route route = routes.requireRoute(name);
+        routes.recordTest(route, actor);
+        if (route.channel() != NotificationChannel.EMAIL) {
+            return List.of(sendTest(route, ""));
+        }
+        return route.recipients().stream()
+                .map(recipient -> testRecipient(route, recipient))
+                .toList();
+    }
+
+    private RouteTestResult testRecipient(Route route, String recipient) {
+        return switch (recipient) {
+            case Route.OWNER -> checkOwners(route);
+            case Route.ON_CALL ->
+                onCall.loadRota()
+                        .findOnCall(clock.instant())
+                        .map(address -> sendTest(route, address))
+                        .orElse(new RouteTestResult(recipient, false, "the on-call rota is empty"));
+            default -> sendTest(route, recipient);
+        };
+    }
+
+    /** Checks that every selected cluster has an owner's address, because a test should not write to all customers. */
+    private RouteTestResult checkOwners(Route route) {
+        List<ClusterContact> clusters = directory.loadContacts().values().stream()
+                .filter(cluster -> cluster.isSelectedBy(route))
+                .toList();
+        List<String> missing = clusters.stream()
+                .filter(cluster -> cluster.ownerAddresses().isEmpty())
+                .map(ClusterContact::name)
+                .toList();
+        String detail = "owners get no test message; " + (clusters.size() - missing.size()) + " of "
+                + Plurals.format(clusters.size(), "cluster") + " have an address in owner.contact"
+                + (missing.isEmpty() ? "" : ", but not " + Notice.toLine(String.join(", ", missing), 200));
+        return new RouteTestResult(Route.OWNER, missing.isEmpty() && !clusters.isEmpty(), detail);
+    }
+
+    private RouteTestResult sendTest(Route route, String address) {
+        String key = "test/" + UUID.randomUUID();
+        WebhookAnswer answer = send(route, address, "notification.test", key);
+        if (answer instanceof WebhookAnswer.Agreed && route.channel() == NotificationChannel.PAGERDUTY) {
+            answer = send(route, address, EventType.WAIT_ENDED.wireName(), key);
+        }
+        boolean isDelivered = answer instanceof WebhookAnswer.Agreed;
+        return new RouteTestResult(
+                address.isEmpty() ? route.channel().label() : address,
+                isDelivered,
+                isDelivered ? "the test message was accepted" : RedeliveryPolicy.describeFailure(answer));
+    }
+
+    private WebhookAnswer send(Route route, String address, String event, String key) {
+        Notice notice = new Notice(
+                event,
+                key,
+                "convoy",
+                "Test message from Convoy",
+                "Notifications reach you. No action is needed.",
+                "/ui",
+                clock.instant());
+        return sender.send(new Message(UUID.randomUUID().toString(), route, address, List.of(notice)));
+    }
+}

@@ -1,0 +1,68 @@
+package io.convoy.notify.routing;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.convoy.audit.AuditAction;
+import io.convoy.audit.AuditEntry;
+import io.convoy.notify.model.Notice;
+import io.convoy.notify.model.NoticeKind;
+import java.time.Instant;
+
+/**
+ * An audit entry with its parsed details.
+ *
+ * @param id unique across installations
+ * @param subject a cluster's name, with or without {@code cluster:}, or the scope of a hold
+ */
+public record AuditEvent(String id, String action, String subject, String actor, Instant at, JsonNode details) {
+
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    public static AuditEvent of(AuditEntry entry) {
+        AuditAction action = entry.act();
+        try {
+            return new AuditEvent(
+                    entry.hash().value(),
+                    action.act(),
+                    action.subject(),
+                    action.actor().person(),
+                    action.at(),
+                    JSON.readTree(action.details()));
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("The details of audit entry " + entry.sequence() + " are not JSON", e);
+        }
+    }
+
+    /** Returns a detail as text, or an empty string if it is missing. */
+    String detail(String name) {
+        return details.path(name).asText("");
+    }
+
+    /** Returns the subject without the prefix that some actions put before a cluster's name. */
+    String subjectName() {
+        return subject.replaceFirst("^cluster:", "");
+    }
+
+    public String waitKey() {
+        return "wait/" + detail("wait");
+    }
+
+    public String planKey() {
+        return "plan/" + subjectName();
+    }
+
+    /** Returns the key that this event shares with other events about the same matter. */
+    String keyFor(NoticeKind kind) {
+        return switch (kind) {
+            case GATE_WAITING, ACTION_WAITING -> waitKey();
+            case PLAN_NEEDS_REVIEW -> planKey();
+            default -> id;
+        };
+    }
+
+    public Notice toWaitEnd() {
+        return new Notice(
+                action, waitKey(), subjectName(), "The wait of " + subjectName() + " has ended", "", "/ui", at);
+    }
+}

@@ -1,0 +1,12 @@
+package io.convoy.notify.routing;
+
+import io.convoy.notify.model.Notice;
+import io.convoy.notify.model.NoticeKind;
+
+/** The words of a notice, and the console page on which its reader acts. */
+record Wording(String title, String text, String path) {
+
+    Notice toNotice(NoticeKind kind, AuditEvent event, String subject) {
+        return new Notice(kind.word(), event.keyFor(kind), subject, title, text, path, event.at());
+    }
+}

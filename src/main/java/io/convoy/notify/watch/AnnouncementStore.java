@@ -1,0 +1,43 @@
+package io.convoy.notify.watch;
+
+import io.convoy.database.AdvisoryLocks;
+import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Remembers what has been announced, so that neither a restart nor another instance announces it again. It is changed
+ * in the transaction that writes the audit entries.
+ */
+@ApplicationScoped
+class AnnouncementStore implements PanacheRepositoryBase<AnnouncementRow, String> {
+
+    private static final Duration TRANSACTION_TIMEOUT = Duration.ofMinutes(1);
+
+    /**
+     * Replaces the announcements of one kind, in a new transaction. It does nothing while another instance does so.
+     *
+     * @param update returns the new contents by subject, given the stored ones
+     */
+    void updateAll(String kind, UnaryOperator<Map<String, String>> update) {
+        String prefix = kind + "/";
+        AdvisoryLocks.tryWithLock(getEntityManager(), "announcement/" + kind, TRANSACTION_TIMEOUT, () -> {
+            List<AnnouncementRow> rows = list("matter like ?1", prefix + "%");
+            Map<String, String> stored = rows.stream()
+                    .collect(Collectors.toMap(row -> row.matter.substring(prefix.length()), row -> row.content));
+            Map<String, String> updated = new HashMap<>(update.apply(Map.copyOf(stored)));
+            for (AnnouncementRow row : rows) {
+                Optional.ofNullable(updated.remove(row.matter.substring(prefix.length())))
+                        .ifPresentOrElse(content -> row.content = content, () -> delete(row));
+            }
+            updated.forEach((subject, content) -> persist(new AnnouncementRow(prefix + subject, content)));
+            return true;
+        });
+    }
+}

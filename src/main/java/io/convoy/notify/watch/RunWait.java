@@ -1,0 +1,72 @@
+package io.convoy.notify.watch;
+
+import io.convoy.base.StepId;
+import io.convoy.execution.run.RunState;
+import io.convoy.execution.store.RunReport;
+import io.convoy.plan.model.GeneralStep;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Step;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A run's wait for a person.
+ *
+ * @param reason the first line of the run's reason; later lines quote external systems
+ * @param question for an answer: what the plan asks, which concerns only this cluster; otherwise empty
+ */
+public record RunWait(Need need, StepId step, RunState.Direction direction, String reason, String question) {
+
+    /** What the person has to do. */
+    public enum Need {
+        ANSWER,
+        ACTION,
+        REPAIR
+    }
+
+    /**
+     * Returns the run's wait, if any. A hold or a failed poll does not end a wait, because the step's request stays
+     * open. A pause does.
+     */
+    public static Optional<RunWait> find(RunState state, List<RunReport.StepReport> steps) {
+        if (!(state instanceof RunState.Active active)
+                || state instanceof RunState.Paused
+                || active.step() >= steps.size()) {
+            return Optional.empty();
+        }
+        RunReport.StepReport report = steps.get(active.step());
+        StepId id = report.planned().id();
+        RunState.Direction direction = active.direction();
+        if (state instanceof RunState.NeedsAttention) {
+            return Optional.of(new RunWait(Need.REPAIR, id, direction, firstLine(state.reason()), ""));
+        }
+        Optional<String> question = direction
+                .selectStep(report.planned())
+                .filter(Step::waitsForOperator)
+                .map(step -> describeQuestion(step, report.planned()));
+        return report.attempts().stream()
+                .filter(attempt -> attempt.direction() == direction && attempt.isOpen())
+                .flatMap(attempt -> attempt.progress().stream())
+                .filter(progress -> question.isPresent() || progress.request().isPresent())
+                .findFirst()
+                .map(progress -> new RunWait(
+                        question.isPresent() ? Need.ANSWER : Need.ACTION,
+                        id,
+                        direction,
+                        firstLine(progress.detail()),
+                        question.orElse("")));
+    }
+
+    private static String describeQuestion(Step step, PlannedStep planned) {
+        if (step instanceof GeneralStep.Gate gate) {
+            return gate.question();
+        }
+        return step instanceof GeneralStep.PointOfNoReturn point
+                ? "May the move continue? It cannot be undone afterwards. " + point.statement()
+                : "The move waits at this step: " + planned.title() + ".";
+    }
+
+    private static String firstLine(String text) {
+        return text.lines().findFirst().orElse("");
+    }
+}

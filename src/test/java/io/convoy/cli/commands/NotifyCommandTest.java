@@ -1,0 +1,55 @@
+package io.convoy.cli.commands;
+
+import static io.convoy.cli.commands.CliRunner.run;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.PostgresForTests;
+import io.convoy.cli.commands.CliRunner.CommandOutput;
+import io.convoy.notify.ReceiversForTests;
+import io.quarkus.test.common.QuarkusTestResource;
+import io.quarkus.test.junit.QuarkusTest;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+@QuarkusTest
+@QuarkusTestResource(PostgresForTests.class)
+@QuarkusTestResource(ReceiversForTests.class)
+class NotifyCommandTest {
+
+    @Test
+    void aRouteIsSetUpTestedAndDeleted() {
+        String address = UUID.randomUUID() + "@example.com";
+        assertThat(run("notify", "on-call", "--clear").out()).contains("empty");
+        assertThat(run("notify", "set", "by-command", "--to", "on-call", "--events", "gate.waiting,hold.*")
+                        .exitCode())
+                .isZero();
+        assertThat(run("notify", "test", "by-command").exitCode())
+                .as("with an empty rota")
+                .isEqualTo(1);
+
+        assertThat(run("notify", "on-call", address, "next@example.com", "--shift", "12h")
+                        .out())
+                .contains(address + " is on call until");
+        assertThat(run("notify", "test", "by-command").exitCode()).isZero();
+
+        assertThat(ReceiversForTests.MAIL.listMails(address)).hasSize(1);
+        assertThat(run("notify", "list", "-o", "csv").out()).contains("by-command,email,on-call", "hold.removed");
+        for (String action : List.of("retry", "discard", "delete")) {
+            assertThat(run("notify", action, "by-command").exitCode())
+                    .as(action)
+                    .isZero();
+        }
+        assertThat(run("notify", "log").exitCode()).isZero();
+        assertThat(run("notify", "list").out()).doesNotContain("by-command");
+    }
+
+    @Test
+    void aPastedWebhookUrlIsRefusedAndNotRepeated() {
+        CommandOutput output =
+                run("notify", "set", "chat", "--channel", "slack", "--secret", "https://chat.example.com/s3cret");
+
+        assertThat(output.exitCode()).isEqualTo(1);
+        assertThat(output.err()).contains("env:CHAT_HOOK").doesNotContain("s3cret");
+    }
+}

@@ -1,0 +1,121 @@
+package io.convoy.notify.routing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.convoy.base.ClusterName;
+import io.convoy.notify.model.NoticeKind;
+import io.convoy.notify.model.Route;
+import io.convoy.notify.model.RouteDefinition;
+import io.convoy.program.selection.ClusterTraits;
+import io.convoy.program.selection.Dimension;
+import io.convoy.program.selection.SchedulingSubject;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class NoticeRouterTest {
+
+    private static final String TIME = "2027-02-17T09:00:00Z";
+    private static final Map<String, ClusterContact> CONTACTS = new TreeMap<>(Map.of(
+            "orders", contact("orders", "acme", "db@acme.example"),
+            "carts", contact("carts", "acme"),
+            "rival-db", contact("rival-db", "rival", "db@rival.example")));
+
+    private final NoticeRouter router = new NoticeRouter(CONTACTS, Optional.of("duty@example.com"));
+
+    private static ClusterContact contact(String name, String customer, String... addresses) {
+        ClusterTraits traits = new ClusterTraits(Map.of(Dimension.CUSTOMER, Set.of(customer)));
+        return new ClusterContact(
+                new SchedulingSubject(new ClusterName(name), traits, 3, 0, Duration.ZERO),
+                Optional.of("with-rival"),
+                List.of(addresses));
+    }
+
+    /** Returns an event in which every text that an operator can write names the other customer. */
+    private static AuditEvent event(String subject) {
+        JsonNode details = new ObjectMapper()
+                .valueToTree(Map.of(
+                        "reason",
+                        "outage at rival-db",
+                        "comment",
+                        "do it like rival-db",
+                        "question",
+                        "Ready?",
+                        "run",
+                        "1",
+                        "revision",
+                        2,
+                        "cutover",
+                        TIME,
+                        "end",
+                        TIME,
+                        "previous",
+                        TIME));
+        return new AuditEvent("id", "plan.commented", subject, "rival-admin", Instant.parse(TIME), details);
+    }
+
+    private static Route emailRoute(@Nullable String select, String... recipients) {
+        return new RouteDefinition("email", List.of(recipients), null, null, select, null).toRoute("route");
+    }
+
+    @ParameterizedTest
+    @EnumSource(NoticeKind.class)
+    void ownersAndCustomersLearnNothingOfOtherCustomers(NoticeKind kind) {
+        boolean isHold = kind == NoticeKind.HOLD_SET || kind == NoticeKind.HOLD_REMOVED;
+        List<AddressedNotice> notices = new ArrayList<>();
+        for (String subject :
+                isHold ? List.of("wave:with-rival", "cluster:rival-db") : List.of("orders", "rival-db", "program")) {
+            notices.addAll(router.route(kind, event(subject), emailRoute(null, "owner")));
+            notices.addAll(router.route(kind, event(subject), emailRoute("customer=acme", "pm@acme.example")));
+        }
+
+        for (String address : List.of("db@acme.example", "pm@acme.example")) {
+            assertThat(notices)
+                    .filteredOn(notice -> notice.address().equals(address))
+                    .isNotEmpty()
+                    .allSatisfy(notice -> assertThat(notice.notice().toString()).doesNotContain("rival"));
+        }
+    }
+
+    @Test
+    void aHoldIsOneNoticeWithItsReasonForOperatorsAndOnePerClusterForOwners() {
+        List<AddressedNotice> notices =
+                router.route(NoticeKind.HOLD_SET, event("program"), emailRoute(null, "on-call", "owner"));
+
+        assertThat(notices)
+                .extracting(AddressedNotice::address)
+                .containsExactly("duty@example.com", "", "db@acme.example", "db@rival.example");
+        assertThat(notices.get(0).notice().text()).contains("outage at rival-db");
+        assertThat(notices.get(1).problem())
+                .hasValueSatisfying(problem -> assertThat(problem).contains("carts"));
+    }
+
+    @Test
+    void aPersonWithSeveralRolesIsToldOnce() {
+        Route route = emailRoute(null, "owner", "on-call", "duty@example.com", "db@acme.example");
+
+        assertThat(router.route(NoticeKind.GATE_WAITING, event("orders"), route))
+                .extracting(AddressedNotice::address)
+                .containsExactly("duty@example.com", "db@acme.example");
+    }
+
+    @Test
+    void anEmptyRotaIsReportedInsteadOfDroppingTheNotice() {
+        NoticeRouter withoutRota = new NoticeRouter(CONTACTS, Optional.empty());
+
+        assertThat(withoutRota.route(NoticeKind.GATE_WAITING, event("orders"), emailRoute(null, "on-call")))
+                .singleElement()
+                .returns(Optional.of("the on-call rota is empty"), AddressedNotice::problem);
+    }
+}
