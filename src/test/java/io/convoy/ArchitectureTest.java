@@ -70,6 +70,7 @@ class ArchitectureTest {
             Map.entry(
                     "notify",
                     Set.of("base", "database", "audit", "inventory", "plan", "hooks", "execution", "program", "wave")),
+            Map.entry("cost", Set.of("base", "database", "audit", "inventory", "program", "wave")),
             Map.entry("chart", Set.of("base", "program", "simulation", "wave")),
             Map.entry("provision", Set.of("base", "inventory", "plan", "execution")),
             Map.entry(
@@ -116,6 +117,7 @@ class ArchitectureTest {
                     Set.of(
                             "base",
                             "notify",
+                            "cost",
                             "database",
                             "audit",
                             "identity",
@@ -135,6 +137,7 @@ class ArchitectureTest {
                     Set.of(
                             "base",
                             "notify",
+                            "cost",
                             "chart",
                             "database",
                             "audit",
@@ -154,6 +157,7 @@ class ArchitectureTest {
                     "cli",
                     Set.of(
                             "base",
+                            "cost",
                             "database",
                             "chart",
                             "inventory",

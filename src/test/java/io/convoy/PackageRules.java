@@ -65,6 +65,10 @@ final class PackageRules {
             notify.routing            model
             notify.outbox             model format routing
             notify.watch              outbox
+            cost.prices
+            cost.sizing               prices
+            cost.estimate             prices sizing
+            cost.service              prices sizing estimate
             provision.files
             provision.adapters        files
             provision.orders          files
@@ -130,6 +134,7 @@ final class PackageRules {
             api.program               http identity
             api.status                http inventory
             api.notifications         http
+            api.cost                  http inventory
             api.description
             api.metrics               inventory
             api.audit                 http
@@ -146,6 +151,7 @@ final class PackageRules {
             ui.program                page
             ui.plans                  page
             ui.proof                  page
+            ui.cost                   page
             ui.calendar               page
             ui.settings               page
             cli.client
@@ -154,8 +160,9 @@ final class PackageRules {
             cli.demo                  client output server
             cli.steering              client output
             cli.provisioning          client output
+            cli.cost                  client output
             cli.backup                server
-            cli.commands              client output server demo steering provisioning backup
+            cli.commands              client output server demo steering provisioning backup cost
             """;
 
     static final Map<String, Set<String>> ALLOWED_IMPORTS = IMPORT_TABLE
@@ -173,6 +180,8 @@ final class PackageRules {
             "program.model",
             "program.decide",
             "simulation.run",
+            "cost.sizing",
+            "cost.estimate",
             "cassandra.model",
             "cassandra.preflight",
             "cassandra.streams",

@@ -18,7 +18,13 @@ final class BodyLimit {
     private static final int LARGE_BODY_BYTES = 1024 * 1024;
 
     private static final List<String> UNLIMITED_PATHS = List.of(
-            "/api/v1/inventory/imports", "/api/v1/program", "/ui/program/change", "/ui/settings/import", "/ui/bulk");
+            "/api/v1/inventory/imports",
+            "/api/v1/costs/prices",
+            "/ui/costs/prices",
+            "/api/v1/program",
+            "/ui/program/change",
+            "/ui/settings/import",
+            "/ui/bulk");
 
     private BodyLimit() {}
 

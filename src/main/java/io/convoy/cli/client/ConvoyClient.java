@@ -107,7 +107,11 @@ public final class ConvoyClient {
     }
 
     public JsonNode putYaml(String path, byte[] body) {
-        return put(path, BodyPublishers.ofByteArray(body), "application/yaml");
+        return putText(path, body, "application/yaml");
+    }
+
+    public JsonNode putText(String path, byte[] body, String mediaType) {
+        return put(path, BodyPublishers.ofByteArray(body), mediaType);
     }
 
     private JsonNode put(String path, BodyPublisher body, String mediaType) {

@@ -5,6 +5,9 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 import io.convoy.base.Refusal;
 import io.convoy.cli.backup.BackupCommand;
 import io.convoy.cli.backup.RestoreCommand;
+import io.convoy.cli.cost.CostCommand;
+import io.convoy.cli.cost.PricesCommand;
+import io.convoy.cli.cost.SizeCommand;
 import io.convoy.cli.provisioning.OrdersCommand;
 import io.convoy.cli.provisioning.ProvisionerCommand;
 import io.convoy.cli.steering.SteeringCommands;
@@ -35,6 +38,9 @@ import picocli.CommandLine.Command;
             ApproveCommand.class,
             OrdersCommand.class,
             ProvisionerCommand.class,
+            SizeCommand.class,
+            CostCommand.class,
+            PricesCommand.class,
             ProgramCommand.class,
             GetCommand.class,
             StatusCommand.class,

@@ -37,9 +37,19 @@ public final class ProblemCollector {
     private final long maxMemoryBytes = Runtime.getRuntime().maxMemory() / 5 * 2;
 
     private long reservedBytes;
+    private final String subject;
     private String currentFile = "";
     private String advice = "";
     private int count;
+
+    public ProblemCollector() {
+        this("inventory");
+    }
+
+    /** Creates a collector whose refusal names {@code subject}, such as "catalogue", as the document that has the problems. */
+    public ProblemCollector(String subject) {
+        this.subject = subject;
+    }
 
     public void add(SourceLocation location, String message) {
         count++;
@@ -113,7 +123,7 @@ public final class ProblemCollector {
         String countText = Plurals.format(sorted.size(), "problem");
         String truncationHint = listedProblems.size() == MAX_LISTED ? ", and perhaps more after them" : "";
         return Refusal.invalid(
-                "The inventory has " + countText + truncationHint + "; nothing was stored" + advice, sorted);
+                "The " + subject + " has " + countText + truncationHint + "; nothing was stored" + advice, sorted);
     }
 
     public void throwIfAny() {

@@ -99,4 +99,11 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
                 .filter(datacenter -> names.contains(datacenter.name()))
                 .toList();
     }
+
+    /** Returns the datacenter whose data a new one receives: the one that it replaces, or else the first. */
+    default Datacenter findSourceOf(MigrationTarget.TargetDatacenter planned) {
+        return planned.replaces()
+                .flatMap(this::findDatacenter)
+                .orElse(datacenters().get(0));
+    }
 }

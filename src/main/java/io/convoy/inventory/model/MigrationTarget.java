@@ -135,6 +135,22 @@ public record MigrationTarget(
                 newWaivers);
     }
 
+    public MigrationTarget withDatacenters(List<TargetDatacenter> newDatacenters) {
+        return new MigrationTarget(
+                strategy,
+                newDatacenters,
+                cutover,
+                throttle,
+                canaryTopic,
+                zookeeperServers,
+                access,
+                clients,
+                keyspaces,
+                mirrorWorkers,
+                provisioning,
+                waivers);
+    }
+
     /**
      * Properties of a cluster's clients that Convoy cannot observe. Each is empty unless the operator has stated it.
      *

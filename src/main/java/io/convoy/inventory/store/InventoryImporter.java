@@ -11,6 +11,7 @@ import io.convoy.inventory.binding.ImportSources;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.binding.InventoryReader.ReadResult;
 import io.convoy.inventory.binding.SourceKind;
+import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.file.SourceReport;
 import io.convoy.inventory.model.Cluster;
@@ -23,10 +24,12 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Any;
 import jakarta.enterprise.inject.Instance;
 import jakarta.transaction.Transactional;
+import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +42,7 @@ import java.util.stream.Stream;
 public class InventoryImporter {
 
     private final InventoryReader reader;
+    private final InventoryStore inventory;
     private final FleetStore fleetStore;
     private final ClusterHistory history;
     private final MigratedClusterStore migratedClusters;
@@ -48,6 +52,7 @@ public class InventoryImporter {
 
     InventoryImporter(
             InventoryConfig config,
+            InventoryStore inventory,
             FleetStore fleetStore,
             ClusterHistory history,
             MigratedClusterStore migratedClusters,
@@ -56,6 +61,7 @@ public class InventoryImporter {
             SandboxMode sandbox) {
         this.sandbox = sandbox;
         this.reader = new InventoryReader(new ByteSize(config.maxFileSize().asLongValue()));
+        this.inventory = inventory;
         this.fleetStore = fleetStore;
         this.history = history;
         this.migratedClusters = migratedClusters;
@@ -113,6 +119,20 @@ public class InventoryImporter {
     }
 
     /** Parses the files. A sandbox makes every cluster a simulated one, so that it never stores a way to reach a real one. */
+    /**
+     * Changes one stored cluster as an import of its changed entry would, and returns the result. No other import can happen between
+     * reading and writing it.
+     */
+    @Transactional
+    public Cluster updateCluster(Actor actor, ClusterName name, UnaryOperator<Cluster> change) {
+        fleetStore.lockTable();
+        StoredCluster stored = inventory.get(name);
+        Cluster changed = change.apply(stored.cluster());
+        String file = InventoryExport.toYaml(new Fleet(stored.fleet(), List.of(changed)));
+        importFleet(actor, ImportFormat.YAML, file.getBytes(StandardCharsets.UTF_8), Optional.empty());
+        return changed;
+    }
+
     private ReadResult readSources(ImportSources sources, Optional<String> fleetName) {
         ReadResult read = reader.readWithReport(sources, fleetName.orElse(Fleet.DEFAULT_NAME));
         return sandbox.isEnabled()

@@ -4,6 +4,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.base.DurationText;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.Permission;
+import io.convoy.identity.roles.Scope;
 import io.quarkus.qute.RawString;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +56,9 @@ public record PageView(
     /** Returns the sections that the user may open. */
     public List<Section> sections() {
         return Arrays.stream(Section.values())
-                .filter(candidate -> !grants.findScopes(candidate.permission()).isEmpty())
+                .filter(candidate -> candidate.needsWholeFleet()
+                        ? grants.findScopes(candidate.permission()).contains(Scope.EVERYTHING)
+                        : !grants.findScopes(candidate.permission()).isEmpty())
                 .toList();
     }
 

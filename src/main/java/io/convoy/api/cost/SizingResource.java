@@ -1,0 +1,60 @@
+package io.convoy.api.cost;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.api.inventory.ClusterLookup;
+import io.convoy.cost.service.SizingService;
+import io.convoy.cost.sizing.Sizing;
+import io.convoy.identity.roles.Permission;
+import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the proposed types and numbers of new nodes. */
+@Path("/api/v1/clusters/{name}/sizing")
+@Tag(name = "Costs")
+@Blocking
+class SizingResource {
+    private final SizingService sizings;
+    private final ClusterLookup clusters;
+    private final CallerIdentity caller;
+    private final CallerPermissions permissions;
+
+    SizingResource(
+            SizingService sizings, ClusterLookup clusters, CallerIdentity caller, CallerPermissions permissions) {
+        this.sizings = sizings;
+        this.clusters = clusters;
+        this.caller = caller;
+        this.permissions = permissions;
+    }
+
+    @GET
+    @RequiresPermission(Permission.FLEET_READ)
+    @Operation(
+            summary = "The proposed type and number of a cluster's new nodes, and the rule that decided",
+            description = "headroom is the growth of data and load to allow for, in percent; 20 by default.")
+    public Sizing getSizing(@PathParam("name") String name, @QueryParam("headroom") @Nullable String headroom) {
+        return redact(
+                sizings.createSizer(headroom).size(clusters.requireCluster(name).cluster()));
+    }
+
+    @PUT
+    @RequiresPermission(Permission.INVENTORY_IMPORT)
+    @Operation(
+            summary = "Write the proposal into the cluster's target",
+            description = "The cluster must then be planned again.")
+    public Sizing applySizing(@PathParam("name") String name, @QueryParam("headroom") @Nullable String headroom) {
+        return redact(sizings.apply(clusters.requireCluster(name).cluster().name(), headroom, caller.actor()));
+    }
+
+    private Sizing redact(Sizing sizing) {
+        return permissions.canSeeAllClusters() ? sizing : sizing.withoutPrices();
+    }
+}

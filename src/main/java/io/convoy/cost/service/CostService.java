@@ -1,0 +1,73 @@
+package io.convoy.cost.service;
+
+import io.convoy.base.ClusterName;
+import io.convoy.cost.estimate.ClusterCost;
+import io.convoy.cost.estimate.CostReport;
+import io.convoy.cost.estimate.MoveDates;
+import io.convoy.cost.prices.PriceList;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.store.InventoryStore;
+import io.convoy.inventory.store.MigratedClusterStore;
+import io.convoy.program.decide.Phase;
+import io.convoy.wave.service.ClusterDates;
+import io.convoy.wave.service.ProgramSchedule;
+import io.convoy.wave.service.ScheduleService;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Estimates the fleet's costs from the inventory, the prices and the schedule. Call it outside a transaction. */
+@ApplicationScoped
+public class CostService {
+    private final InventoryStore inventory;
+    private final MigratedClusterStore migratedClusters;
+    private final ScheduleService schedules;
+    private final PriceStore priceStore;
+    private final Clock clock;
+
+    CostService(
+            InventoryStore inventory,
+            MigratedClusterStore migratedClusters,
+            ScheduleService schedules,
+            PriceStore priceStore,
+            Clock clock) {
+        this.inventory = inventory;
+        this.migratedClusters = migratedClusters;
+        this.schedules = schedules;
+        this.priceStore = priceStore;
+        this.clock = clock;
+    }
+
+    public CostReport estimate() {
+        ProgramSchedule schedule = schedules.current();
+        Map<ClusterName, ClusterDates> dates = schedule.byCluster();
+        List<String> waves =
+                schedule.waves().stream().map(ProgramSchedule.WaveDates::name).toList();
+        PriceList prices = priceStore.readPrices();
+        Instant now = clock.instant();
+        List<Cluster> clusters =
+                QuarkusTransaction.requiringNew().call(() -> migratedClusters.asPlanned(inventory.listClusters()));
+        List<ClusterCost> costs = clusters.stream()
+                .map(cluster -> ClusterCost.estimate(
+                        cluster,
+                        Optional.ofNullable(dates.get(cluster.name())).map(CostService::toMoveDates),
+                        prices,
+                        now))
+                .sorted(Comparator.comparingInt(
+                        cost -> cost.wave().map(waves::indexOf).orElse(waves.size())))
+                .toList();
+        return CostReport.of(costs, prices.catalogue().findOldestPriceDate(), now);
+    }
+
+    /** The dates of a run that was rolled back are not those of a move: the cluster still runs on its old nodes. */
+    private static MoveDates toMoveDates(ClusterDates dates) {
+        return dates.phase() == Phase.ROLLED_BACK
+                ? new MoveDates(dates.wave(), Optional.empty(), Optional.empty())
+                : new MoveDates(dates.wave(), dates.start(), dates.end());
+    }
+}

@@ -1,0 +1,66 @@
+package io.convoy.cost.service;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.convoy.base.ByteSize;
+import io.convoy.base.Digest;
+import io.convoy.cost.prices.Catalogue;
+import io.convoy.cost.prices.PriceList;
+import io.convoy.cost.prices.PriceTable;
+import io.convoy.cost.prices.Rates;
+import io.convoy.database.Sql;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.TextDecoder;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.util.Map;
+import javax.sql.DataSource;
+
+/** Stores the price tables with which users replace the built-in ones. */
+@ApplicationScoped
+public class PriceStore {
+    private static final ByteSize MAX_SIZE = ByteSize.parse("4MiB");
+
+    private final Sql sql;
+    private final AuditLog audit;
+
+    PriceStore(DataSource database, AuditLog audit) {
+        this.sql = new Sql(database);
+        this.audit = audit;
+    }
+
+    public PriceList readPrices() {
+        return new PriceList(Catalogue.parse(read(PriceTable.CATALOGUE)), Rates.parse(read(PriceTable.RATES)));
+    }
+
+    public String read(PriceTable table) {
+        return sql.findFirst("select document from price_table where name = ?", row -> row.getString(1), table.id())
+                .orElseGet(table::readBuiltIn);
+    }
+
+    /** Replaces a table and returns its number of rows. If the file has problems, this throws a {@code Refusal} and stores nothing. */
+    @Transactional
+    public int replace(PriceTable table, byte[] file, Actor actor) {
+        TextDecoder.checkSize(file.length, MAX_SIZE);
+        String text = TextDecoder.decodeAnyCharset(file, new ProblemCollector(table.id() + " file"));
+        int rows = table.validate(text);
+        sql.execute(
+                "insert into price_table values (?, ?) on conflict (name) do update set document = excluded.document",
+                table.id(),
+                text);
+        audit.record(
+                actor,
+                "prices.replaced",
+                "prices:" + table.id(),
+                Map.of("file", Digest.of(file).value(), "rows", rows));
+        return rows;
+    }
+
+    /** Returns to the built-in table. */
+    @Transactional
+    public void reset(PriceTable table, Actor actor) {
+        if (sql.execute("delete from price_table where name = ?", table.id()) > 0) {
+            audit.record(actor, "prices.reset", "prices:" + table.id(), Map.of());
+        }
+    }
+}

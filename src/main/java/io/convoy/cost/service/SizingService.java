@@ -1,0 +1,40 @@
+package io.convoy.cost.service;
+
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.base.Refusal;
+import io.convoy.cost.sizing.ClusterSizer;
+import io.convoy.cost.sizing.SizedTargets;
+import io.convoy.cost.sizing.Sizing;
+import io.convoy.inventory.store.InventoryImporter;
+import jakarta.enterprise.context.ApplicationScoped;
+import org.jspecify.annotations.Nullable;
+
+/** Sizes clusters with the stored prices, and writes proposals into the inventory. */
+@ApplicationScoped
+public class SizingService {
+    private final PriceStore priceStore;
+    private final InventoryImporter importer;
+
+    SizingService(PriceStore priceStore, InventoryImporter importer) {
+        this.priceStore = priceStore;
+        this.importer = importer;
+    }
+
+    /** Creates a sizer for a headroom in percent as a user wrote it, or for the default headroom. */
+    public ClusterSizer createSizer(@Nullable String headroom) {
+        if (headroom != null && !headroom.matches("\\d{1,3}")) {
+            throw Refusal.invalidAt("/headroom", "The headroom is a whole percentage from 0 to 999, such as 20");
+        }
+        return new ClusterSizer(
+                priceStore.readPrices(),
+                headroom == null ? ClusterSizer.DEFAULT_HEADROOM_PERCENT : Integer.parseInt(headroom));
+    }
+
+    /** Makes the proposal the cluster's target. As after an import, the cluster must then be planned again. */
+    public Sizing apply(ClusterName name, @Nullable String headroom, Actor actor) {
+        ClusterSizer sizer = createSizer(headroom);
+        return sizer.size(
+                importer.updateCluster(actor, name, cluster -> SizedTargets.apply(cluster, sizer.size(cluster))));
+    }
+}

@@ -1,0 +1,92 @@
+package io.convoy.cost.sizing;
+
+import io.convoy.base.ByteSize;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.Quoted;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What one datacenter of a cluster stores and serves. The cluster's data and traffic are divided among its datacenters by their numbers of
+ * nodes. Measured load comes from the cluster's labels.
+ *
+ * @param dataBytes the size of all replicas
+ * @param peakCpuShare the busy share of the old nodes' processors at the peak, from 0 to 1
+ * @param peakNetworkBytes the bytes that all nodes together send per second at the peak
+ * @param problems the labels that could not be read, which count as not measured
+ */
+public record Workload(
+        ClusterKind kind,
+        Optional<Double> dataBytes,
+        int replicas,
+        Optional<Double> peakCpuShare,
+        Optional<Double> peakNetworkBytes,
+        Optional<String> architecture,
+        List<String> problems) {
+    private static final int USUAL_REPLICAS = 3;
+
+    public Workload {
+        problems = List.copyOf(problems);
+    }
+
+    public static Workload of(Cluster cluster, Datacenter datacenter) {
+        List<String> problems = new ArrayList<>();
+        double share = (double) datacenter.nodeCount() / cluster.nodeCount();
+        int assumedReplicas = datacenter.racks().size() == 2 ? 2 : Math.min(USUAL_REPLICAS, datacenter.nodeCount());
+        return new Workload(
+                cluster.kind(),
+                cluster.dataSize().map(size -> size.bytes() * share),
+                readLabel(cluster, "replication-factor", "a number from 1 to 9", Workload::parseReplicas, problems)
+                        .orElse(assumedReplicas),
+                readLabel(cluster, "peak-cpu", "a percentage such as 40%", Workload::parseShare, problems),
+                readLabel(
+                        cluster,
+                        "peak-network",
+                        "a rate such as 200MiB/s",
+                        text -> ByteSize.parse(text.replaceFirst("/s$", "")).bytes() * share,
+                        problems),
+                Optional.ofNullable(cluster.labels().get("architecture")),
+                problems);
+    }
+
+    private static <T> Optional<T> readLabel(
+            Cluster cluster, String label, String format, Function<String, T> parser, List<String> problems) {
+        String text = cluster.labels().get(label);
+        try {
+            return Optional.ofNullable(text).map(parser);
+        } catch (IllegalArgumentException e) {
+            problems.add("The label " + label + " is " + Quoted.of(String.valueOf(text)) + " and is not used: write "
+                    + format + ".");
+            return Optional.empty();
+        }
+    }
+
+    private static int parseReplicas(String text) {
+        if (!text.matches("[1-9]")) {
+            throw new IllegalArgumentException(text);
+        }
+        return Integer.parseInt(text);
+    }
+
+    /** The percent sign is required, because 0.4 could mean 40 % or 0.4 %. */
+    private static double parseShare(String text) {
+        if (!text.matches("(100|[1-9]\\d?(\\.\\d+)?) ?%")) {
+            throw new IllegalArgumentException(text);
+        }
+        return Double.parseDouble(text.replace("%", "")) / 100;
+    }
+
+    /** Returns how full a disk may be. Cassandra's compaction needs as much free space as it rewrites. */
+    public double maxDiskShare() {
+        return kind == ClusterKind.CASSANDRA ? 0.5 : 0.7;
+    }
+
+    /** Returns the total size of the disks that hold today's data without headroom. */
+    public Optional<Double> diskBytes() {
+        return dataBytes.map(bytes -> bytes / maxDiskShare());
+    }
+}
