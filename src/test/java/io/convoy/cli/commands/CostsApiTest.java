@@ -15,7 +15,6 @@ import io.convoy.api.TokensForTests;
 import io.convoy.cost.TestPrices;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
-import io.restassured.RestAssured;
 import io.restassured.response.Response;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +98,7 @@ class CostsApiTest {
                 .body("datacenters[0].proposal.monthly", nullValue());
         String session = given().redirects()
                 .follow(false)
-                .header("Origin", RestAssured.baseURI + ":" + RestAssured.port)
+                .header("Sec-Fetch-Site", "same-origin")
                 .formParam("token", token)
                 .post("/sign-in")
                 .cookie("convoy-session");
