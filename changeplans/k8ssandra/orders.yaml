@@ -148,7 +148,27 @@ steps:
     why: "A permission, an operator or a storage class that is missing would stop the run halfway."
     expected: PT10S
     limit: PT15M
-  - id: 030-keep-volumes
+  - id: 030-pause-operators
+    phase: safety
+    title: Pause the old k8ssandra-operator
+    apply:
+      step: pause-operators
+      operators:
+        - namespace: k8ssandra-operator
+          deployment: k8ssandra-operator
+          dataPlaneMode: true
+    undo:
+      step:
+        step: resume-operators
+        operators:
+          - namespace: k8ssandra-operator
+            deployment: k8ssandra-operator
+            dataPlaneMode: true
+      why: It runs as before; by then nothing is left that it would change.
+    why: "The old operator knows only its own datacenters, and takes every other one out of system_auth. Nobody could log in to the new nodes."
+    expected: PT30S
+    limit: PT15M
+  - id: 040-keep-volumes
     phase: safety
     title: Protect the volumes of dc-old
     apply:
@@ -181,26 +201,6 @@ steps:
       why: The annotation is removed again.
     why: "By default the data goes with the resource: one 'kubectl delete' by mistake, and the way back is lost."
     expected: PT10S
-    limit: PT15M
-  - id: 040-pause-operators
-    phase: safety
-    title: Pause the old k8ssandra-operator
-    apply:
-      step: pause-operators
-      operators:
-        - namespace: k8ssandra-operator
-          deployment: k8ssandra-operator
-          dataPlaneMode: true
-    undo:
-      step:
-        step: resume-operators
-        operators:
-          - namespace: k8ssandra-operator
-            deployment: k8ssandra-operator
-            dataPlaneMode: true
-      why: It runs as before; by then nothing is left that it would change.
-    why: "The old operator knows only its own datacenters, and takes every other one out of system_auth. Nobody could log in to the new nodes."
-    expected: PT30S
     limit: PT15M
   - id: 050-superuser-convoy_admin
     phase: safety

@@ -10,6 +10,7 @@ import io.convoy.cassandra.preflight.PreflightChecks;
 import io.convoy.cassandra.preflight.TopologyProjection;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.CassandraStep.AddReaperSeeds;
 import io.convoy.plan.model.CassandraStep.ForgetRebuild;
 import io.convoy.plan.model.CassandraStep.PauseRepairs;
 import io.convoy.plan.model.CassandraStep.ResumeRepairs;
@@ -167,6 +168,10 @@ public final class AddDatacenterPlanBuilder {
             return List.of();
         }
         List<StepDraft> drafts = new ArrayList<>();
+        // On K8ssandra, Reaper's seed is a service name that its API cannot change.
+        if (SafetyPhase.hasReaper(migrations.get(0)) && !migrations.get(0).isOperatorManaged()) {
+            drafts.add(createReaperSeedsStep(migrations.get(0).targetName()));
+        }
         migrations.forEach(migration -> drafts.addAll(new CutoverPhase(migration, policy).createSteps()));
         drafts.add(CutoverPhase.draftPointOfNoReturn(
                 migrations.stream().map(DatacenterMigration::source).toList()));
@@ -179,6 +184,17 @@ public final class AddDatacenterPlanBuilder {
             topology = TopologyProjection.projectAfterSourceRemoval(migration);
         }
         return drafts;
+    }
+
+    private StepDraft createReaperSeedsStep(String target) {
+        return StepDraft.of(
+                        "verification",
+                        "add-reaper-seeds",
+                        "Tell Reaper about the nodes of " + target,
+                        new AddReaperSeeds(target),
+                        policy.rates().schemaChange())
+                .withReason("Reaper accepts new seeds only while one of its old ones answers.")
+                .notUndone("The old nodes remain among its seeds.");
     }
 
     private StepDraft createResumeRepairsStep(DatacenterMigration migration) {

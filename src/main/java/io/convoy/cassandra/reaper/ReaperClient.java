@@ -97,6 +97,12 @@ final class ReaperClient {
                 + "&jmxPort=" + jmxPort);
     }
 
+    /** Returns the hosts through which Reaper reaches the cluster. */
+    List<String> listSeedHosts(String cluster) {
+        return toStrings(http.getJson("/cluster/" + ReaperHttpClient.urlEncode(cluster) + "?limit=1")
+                .path("seed_hosts"));
+    }
+
     private static List<String> toStrings(JsonNode array) {
         return StreamSupport.stream(array.spliterator(), false)
                 .map(JsonNode::asText)

@@ -12,7 +12,10 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Pauses and resumes Reaper's schedules and repair runs. Each job is recorded in the database (as a lease) before it is
@@ -27,6 +30,9 @@ class ReaperPauseLeases extends LeaseRestorer {
      * other leases have a node's address or another tool's name as their location.
      */
     private static final String LEASE_LOCATION = "reaper";
+
+    /** Separates the job from the run in a lease's {@code setting}, which is unique. Earlier releases stored only the job. */
+    private static final String RUN_SEPARATOR = " for run ";
 
     private final CassandraConnections connections;
 
@@ -74,23 +80,42 @@ class ReaperPauseLeases extends LeaseRestorer {
      */
     int pauseActiveJobs(Cluster cluster, RunId run, ReaperClient reaper, String reaperClusterName) {
         List<ReaperClient.ReaperJob> activeJobs = reaper.listActiveJobs(reaperClusterName);
+        List<Lease> heldLeases = selectOwnLeases(leases.listLeases(cluster.name()));
+        // A job that an earlier run has paused is recorded for this run too, so that it stays paused until both are
+        // done.
         leases.acquireLeases(
                 cluster.name(),
-                activeJobs.stream()
-                        .map(job -> new Lease(run, LEASE_LOCATION, job.toString(), "at work"))
+                Stream.concat(activeJobs.stream(), heldLeases.stream().map(ReaperPauseLeases::jobOf))
+                        .distinct()
+                        .filter(job -> heldLeases.stream()
+                                .noneMatch(lease ->
+                                        lease.run().equals(run) && jobOf(lease).equals(job)))
+                        .map(job -> new Lease(run, LEASE_LOCATION, job + RUN_SEPARATOR + run, "at work"))
                         .toList());
         activeJobs.forEach(reaper::pauseJob);
         return activeJobs.size();
     }
 
-    /** Resumes only the schedules and repairs that Convoy paused, and returns their number. */
-    int resumePausedJobs(Cluster cluster, ReaperClient reaper) {
-        List<Lease> heldLeases = selectOwnLeases(leases.listLeases(cluster.name()));
-        heldLeases.forEach(lease -> {
-            reaper.resumeJob(ReaperClient.ReaperJob.parse(lease.setting()));
+    /** Ends a run's pause of schedules and repairs, resumes those that no other run has paused, and returns their number. */
+    int resumePausedJobs(Cluster cluster, RunId run, ReaperClient reaper) {
+        Map<Boolean, List<Lease>> leasesByOwnership = selectOwnLeases(leases.listLeases(cluster.name())).stream()
+                .collect(Collectors.partitioningBy(lease -> lease.run().equals(run)));
+        List<ReaperClient.ReaperJob> stillPaused = leasesByOwnership.getOrDefault(false, List.of()).stream()
+                .map(ReaperPauseLeases::jobOf)
+                .toList();
+        int resumedCount = 0;
+        for (Lease lease : leasesByOwnership.getOrDefault(true, List.of())) {
+            if (!stillPaused.contains(jobOf(lease))) {
+                reaper.resumeJob(jobOf(lease));
+                resumedCount++;
+            }
             leases.releaseLeases(cluster.name(), List.of(lease));
-        });
-        return heldLeases.size();
+        }
+        return resumedCount;
+    }
+
+    private static ReaperClient.ReaperJob jobOf(Lease lease) {
+        return ReaperClient.ReaperJob.parse(lease.setting().split(RUN_SEPARATOR, 2)[0]);
     }
 
     @Override
@@ -107,10 +132,12 @@ class ReaperPauseLeases extends LeaseRestorer {
      */
     @Override
     public void restoreSettings(Cluster cluster, List<Lease> heldLeases) {
-        try {
-            connectToSourceReaper(cluster).ifPresent(reaper -> resumePausedJobs(cluster, reaper));
-        } catch (UnreachableException unreachable) {
-            resumePausedJobs(cluster, connectToTargetReaper(cluster).orElseThrow(() -> unreachable));
+        for (RunId run : heldLeases.stream().map(Lease::run).distinct().toList()) {
+            try {
+                connectToSourceReaper(cluster).ifPresent(reaper -> resumePausedJobs(cluster, run, reaper));
+            } catch (UnreachableException unreachable) {
+                resumePausedJobs(cluster, run, connectToTargetReaper(cluster).orElseThrow(() -> unreachable));
+            }
         }
     }
 }

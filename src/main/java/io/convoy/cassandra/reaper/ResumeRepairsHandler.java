@@ -3,19 +3,20 @@ package io.convoy.cassandra.reaper;
 import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.ring.GossipView;
-import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.plan.model.CassandraStep.ResumeRepairs;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Points Reaper at a live node of the step's datacenter, then resumes the schedules and repair runs that Convoy paused.
@@ -55,29 +56,31 @@ public final class ResumeRepairsHandler implements StatelessHandler<ResumeRepair
         if (reaperClusterName.isEmpty()) {
             return Outcome.done("Reaper does not know the cluster " + ring.clusterName());
         }
-        Set<String> liveNodes = GossipView.readFromFirstReachable(ring.addresses(), clusterConnections)
-                .liveNodes();
-        Optional<String> seedHost = ring.peersIn(step.datacenter()).stream()
-                .map(Peer::address)
-                .filter(liveNodes::contains)
-                .findFirst();
-        if (seedHost.isEmpty()) {
+        List<String> liveNodes = ReaperSeeds.listLiveNodes(clusterConnections, ring, step.datacenter());
+        if (liveNodes.isEmpty()) {
             return Outcome.waiting(
                     "No node of " + step.datacenter() + " is up for Reaper to connect to", POLL_INTERVAL);
         }
-        int jmxPort = context.cluster()
-                .access()
-                .flatMap(Access::jmx)
-                .map(Access.Jmx::port)
-                .orElse(Access.Jmx.DEFAULT_PORT);
-        reaper.get().updateSeedHost(reaperClusterName.get(), seedHost.get(), jmxPort);
-        int resumedCount = reaperLeases.resumePausedJobs(context.cluster(), reaper.get());
-        return Outcome.done(
-                "Reaper finds " + reaperClusterName.get() + " by " + seedHost.get() + " of " + step.datacenter()
-                        + ", and "
-                        + Plurals.format(resumedCount, "schedule or repair goes on", "schedules and repairs go on"),
-                "Reaper lists "
-                        + reaper.get().listActiveJobs(reaperClusterName.get()).size()
-                        + " active schedules and running repairs");
+        Optional<KubernetesAccess> newSide = context.cluster()
+                .target()
+                .filter(target -> context.direction() == RunState.Direction.FORWARD)
+                .flatMap(MigrationTarget::access)
+                .flatMap(Access::kubernetes);
+        Outcome seeds = new ReaperSeeds(reaper.get(), reaperClusterName.get(), newSide)
+                .update(step.datacenter(), liveNodes, ring.addresses(), ReaperSeeds.jmxPortOf(context.cluster()));
+        if (!(seeds instanceof Outcome.Done seedsDone)) {
+            return seeds;
+        }
+        int resumedCount = reaperLeases.resumePausedJobs(context.cluster(), context.run(), reaper.get());
+        return new Outcome.Done(Stream.concat(
+                        seedsDone.evidence().stream(),
+                        Stream.of(
+                                Plurals.format(
+                                        resumedCount, "schedule or repair goes on", "schedules and repairs go on"),
+                                "Reaper lists "
+                                        + reaper.get()
+                                                .listActiveJobs(reaperClusterName.get())
+                                                .size() + " active schedules and running repairs"))
+                .toList());
     }
 }

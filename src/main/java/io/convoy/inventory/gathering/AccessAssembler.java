@@ -32,11 +32,19 @@ final class AccessAssembler {
     private final Map<String, SourceItem> contactPoints = new LinkedHashMap<>();
     private final Map<String, SourceItem> zooKeeperServers = new LinkedHashMap<>();
 
+    private final Map<String, Entry> kubernetes = new LinkedHashMap<>();
+    private final Map<String, Entry> placements = new LinkedHashMap<>();
+
     AccessAssembler(String subject, ProblemCollector problems) {
         this.metadata = new MergedFacts(subject, problems);
     }
 
     void add(FactRow row) {
+        toEntries(row.kubernetesKeys()).forEach(kubernetes::putIfAbsent);
+        if (!row.placementKeys().isEmpty()) {
+            placements.putIfAbsent(
+                    row.getText(Column.DATACENTER), toMappingEntry(row.location(), toEntries(row.placementKeys())));
+        }
         row.copyValue(Column.METADATA, metadata, "mode");
         row.copyValue(Column.CHROOT, metadata, "chroot");
         row.findValue(Column.CONTACT_POINTS)
@@ -58,10 +66,30 @@ final class AccessAssembler {
     }
 
     Optional<SourceItem> buildAccess(SourceLocation location) {
-        return contactPoints.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        new Mapping(location, Map.of("contactPoints", toListEntry(location, contactPoints)), Map.of()));
+        Map<String, Entry> entries = new LinkedHashMap<>();
+        if (!contactPoints.isEmpty()) {
+            entries.put("contactPoints", toListEntry(location, contactPoints));
+        }
+        if (!kubernetes.isEmpty()) {
+            Map<String, Entry> keys = new LinkedHashMap<>(kubernetes);
+            keys.put("datacenters", toMappingEntry(location, placements));
+            entries.put("kubernetes", toMappingEntry(location, keys));
+        }
+        return entries.isEmpty() ? Optional.empty() : Optional.of(new Mapping(location, entries, Map.of()));
+    }
+
+    boolean hasKubernetes() {
+        return !kubernetes.isEmpty();
+    }
+
+    private static Map<String, Entry> toEntries(Map<String, Scalar> values) {
+        Map<String, Entry> entries = new LinkedHashMap<>();
+        values.forEach((key, value) -> entries.put(key, new Entry(value.place(), value)));
+        return entries;
+    }
+
+    private static Entry toMappingEntry(SourceLocation location, Map<String, Entry> entries) {
+        return new Entry(location, new Mapping(location, entries, Map.of()));
     }
 
     Optional<SourceItem> buildMetadata(SourceLocation location) {

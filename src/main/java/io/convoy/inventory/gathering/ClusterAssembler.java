@@ -199,6 +199,13 @@ final class ClusterAssembler {
                                     + ": no file says how Convoy can reach it. Write the result to a file (--write"
                                     + " FILE) and add access.contactPoints");
         }
+        if (accessAssembler.hasKubernetes()) {
+            problems.notes()
+                    .addQuestion(
+                            location,
+                            "Cluster " + Quoted.of(clusterFacts.getText("name"))
+                                    + ": no file says which Kubernetes cluster has it. Unless Convoy runs there, write the result to a file (--write FILE) and add kubeconfig, context and contexts to access.kubernetes");
+        }
         accessAssembler.buildMetadata(location).ifPresent(metadata -> putEntry(entries, "metadata", metadata));
         return new Mapping(location, entries, COLUMN_BY_KEY);
     }

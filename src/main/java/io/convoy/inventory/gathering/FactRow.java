@@ -21,6 +21,11 @@ public final class FactRow {
     private final Map<String, Scalar> labels = new LinkedHashMap<>();
     private final Set<Column> guessedColumns = EnumSet.noneOf(Column.class);
 
+    /** The keys of {@code access.kubernetes}, and those of the row's datacenter in it. */
+    private final Map<String, Scalar> kubernetesKeys = new LinkedHashMap<>();
+
+    private final Map<String, Scalar> placementKeys = new LinkedHashMap<>();
+
     private FactRow(SourceLocation location, boolean fromTable) {
         this.location = location;
         this.fromTable = fromTable;
@@ -85,6 +90,26 @@ public final class FactRow {
 
     Optional<Scalar> findValue(Column column) {
         return Optional.ofNullable(facts.get(column));
+    }
+
+    Map<String, Scalar> kubernetesKeys() {
+        return kubernetesKeys;
+    }
+
+    Map<String, Scalar> placementKeys() {
+        return placementKeys;
+    }
+
+    /**
+     * Records where the row's cluster and datacenter are on Kubernetes.
+     *
+     * @param cluster the keys of the inventory's {@code access.kubernetes}
+     * @param placement the keys of the datacenter's entry in it
+     */
+    public FactRow withKubernetes(Map<String, String> cluster, Map<String, String> placement) {
+        cluster.forEach((key, text) -> kubernetesKeys.put(key, new Scalar(location, text)));
+        placement.forEach((key, text) -> placementKeys.put(key, new Scalar(location, text)));
+        return this;
     }
 
     Map<String, Scalar> labels() {

@@ -6,7 +6,13 @@ import io.convoy.inventory.foreign.NodeDistribution;
 import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.model.DatacenterPlacement;
+import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.inventory.model.OperatorNames;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads {@code K8ssandraCluster} and {@code CassandraDatacenter}, the custom resources of the Kubernetes operators for
@@ -32,23 +38,77 @@ final class CassandraResourceReader implements DocumentFormatReader {
         DocumentNode spec = document.get("spec");
         String resourceName = document.getPath("metadata", "name").text();
         if (document.get("kind").text().equals("CassandraDatacenter")) {
-            readDatacenter(spec.get("clusterName").text(), resourceName, spec, spec, collector);
+            String clusterName = spec.get("clusterName").text();
+            // The place of a datacenter that belongs to a K8ssandraCluster says nothing about its control plane.
+            boolean isPlain = !document.getPath("metadata", "labels").has("k8ssandra.io/cluster-name");
+            Map<String, String> access =
+                    isPlain ? describeAccess(document, OperatorNames.toResourceName(clusterName)) : Map.of();
+            readDatacenter(clusterName, document.get("metadata"), spec, spec, access, collector);
             return;
         }
         DocumentNode cassandra = spec.get("cassandra");
         String clusterName = cassandra.get("clusterName").text();
         for (DocumentNode datacenter : cassandra.get("datacenters").elements()) {
-            String name = datacenter.getPath("metadata", "name").text();
-            readDatacenter(clusterName.isEmpty() ? resourceName : clusterName, name, datacenter, cassandra, collector);
+            readDatacenter(
+                    clusterName.isEmpty() ? resourceName : clusterName,
+                    datacenter.get("metadata"),
+                    datacenter,
+                    cassandra,
+                    describeAccess(document, resourceName),
+                    collector);
+        }
+    }
+
+    /** Returns the keys of {@code access.kubernetes}; none unless the resource has a valid namespace and name. */
+    private static Map<String, String> describeAccess(DocumentNode document, String cluster) {
+        Map<String, String> keys = new LinkedHashMap<>();
+        putIfValid(
+                keys, "namespace", document.getPath("metadata", "namespace").text(), KubernetesAccess::requireDnsLabel);
+        putIfValid(keys, "cluster", cluster, KubernetesAccess::requireDnsLabel);
+        return keys.size() == 2 ? keys : Map.of();
+    }
+
+    private static Map<String, String> describePlacement(
+            DocumentNode metadata, DocumentNode datacenter, DocumentNode clusterDefaults) {
+        Map<String, String> keys = new LinkedHashMap<>();
+        putIfValid(keys, "k8sContext", datacenter.get("k8sContext").text(), KubernetesAccess::requireValidContext);
+        putIfValid(keys, "namespace", metadata.get("namespace").text(), KubernetesAccess::requireDnsLabel);
+        putIfValid(keys, "resource", metadata.get("name").text(), KubernetesAccess::requireDnsLabel);
+        for (DocumentNode spec : List.of(datacenter, clusterDefaults)) {
+            DocumentNode claim = spec.getPath("storageConfig", "cassandraDataVolumeClaimSpec");
+            putIfValid(
+                    keys,
+                    "storageClass",
+                    claim.get("storageClassName").text(),
+                    DatacenterPlacement::requireStorageClass);
+            putIfValid(
+                    keys,
+                    "storage",
+                    claim.getPath("resources", "requests", "storage").text(),
+                    DatacenterPlacement::requireQuantity);
+        }
+        return keys;
+    }
+
+    /** Keeps the first valid value. A manifest from a repository may have none, or a placeholder of its templating tool. */
+    private static void putIfValid(Map<String, String> keys, String key, String text, UnaryOperator<String> validator) {
+        try {
+            keys.putIfAbsent(key, validator.apply(text));
+        } catch (IllegalArgumentException e) {
+            // The key is optional, and planning reads the value from the live resource.
         }
     }
 
     private static void readDatacenter(
             String cluster,
-            String name,
+            DocumentNode metadata,
             DocumentNode datacenter,
             DocumentNode clusterDefaults,
+            Map<String, String> access,
             FactCollector collector) {
+        String name = metadata.get("name").text();
+        Map<String, String> placement =
+                access.isEmpty() ? Map.of() : describePlacement(metadata, datacenter, clusterDefaults);
         String nameOverride = datacenter.get("datacenterName").text();
         DocumentNode version = datacenter.has("serverVersion")
                 ? datacenter.get("serverVersion")
@@ -68,7 +128,8 @@ final class CassandraResourceReader implements DocumentFormatReader {
                     row.with(Column.CLUSTER, cluster)
                             .with(Column.KIND, "cassandra")
                             .with(Column.VERSION, version.location(), version.text())
-                            .with(Column.DATACENTER, nameOverride.isEmpty() ? name : nameOverride);
+                            .with(Column.DATACENTER, nameOverride.isEmpty() ? name : nameOverride)
+                            .withKubernetes(access, placement);
                     zones.stream().findFirst().ifPresent(zone -> Regions.inferProviderAndRegion(zone, row));
                 });
     }

@@ -1,11 +1,11 @@
 package io.convoy.kubernetes.client;
 
 import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.inventory.model.OperatorNames;
 import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.CassandraDatacenter.PodNode;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.K8ssandraDatacenter;
-import io.convoy.kubernetes.model.OperatorNames;
 import io.convoy.kubernetes.model.PlainDatacenterConverter;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
@@ -138,6 +138,24 @@ public record KubernetesSide(KubernetesAccess location, KubernetesClients client
                 .filter(found -> OperatorNames.toLabelValue(found.clusterName()).equals(datacenter.clusterLabel()));
     }
 
+    /**
+     * Describes a datacenter of this cluster whose resource name another cluster has taken. k8ssandra-operator finds a CassandraDatacenter by name alone, and would delete the other cluster's together with this one.
+     */
+    public Optional<String> findNameConflict(K8ssandraCluster cluster) {
+        return cluster.datacenters().stream()
+                .flatMap(datacenter -> {
+                    DatacenterLocation where = locate(datacenter);
+                    return find(ResourceKind.CASSANDRA_DATACENTER, where.place(), where.name())
+                            .flatMap(found -> found.findLabel(K8ssandraCluster.CLUSTER_LABEL)
+                                    .or(() -> found.textAt("spec", "clusterName")))
+                            .filter(owner -> !owner.equals(cluster.name()))
+                            .map(owner -> "The CassandraDatacenter " + where.name() + " in " + where.place()
+                                    + " belongs to " + owner)
+                            .stream();
+                })
+                .findFirst();
+    }
+
     /** Lists the datacenter's volume claims, which are selected by both the cluster's and the datacenter's label. */
     public List<Resource> listVolumeClaims(DatacenterLocation datacenter) {
         return selectMembers(
@@ -151,15 +169,28 @@ public record KubernetesSide(KubernetesAccess location, KubernetesClients client
      */
     public List<PodNode> listPods(K8ssandraDatacenter datacenter) {
         DatacenterLocation where = locate(datacenter);
-        List<Resource> pods = selectMembers(
-                apiAt(where.place())
-                        .listIfPossible(ResourceKind.POD, where.place().namespace(), selectCluster(where)),
-                where);
+        List<Resource> pods = listPodResources(where);
         return pods.isEmpty()
                 ? findDatacenter(where).map(CassandraDatacenter::nodes).orElse(List.of())
                 : pods.stream()
                         .flatMap(pod -> PodNode.fromPod(pod, datacenter.usesNodePorts()).stream())
                         .toList();
+    }
+
+    /** Lists the datacenter's pods in any state; none if Convoy may not. */
+    public List<Resource> listPodResources(DatacenterLocation datacenter) {
+        return selectMembers(
+                apiAt(datacenter.place())
+                        .listIfPossible(ResourceKind.POD, datacenter.place().namespace(), selectCluster(datacenter)),
+                datacenter);
+    }
+
+    /** Requests the deletion of the datacenter's volume claims, and returns how many still exist. */
+    public int deleteVolumeClaims(DatacenterLocation datacenter) {
+        List<Resource> claims = listVolumeClaims(datacenter);
+        claims.stream().filter(claim -> !claim.isBeingDeleted()).forEach(claim -> apiAt(datacenter.place())
+                .delete(ResourceKind.VOLUME_CLAIM, datacenter.place().namespace(), claim.name()));
+        return claims.size();
     }
 
     private static Map<String, String> selectCluster(DatacenterLocation datacenter) {

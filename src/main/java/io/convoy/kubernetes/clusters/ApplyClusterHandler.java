@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
@@ -65,6 +66,13 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
                 return Outcome.waiting(
                         "An earlier K8ssandraCluster " + manifest.name() + " is still being deleted", POLL_INTERVAL);
             }
+            Optional<String> conflict =
+                    existing.isEmpty() ? findConflict(new K8ssandraCluster(manifest), side) : Optional.empty();
+            if (conflict.isPresent()) {
+                return Outcome.giveUp(
+                        conflict.get()
+                                + ". Roll back, choose another 'resource' in target.access.kubernetes.datacenters, and plan again");
+            }
             if (existing.isEmpty() || memory.get().isEmpty()) {
                 side.api().apply(ResourceKind.K8SSANDRA_CLUSTER, manifest);
                 memory.set(new AppliedManifest(context.now()));
@@ -72,6 +80,21 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
             }
             return checkReadiness(existing.get(), side);
         });
+    }
+
+    /** Repeats a planning check, because a migration that overlaps with this one may have taken a name since. */
+    private static Optional<String> findConflict(K8ssandraCluster cluster, KubernetesSide side) {
+        return side.findNameConflict(cluster)
+                .or(
+                        () -> cluster.findSharedDatacenter(side
+                                .api()
+                                .listIfPossible(
+                                        ResourceKind.K8SSANDRA_CLUSTER,
+                                        side.location().namespace(),
+                                        Map.of())
+                                .stream()
+                                .map(K8ssandraCluster::new)
+                                .toList()));
     }
 
     private static Outcome checkReadiness(K8ssandraCluster cluster, KubernetesSide side) {

@@ -70,11 +70,10 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
             if (cluster.isPresent() && !isRemovalDeferred) {
                 return waitForOperator(step.name(), pausingClusters);
             }
-            int remainingClaims = deleteClaims(
-                    side,
-                    step.locations().orElseGet(() -> guessLocations(step, side)).stream()
-                            .filter(location -> step.datacenters().contains(location.name()))
-                            .toList());
+            int remainingClaims = step.locations().orElseGet(() -> guessLocations(step, side)).stream()
+                    .filter(location -> step.datacenters().contains(location.name()))
+                    .mapToInt(side::deleteVolumeClaims)
+                    .sum();
             if (remainingClaims > 0) {
                 return Outcome.waiting(
                         Plurals.format(remainingClaims, "volume") + " of " + step.name() + " are being deleted",
@@ -92,18 +91,6 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
                             : "Nothing is left of the old cluster " + step.name(),
                     volumes);
         });
-    }
-
-    /** Requests the deletion of the datacenters' claims, and returns how many still exist. */
-    private static int deleteClaims(KubernetesSide side, List<DatacenterLocation> locations) {
-        int count = 0;
-        for (DatacenterLocation location : locations) {
-            List<Resource> claims = side.listVolumeClaims(location);
-            claims.stream().filter(claim -> !claim.isBeingDeleted()).forEach(claim -> side.apiAt(location.place())
-                    .delete(ResourceKind.VOLUME_CLAIM, location.place().namespace(), claim.name()));
-            count += claims.size();
-        }
-        return count;
     }
 
     /**

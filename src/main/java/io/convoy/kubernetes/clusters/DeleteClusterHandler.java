@@ -1,5 +1,6 @@
 package io.convoy.kubernetes.clusters;
 
+import io.convoy.base.Plurals;
 import io.convoy.execution.notes.BegunDeletion;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
@@ -17,6 +18,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -48,10 +50,19 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
                     KubernetesSides.of(context.cluster(), kubernetesClients).target();
             List<Resource> remaining = listRemainingResources(step, side);
             if (remaining.isEmpty()) {
-                return Outcome.done("Nothing is left of the K8ssandraCluster " + step.name());
+                return removeLeftovers(step, side);
+            }
+            Optional<String> conflict = side.findCluster()
+                    .filter(cluster -> !cluster.resource().isBeingDeleted())
+                    .flatMap(side::findNameConflict);
+            if (conflict.isPresent()) {
+                return new Outcome.Blocked(
+                        conflict.get() + ", and the operator would delete it with " + step.name()
+                                + ". Remove that datacenter from the spec of " + step.name(),
+                        POLL_INTERVAL.multipliedBy(5));
             }
             remaining.stream()
-                    .filter(resource -> resource.textAt("kind").equals(java.util.Optional.of("K8ssandraCluster")))
+                    .filter(resource -> resource.textAt("kind").equals(Optional.of("K8ssandraCluster")))
                     .filter(resource -> !resource.isBeingDeleted())
                     .forEach(resource -> side.api()
                             .delete(
@@ -70,6 +81,24 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
                             + " still there. Its operators have to run for that",
                     POLL_INTERVAL);
         });
+    }
+
+    /**
+     * Waits for the pods and deletes the volume claims. Both outlive a datacenter whose finalizer k8ssandra-operator has just dropped in an update, and a later attempt must not start with the old data.
+     */
+    private static Outcome removeLeftovers(DeleteCluster step, KubernetesSide side) {
+        List<DatacenterLocation> locations = step.locations().orElse(List.of());
+        int pods = locations.stream()
+                .mapToInt(location -> side.listPodResources(location).size())
+                .sum();
+        if (pods > 0) {
+            return Outcome.waiting(
+                    "Deleting " + step.name() + ": " + Plurals.format(pods, "pod") + " still there", POLL_INTERVAL);
+        }
+        int claims = locations.stream().mapToInt(side::deleteVolumeClaims).sum();
+        return claims > 0
+                ? Outcome.waiting("Deleting " + Plurals.format(claims, "volume") + " of " + step.name(), POLL_INTERVAL)
+                : Outcome.done("Nothing is left of the K8ssandraCluster " + step.name());
     }
 
     private static List<Resource> listRemainingResources(DeleteCluster step, KubernetesSide side) {

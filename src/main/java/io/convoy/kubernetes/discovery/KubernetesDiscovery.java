@@ -7,22 +7,27 @@ import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.DatacenterPlacement;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.NodeRoute;
 import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesException;
+import io.convoy.kubernetes.model.CassandraDatacenter;
 import io.convoy.kubernetes.model.ResourceKind;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Discovers the clusters that K8ssandra and Strimzi run in one Kubernetes cluster. The inventory entry of each
+ * Discovers the clusters that K8ssandra, cass-operator and Strimzi run in one Kubernetes cluster. The inventory entry of each
  * K8ssandra cluster records the kubeconfig, context and namespace with which it was found.
  */
 @Singleton
@@ -67,42 +72,78 @@ final class KubernetesDiscovery implements PlatformDiscovery {
      */
     private Fleet readFleet(Map<String, String> accessOptions) {
         String namespace = accessOptions.getOrDefault("namespace", KubernetesApi.ALL_NAMESPACES);
-        KubernetesApi api = kubernetesClients.getApi(toKubernetesAccess(accessOptions, "default", "any"));
+        KubernetesApi api = kubernetesClients.getApi(toKubernetesAccess(accessOptions, "default", "any", Map.of()));
         List<Cluster> discovered = new ArrayList<>(new StrimziClusterReader(api, namespace).readClusters());
-        // If Strimzi clusters were found, a missing K8ssandra installation is not an error.
+        listPlainClusters(api, namespace)
+                .flatMap(tree -> importCassandra(tree, accessOptions))
+                .forEach(discovered::add);
+        // If other clusters were found, a missing k8ssandra-operator is not an error.
         if (discovered.isEmpty() || api.supportsKind(ResourceKind.K8SSANDRA_CLUSTER)) {
             api.list(ResourceKind.K8SSANDRA_CLUSTER, namespace).stream()
-                    .flatMap(resource -> ResourceImporter.importClusters(resource.tree(), ImportFormat.K8SSANDRA)
-                            .map(cluster -> withKubernetesAccess(
-                                    cluster, toKubernetesAccess(accessOptions, resource.namespace(), resource.name()))))
+                    .flatMap(resource -> importCassandra(resource.tree(), accessOptions))
                     .forEach(discovered::add);
         }
         if (discovered.isEmpty()) {
             throw Refusal.invalidAt(
-                    "/address", "There is no K8ssandraCluster, and no Kafka cluster of Strimzi, that Convoy may see");
+                    "/address",
+                    "There is no K8ssandraCluster or CassandraDatacenter, and no Kafka cluster of Strimzi, that Convoy may see");
         }
         return new Fleet(Fleet.DEFAULT_NAME, discovered);
     }
 
+    /** Returns one list of CassandraDatacenters for each cluster that plain cass-operator manages. */
+    private static Stream<Map<String, Object>> listPlainClusters(KubernetesApi api, String namespace) {
+        return api.listIfPossible(ResourceKind.CASSANDRA_DATACENTER, namespace, Map.of()).stream()
+                .map(CassandraDatacenter::new)
+                .filter(datacenter -> !datacenter.belongsToK8ssandraCluster())
+                .collect(Collectors.groupingBy(
+                        datacenter -> datacenter.resource().namespace() + "/" + datacenter.clusterName(),
+                        TreeMap::new,
+                        Collectors.mapping(datacenter -> datacenter.resource().tree(), Collectors.toList())))
+                .values()
+                .stream()
+                .map(items -> Map.of("apiVersion", "v1", "kind", "List", "items", items));
+    }
+
+    private static Stream<Cluster> importCassandra(Map<String, Object> tree, Map<String, String> accessOptions) {
+        return ResourceImporter.importClusters(tree, ImportFormat.K8SSANDRA).map(cluster -> {
+            Optional<Access> access = cluster.access()
+                    .flatMap(Access::kubernetes)
+                    .map(found ->
+                            toKubernetesAccess(accessOptions, found.namespace(), found.cluster(), found.datacenters()))
+                    .map(location -> new Access(
+                            List.of(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            NodeRoute.DIRECT,
+                            Optional.of(location)));
+            return new CassandraCluster(cluster.profile(), cluster.datacenters(), access, Optional.empty());
+        });
+    }
+
+    /** Maps each {@code k8sContext} to the kubeconfig's context of the same name, from which it is normally derived. */
     private static KubernetesAccess toKubernetesAccess(
-            Map<String, String> accessOptions, String namespace, String cluster) {
+            Map<String, String> accessOptions,
+            String namespace,
+            String cluster,
+            Map<String, DatacenterPlacement> datacenters) {
+        Optional<SecretReference> kubeconfig =
+                Optional.ofNullable(accessOptions.get("kubeconfig")).map(SecretReference::new);
+        Map<String, String> contexts = new TreeMap<>();
+        if (kubeconfig.isPresent()) {
+            datacenters
+                    .values()
+                    .forEach(placement -> placement.k8sContext().ifPresent(name -> contexts.put(name, name)));
+        }
         return new KubernetesAccess(
-                Optional.ofNullable(accessOptions.get("kubeconfig")).map(SecretReference::new),
+                kubeconfig,
                 Optional.ofNullable(accessOptions.get("context")),
                 namespace,
                 cluster,
                 Optional.empty(),
-                false);
-    }
-
-    private static Cluster withKubernetesAccess(Cluster cluster, KubernetesAccess location) {
-        Access access = new Access(
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                NodeRoute.DIRECT,
-                Optional.of(location));
-        return new CassandraCluster(cluster.profile(), cluster.datacenters(), Optional.of(access), Optional.empty());
+                false,
+                contexts,
+                datacenters);
     }
 }

@@ -1,5 +1,6 @@
 package io.convoy.kubernetes.model;
 
+import io.convoy.inventory.model.OperatorNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,6 +79,18 @@ public record K8ssandraCluster(Resource resource) {
                 || ResourceReference.listIn(resource.childAt("spec")).stream()
                         .anyMatch(reference ->
                                 reference.kind() == kind && reference.name().equals(name));
+    }
+
+    /** Describes a datacenter whose resource one of these other clusters of the control plane names too. */
+    public Optional<String> findSharedDatacenter(List<K8ssandraCluster> others) {
+        return others.stream()
+                .filter(other -> !other.name().equals(name())
+                        || !other.resource().namespace().equals(resource.namespace()))
+                .flatMap(other -> other.datacenters().stream()
+                        .filter(datacenter -> datacenters().stream().anyMatch(datacenter::hasSameResource))
+                        .map(datacenter -> "The K8ssandraCluster " + other.name()
+                                + " also has a datacenter with the resource name " + datacenter.resourceName()))
+                .findFirst();
     }
 
     /** Returns the name of the MedusaConfiguration, which the operator reads in the cluster's namespace. */

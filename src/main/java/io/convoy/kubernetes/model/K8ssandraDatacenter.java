@@ -2,6 +2,7 @@ package io.convoy.kubernetes.model;
 
 import io.convoy.base.ByteSize;
 import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.inventory.model.OperatorNames;
 import io.convoy.plan.model.KubernetesStep.DatacenterLocation;
 import io.convoy.plan.model.KubernetesStep.Place;
 import java.util.List;
@@ -56,6 +57,13 @@ public record K8ssandraDatacenter(
                 new Place(kubeconfigContext.filter(name -> !access.context().equals(Optional.of(name))), namespace());
         return Optional.of(
                 new DatacenterLocation(place, resourceName(), OperatorNames.toLabelValue(clusterName), labels));
+    }
+
+    /** Returns whether a datacenter of the same control plane names the same CassandraDatacenter. */
+    public boolean hasSameResource(K8ssandraDatacenter other) {
+        return context().equals(other.context())
+                && namespace().equals(other.namespace())
+                && resourceName().equals(other.resourceName());
     }
 
     /** Returns whether the nodes are reached through NodePorts, and are known by the addresses of their hosts. */

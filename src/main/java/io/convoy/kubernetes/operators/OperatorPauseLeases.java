@@ -68,8 +68,8 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
                                 .apiAt(pause.operator().place()),
                         pause)
                 .ifPresent(change -> LOG.warnf(
-                        "%s while cluster %s is moving, and is paused again. Find out what scaled it: Argo CD and Flux do"
-                                + " so automatically unless they are configured to ignore its replicas",
+                        "%s while cluster %s is moving, and is paused again. Find out what changed it: Argo CD and Flux do"
+                                + " so unless their automatic sync is off",
                         change, pause.cluster()));
     }
 

@@ -269,6 +269,12 @@ final class KubernetesFindings {
                     .datacenters()
                     .forEach(datacenter -> checkTargetDatacenter(
                             datacenter, snapshot.target().cluster().isPresent()));
+            new K8ssandraCluster(manifest)
+                    .findSharedDatacenter(snapshot.target().otherClusters())
+                    .ifPresent(conflict -> addBlocker(
+                            "cluster " + migration.targetAccess(),
+                            conflict + ".",
+                            "Choose another 'resource' for it in target.access.kubernetes.datacenters."));
             checkDatacenterKeys();
             findings.addAll(RingCompatibilityChecks.findIncompatibilities(
                     migration, migration.sourceCluster().orElseThrow(), new K8ssandraCluster(manifest)));
@@ -312,6 +318,13 @@ final class KubernetesFindings {
                                 + String.join(", ", storageClasses) + ".",
                         "Name one of them in target.access.kubernetes.datacenters."
                                 + datacenter.spec().cassandraName() + ".storageClass."));
+        if (datacenter.hasVolumeClaims() && !clusterExists) {
+            addBlocker(
+                    "datacenter " + datacenter.spec().cassandraName(),
+                    "There are volume claims of an earlier datacenter of this name in " + place
+                            + ". The new nodes would start with their data, and a rollback would delete them.",
+                    "Delete them, or give the datacenter another name or namespace.");
+        }
         if (datacenter.resource().isPresent() && !clusterExists) {
             addBlocker(
                     "datacenter " + datacenter.spec().cassandraName(),

@@ -199,6 +199,22 @@ final class KubernetesPhases {
                         SHORT_STEP_DURATION)
                 .withReason("A permission, an operator or a storage class that is missing would stop the run halfway.")
                 .notUndone("This step changes nothing."));
+        List<Operator> operators = controlPlaneOperators();
+        if (!operators.isEmpty()) {
+            steps.add(StepDraft.of(
+                            SAFETY,
+                            "pause-operators",
+                            "Pause the old k8ssandra-operator",
+                            new PauseOperators(operators),
+                            SHORT_STEP_DURATION.multipliedBy(3))
+                    .withReason(
+                            "The old operator knows only its own datacenters, and takes every other one out of system_auth."
+                                    + " Nobody could log in to the new nodes.")
+                    .undoneBy(
+                            new ResumeOperators(operators),
+                            "It runs as before; by then nothing is left that it would change."));
+        }
+        // This follows the pause, because k8ssandra-operator drops foreign annotations when it updates a datacenter.
         List<DatacenterLocation> unprotected = migration.sourceDatacenters().stream()
                 .filter(datacenter -> datacenter.canKeepVolumes() && !datacenter.keepsVolumes())
                 .map(DatacenterSnapshot::location)
@@ -215,21 +231,6 @@ final class KubernetesPhases {
                             "By default the data goes with the resource: one 'kubectl delete' by mistake, and the way"
                                     + " back is lost.")
                     .undoneBy(KeepVolumes.of(unprotected, false), "The annotation is removed again."));
-        }
-        List<Operator> operators = controlPlaneOperators();
-        if (!operators.isEmpty()) {
-            steps.add(StepDraft.of(
-                            SAFETY,
-                            "pause-operators",
-                            "Pause the old k8ssandra-operator",
-                            new PauseOperators(operators),
-                            SHORT_STEP_DURATION.multipliedBy(3))
-                    .withReason(
-                            "The old operator knows only its own datacenters, and takes every other one out of system_auth."
-                                    + " Nobody could log in to the new nodes.")
-                    .undoneBy(
-                            new ResumeOperators(operators),
-                            "It runs as before; by then nothing is left that it would change."));
         }
         return steps;
     }

@@ -90,6 +90,7 @@ record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, Prerequisite
      * @param resource the CassandraDatacenter at this location, of whatever cluster
      * @param cassOperators the cass-operators that watch its namespace
      * @param storageClasses the data plane's storage classes; read on the new side only
+     * @param hasVolumeClaims whether claims with its labels exist; read on the new side only
      * @param backupSchedules the user's MedusaBackupSchedules for it; read on the old side only
      */
     record DatacenterSnapshot(
@@ -99,6 +100,7 @@ record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, Prerequisite
             List<PodNode> nodes,
             List<InstalledOperator> cassOperators,
             List<String> storageClasses,
+            boolean hasVolumeClaims,
             List<Resource> backupSchedules) {
 
         boolean keepsVolumes() {

@@ -116,6 +116,7 @@ final class KubernetesStateReader {
                 resource.isPresent() ? access.side().listPods(spec) : List.of(),
                 listOperators(access, place, InstalledOperator.CASS_OPERATOR),
                 List.of(),
+                false,
                 schedules.stream()
                         .filter(schedule -> schedule.textAt("spec", "backupSpec", "cassandraDatacenter")
                                 .equals(Optional.of(location.name())))
@@ -154,6 +155,8 @@ final class KubernetesStateReader {
             PermissionCheck access, K8ssandraDatacenter spec, DatacenterLocation location) {
         Place place = location.place();
         access.require(place, CASSANDRA_DATACENTER, "list");
+        boolean hasVolumeClaims = access.require(place, VOLUME_CLAIM, "list", "delete")
+                && !access.side().listVolumeClaims(location).isEmpty();
         if (access.side().location().standardRebuild()) {
             access.require(place, CASSANDRA_TASK, "get", "delete");
         }
@@ -166,6 +169,7 @@ final class KubernetesStateReader {
                 access.listVisible(STORAGE_CLASS, place).stream()
                         .map(Resource::name)
                         .toList(),
+                hasVolumeClaims,
                 List.of());
     }
 

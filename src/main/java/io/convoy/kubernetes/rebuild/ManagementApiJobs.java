@@ -47,7 +47,7 @@ record ManagementApiJobs(PodHttpClient http) {
     String startRebuild(PodNode pod, String source) {
         PodHttpClient.PodResponse response = send("POST", pod, "/api/v1/ops/node/rebuild?src_dc=", source);
         String id = response.text().strip();
-        if (response.status() / 100 != 2 || !id.matches("[\\w-]{1,64}")) {
+        if (!id.matches("[\\w-]{1,64}")) {
             throw unexpectedResponse(pod, response);
         }
         return id;

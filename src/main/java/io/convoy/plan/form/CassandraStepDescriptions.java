@@ -8,6 +8,7 @@ import io.convoy.base.ByteSize;
 import io.convoy.base.DurationText;
 import io.convoy.plan.form.StepDescription.ClientImpact;
 import io.convoy.plan.form.StepDescription.ResidualRisk;
+import io.convoy.plan.model.CassandraStep.AddReaperSeeds;
 import io.convoy.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.plan.model.CassandraStep.CheckEmptyDatacenter;
 import io.convoy.plan.model.CassandraStep.CheckFiles;
@@ -226,6 +227,12 @@ final class CassandraStepDescriptions {
                     PauseRepairs.class,
                     s -> "Reaper has paused its schedules and repairs of this cluster.",
                     s -> "PUT $REAPER/repair_schedule/ID?state=PAUSED, for each schedule of the cluster",
+                    ClientImpact.NONE,
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    AddReaperSeeds.class,
+                    s -> "Reaper has been offered a node of " + code(s.datacenter()) + " as a seed.",
+                    s -> "PUT $REAPER/cluster/NAME?seedHost=ADDRESS with a node of " + s.datacenter(),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(

@@ -266,6 +266,9 @@ public sealed interface CassandraStep extends Step {
      */
     record PauseRepairs() implements CassandraStep {}
 
+    /** Tells Cassandra Reaper about the nodes of this datacenter while its old seeds still answer. */
+    record AddReaperSeeds(String datacenter) implements CassandraStep {}
+
     /** Resumes Cassandra Reaper's schedules and points it at the nodes of this datacenter. */
     record ResumeRepairs(String datacenter) implements CassandraStep {}
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.convoy.base.RunId;
 import io.convoy.base.SecretReference;
 import io.convoy.cassandra.leases.InMemoryLeases;
+import io.convoy.cassandra.leases.Lease;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.TestClusters;
 import io.convoy.cassandra.preflight.CassandraRig;
@@ -13,6 +14,7 @@ import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.NodeRoute;
 import java.io.IOException;
@@ -23,6 +25,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PausedReaperTest {
 
@@ -89,6 +93,55 @@ class PausedReaperTest {
 
             assertThat(server.schedules()).containsEntry("s1", "ACTIVE");
             assertThat(leases.listLeases(after.name())).isEmpty();
+        }
+    }
+
+    @Test
+    void theEndOfOneRunsPauseLeavesThatOfAnotherRun() {
+        Cluster cluster = cluster("env:REAPER");
+        RunId laterRun = new RunId(new UUID(1, 3));
+        try (CassandraRig rig = rig(cluster)) {
+            ReaperPauseLeases paused = new ReaperPauseLeases(leases, rig.connections());
+            ReaperClient reaper = paused.connectToSourceReaper(cluster).orElseThrow();
+            leases.acquireLeases(cluster.name(), List.of(new Lease(RUN, "reaper", "schedule/s2", "at work")));
+            List<Lease> abandonedLeases = leases.listLeases(cluster.name());
+            paused.pauseActiveJobs(cluster, laterRun, reaper, "my_shop");
+
+            paused.restoreSettings(cluster, abandonedLeases);
+            assertThat(server.schedules()).isEqualTo(Map.of("s1", "PAUSED", "s2", "PAUSED"));
+
+            assertThat(paused.resumePausedJobs(cluster, laterRun, reaper)).isEqualTo(3);
+            assertThat(server.schedules()).isEqualTo(Map.of("s1", "ACTIVE", "s2", "ACTIVE"));
+            assertThat(leases.listLeases(cluster.name())).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    dynamic                  | Done          | finds my_shop by 127.0.2.1
+    shop-seed-service.orders | Done          | finds my_shop by shop-seed-service.orders
+    shop-seed-service.legacy | NeedsOperator | seed_hosts = {'shop-seed-service.orders'} WHERE name = 'my_shop'
+    127.0.1.1                | NeedsOperator | seed_hosts = {'127.0.2.1'}
+    db.example.com           | Done          | has kept its seeds [db.example.com]
+    """)
+    void successIsReportedOnlyForSeedsThatReaperReallyHas(String seed, String outcome, String text) {
+        if (!seed.equals("dynamic")) {
+            server.fixSeed(seed);
+        }
+        Cluster cluster = cluster("env:REAPER");
+        KubernetesAccess newSide =
+                new KubernetesAccess(Optional.empty(), Optional.empty(), "orders", "orders", Optional.empty(), false);
+        try (CassandraRig rig = rig(cluster)) {
+            ReaperClient reaper = new ReaperPauseLeases(leases, rig.connections())
+                    .connectToSourceReaper(cluster)
+                    .orElseThrow();
+            List<String> newNodes = List.of("127.0.2.1");
+
+            assertThat(new ReaperSeeds(reaper, "my_shop", Optional.of(newSide))
+                            .update("dc_new", newNodes, newNodes, 7199)
+                            .toString())
+                    .startsWith(outcome)
+                    .contains(text);
         }
     }
 

@@ -22,6 +22,8 @@ final class ScriptedReaper implements AutoCloseable {
     private final Map<String, String> runs = new TreeMap<>(Map.of("r1", "RUNNING", "r2", "DONE"));
     private final List<String> seeds = new CopyOnWriteArrayList<>();
 
+    private volatile boolean hasDynamicSeeds = true;
+
     ScriptedReaper() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", this::handleRequest);
@@ -38,6 +40,13 @@ final class ScriptedReaper implements AutoCloseable {
 
     Map<String, String> runs() {
         return runs;
+    }
+
+    /** Switches the dynamic seed list off, so that Reaper accepts a new seed but keeps this one. */
+    void fixSeed(String seed) {
+        hasDynamicSeeds = false;
+        seeds.clear();
+        seeds.add(seed);
     }
 
     List<String> seeds() {
@@ -73,7 +82,13 @@ final class ScriptedReaper implements AutoCloseable {
         } else if (requestLine.startsWith("PUT /repair_run/")) {
             runs.replace(segments[2], segments[4]);
         } else if (requestLine.startsWith("PUT /cluster/my_shop")) {
-            seeds.add(segments[4]);
+            if (hasDynamicSeeds) {
+                seeds.add(segments[4]);
+            }
+        } else if (requestLine.startsWith("GET /cluster/my_shop")) {
+            return seeds.stream()
+                    .map(seed -> '"' + seed + '"')
+                    .collect(Collectors.joining(", ", "{\"seed_hosts\": [", "]}"));
         }
         return "";
     }

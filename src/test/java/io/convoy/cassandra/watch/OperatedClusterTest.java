@@ -3,16 +3,20 @@ package io.convoy.cassandra.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.cassandra.model.ModelCluster;
+import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.TopologyYaml;
 import io.convoy.execution.run.Difference;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RunState.Direction;
+import io.convoy.inventory.model.Endpoint;
 import io.convoy.plan.form.PlanSerializer;
+import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.plan.model.CassandraStep.SetReplication;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.plan.model.KubernetesStep.DetachCluster;
+import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.model.Replication;
 import io.convoy.plan.model.Step;
 import io.convoy.plan.model.StepDraft;
@@ -20,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -90,6 +95,38 @@ class OperatedClusterTest {
                 .isEmpty();
         assertThat(expected.findDifferences(Map.of("system_auth", whole.withoutDatacenter("dc_old"))))
                 .hasSize(1);
+    }
+
+    @Test
+    void aPodThatReturnsWithAnotherAddressIsTheSameNode() {
+        List<Peer> peers = new ArrayList<>(cluster.peers());
+        Peer lost = peers.remove(0);
+        String hostId = plan.steps().stream()
+                .map(PlannedStep::apply)
+                .filter(DecommissionNode.class::isInstance)
+                .map(DecommissionNode.class::cast)
+                .filter(step -> step.address().equals(lost.address()))
+                .findFirst()
+                .flatMap(DecommissionNode::hostId)
+                .orElseThrow();
+        ExpectedRing expected = new ExpectedRing(new Position(plan, 0, Direction.FORWARD));
+
+        peers.add(0, withAddress(lost, "127.1.1.9", hostId));
+        assertThat(expected.findDifferences(peers)).isEmpty();
+        peers.set(0, withAddress(lost, "127.1.1.9", "another-host"));
+        assertThat(expected.findDifferences(peers)).hasSize(2);
+    }
+
+    private static Peer withAddress(Peer peer, String address, String hostId) {
+        return new Peer(
+                address,
+                new Endpoint(address, 9042),
+                hostId,
+                peer.datacenter(),
+                peer.rack(),
+                peer.version(),
+                peer.schemaVersion(),
+                peer.tokenCount());
     }
 
     private void take(Step step) {

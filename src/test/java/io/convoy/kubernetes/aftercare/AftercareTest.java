@@ -7,12 +7,16 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepMemory;
 import io.convoy.kubernetes.client.InMemoryKubernetesClients;
+import io.convoy.kubernetes.client.ReferenceTopology;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
+import io.convoy.kubernetes.planning.TestK8ssandraPlans;
+import io.convoy.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.plan.model.KubernetesStep.AwaitReaper;
 import io.convoy.plan.model.KubernetesStep.BackUpDatacenter;
 import io.convoy.plan.model.KubernetesStep.Release;
 import io.convoy.plan.model.KubernetesStep.ReportReleases;
+import io.convoy.plan.model.KubernetesStep.ScheduleBackups;
 import io.convoy.plan.model.KubernetesStep.ScrapeMetrics;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -57,6 +61,31 @@ class AftercareTest {
         finish(ResourceKind.MEDUSA_BACKUP, 2, "finishedNodes", 2);
 
         assertThat(backUp(memory).toString()).startsWith("Done").contains("2 of 2 nodes");
+    }
+
+    @Test
+    void backupsAndTheirSchedulesAreCreatedInTheDataPlane() {
+        ReferenceTopology topology = new ReferenceTopology();
+        StepContext orders = ReferenceTopology.stepContext("orders");
+        topology.plane("new")
+                .putResource(TestK8ssandraPlans.listSteps(topology, orders.cluster(), ApplyCluster.class)
+                        .get(0)
+                        .manifest());
+
+        new ScheduleBackupsHandler(topology)
+                .advance(
+                        TestK8ssandraPlans.listSteps(topology, orders.cluster(), ScheduleBackups.class)
+                                .get(1),
+                        orders);
+        new BackUpDatacenterHandler(topology)
+                .advance(new BackUpDatacenter("orders_west2"), orders, new StepMemory<>(Optional.empty()));
+
+        assertThat(topology.plane("new-west").list(ResourceKind.MEDUSA_BACKUP_SCHEDULE, "shop"))
+                .singleElement()
+                .satisfies(schedule -> assertThat(schedule.textAt("spec", "backupSpec", "cassandraDatacenter"))
+                        .contains("orders-west2"));
+        assertThat(topology.plane("new-west").list(ResourceKind.MEDUSA_BACKUP_JOB, "shop"))
+                .hasSize(1);
     }
 
     private Outcome backUp(StepMemory<BackUpDatacenterHandler.BackupFailures> memory) {

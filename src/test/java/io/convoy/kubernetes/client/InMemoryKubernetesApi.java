@@ -57,10 +57,29 @@ public final class InMemoryKubernetesApi implements KubernetesApi {
                 deepCopy(tree));
     }
 
+    /** Adds the resources of a YAML text with one or more documents. */
+    public void putYaml(String text) {
+        try (MappingIterator<Map<String, Object>> documents =
+                new YAMLMapper().readerFor(TREE).readValues(text)) {
+            documents.forEachRemaining(this::putResource);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Patches a resource, as another Kubernetes client would. */
     public void changeResource(ResourceKind kind, String namespace, String name, Map<String, ?> patch) {
         applyMergePatch(
                 Objects.requireNonNull(resources.get(resourceKey(kind.kindName(), namespace, name)), name), patch);
+    }
+
+    /** Patches a resource with a merge patch in YAML. */
+    public void changeResource(ResourceKind kind, String namespace, String name, String patch) {
+        try {
+            changeResource(kind, namespace, name, new YAMLMapper().readValue(patch, TREE));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Removes a resource despite its finalizers, as happens when the controllers have finished their cleanup. */

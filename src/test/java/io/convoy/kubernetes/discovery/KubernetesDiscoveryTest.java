@@ -9,13 +9,18 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.DatacenterPlacement;
 import io.convoy.inventory.model.Fleet;
+import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.kubernetes.client.InMemoryKubernetesClients;
+import io.convoy.kubernetes.client.ReferenceTopology;
 import io.convoy.kubernetes.model.Resource;
+import io.convoy.kubernetes.model.ResourceKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +44,43 @@ class KubernetesDiscoveryTest {
                     .hasToString("Optional[orders/orders of context old]");
         });
         assertThat(found.clusters()).extracting(Cluster::version).containsExactly("5.0.9");
+    }
+
+    @Test
+    void contextsResourceNamesAndStorageAreKept() {
+        Fleet found = new KubernetesDiscovery(new ReferenceTopology())
+                .discoverFleet(Map.of("kubeconfig", "file:/etc/convoy/kubeconfig", "context", "old"));
+
+        KubernetesAccess access =
+                found.clusters().get(0).access().flatMap(Access::kubernetes).orElseThrow();
+        assertThat(access).hasToString("shop/carts of context old");
+        assertThat(access.contexts()).isEqualTo(Map.of("east", "east", "west", "west"));
+        assertThat(access.placementOf("west"))
+                .isEqualTo(new DatacenterPlacement(
+                        Optional.of("west"),
+                        Optional.empty(),
+                        Optional.of("carts-west"),
+                        Optional.of("gp3"),
+                        Optional.of("500Gi")));
+    }
+
+    @Test
+    void onlyDatacentersWithoutAK8ssandraClusterAreClustersOfTheirOwn() {
+        ReferenceTopology topology = new ReferenceTopology();
+        topology.makePlain("users");
+        topology.plane("old-east")
+                .changeResource(
+                        ResourceKind.CASSANDRA_DATACENTER,
+                        "shop",
+                        "users-east",
+                        "{apiVersion: cassandra.datastax.com/v1beta1, spec: {clusterName: Users_EU}}");
+
+        Fleet found = new KubernetesDiscovery(topology)
+                .discoverFleet(Map.of("kubeconfig", "file:/etc/convoy/kubeconfig", "context", "old-east"));
+
+        assertThat(found.clusters()).singleElement().satisfies(cluster -> assertThat(
+                        cluster.access().flatMap(Access::kubernetes))
+                .hasToString("Optional[shop/users-eu of context old-east]"));
     }
 
     @ParameterizedTest

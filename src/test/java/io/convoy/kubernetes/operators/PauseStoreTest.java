@@ -9,6 +9,7 @@ import io.convoy.plan.model.KubernetesStep.Operator;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class PauseStoreTest {
             new RunId(new UUID(7, 8)),
             "00000000-0000-0000-0000-00000000000a",
             new ClusterName("pauses-test"),
-            new Operator("k8ssandra-operator", "cass-operator-controller-manager"),
+            new Operator("k8ssandra-operator", "k8ssandra-operator", Optional.of("old-east"), Optional.of(true)),
             2);
 
     @Inject

@@ -6,12 +6,20 @@ import io.convoy.cassandra.ring.TopologyYaml;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.plan.form.PlanMarkdown;
 import io.convoy.plan.form.PlanSerializer;
+import io.convoy.plan.model.CassandraStep.DecommissionNode;
+import io.convoy.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.plan.model.CassandraStep.LeaveDatacenter;
+import io.convoy.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.plan.model.CassandraStep.SetReplication;
+import io.convoy.plan.model.CassandraStep.VerifySettings;
 import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Fact;
 import io.convoy.plan.model.KubernetesStep.ApplyCluster;
+import io.convoy.plan.model.KubernetesStep.AwaitCluster;
+import io.convoy.plan.model.KubernetesStep.ClearCluster;
 import io.convoy.plan.model.KubernetesStep.DeleteCluster;
 import io.convoy.plan.model.KubernetesStep.DetachCluster;
+import io.convoy.plan.model.KubernetesStep.Operator;
 import io.convoy.plan.model.KubernetesStep.PauseOperators;
 import io.convoy.plan.model.KubernetesStep.ResumeOperators;
 import io.convoy.plan.model.KubernetesStep.RetireCluster;
@@ -23,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -120,5 +129,51 @@ class K8ssandraPlanTest {
     private static int first(Class<? extends Step> kind) {
         List<Step> steps = PLAN.steps().stream().map(PlannedStep::apply).toList();
         return steps.indexOf(steps.stream().filter(kind::isInstance).findFirst().orElseThrow());
+    }
+
+    @Test
+    void cassOperatorRunsUntilTheFirstDecommission() {
+        List<Step> steps = PLAN.steps().stream().map(PlannedStep::apply).toList();
+
+        assertThat(steps.subList(0, first(DecommissionNode.class) - 1).toString())
+                .doesNotContain("k8ssandra-operator-cass-operator");
+        assertThat(steps.get(first(DecommissionNode.class) - 1))
+                .isEqualTo(new PauseOperators(
+                        List.of(new Operator("k8ssandra-operator", "k8ssandra-operator-cass-operator"))));
+        assertThat(first(AwaitCluster.class)).isGreaterThan(first(ClearCluster.class));
+    }
+
+    @Test
+    void withReaperOverJmxTheNewNodesGetTheRolesBeforeAnyStepNeedsTheirJmx() {
+        List<Step> steps = PLAN.steps().subList(first(ApplyCluster.class) + 1, first(JoinDatacenter.class)).stream()
+                .map(PlannedStep::apply)
+                .toList();
+
+        assertThat(steps)
+                .hasSize(2)
+                .endsWith(new RepairKeyspace("system_auth", List.of("dc_old", "dc_new"), Optional.of("dc_old")));
+        assertThat(steps.get(0)).isInstanceOfSatisfying(VerifySettings.class, check -> assertThat(check.beforeRoles())
+                .isTrue());
+    }
+
+    @Test
+    void theManualCommandsDeleteOnlyThisClustersResources() {
+        assertThat(PlanMarkdown.render(PLAN))
+                .contains(
+                        "delete pvc -l 'cassandra.datastax.com/cluster=orders,cassandra.datastax.com/datacenter in (dc-old,dc_old)'",
+                        "delete cassandradatacenter dc-old")
+                .doesNotContain("scale statefulsets");
+    }
+
+    @Test
+    void aPlanThatAnEarlierReleaseApprovedHasTheSameBindingFacts() {
+        assertThat(PLAN.facts())
+                .filteredOn(fact -> fact.name().startsWith("kubernetes.") && fact.weight() == Fact.Weight.BINDING)
+                .extracting(Fact::value)
+                .containsExactly(
+                        "orders/orders of context old",
+                        "orders/orders of context new",
+                        "k8ssandra-operator/k8ssandra-operator, k8ssandra-operator/k8ssandra-operator-cass-operator",
+                        "sha256:0cef086f7100e9dca8555e4d0906135f730a477c53e0761b8099f9d867180f7d");
     }
 }

@@ -23,8 +23,10 @@ import io.convoy.kubernetes.client.KubernetesSide;
 import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.kubernetes.client.RealKubernetesClients;
 import io.convoy.kubernetes.client.SecretScenarios;
+import io.convoy.kubernetes.model.InstalledOperator;
 import io.convoy.kubernetes.model.K8ssandraCluster;
 import io.convoy.kubernetes.model.Resource;
+import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.kubernetes.operators.InMemoryPauseLedger;
 import io.convoy.kubernetes.operators.OperatorPauseManager;
 import io.convoy.lab.kubernetes.KubernetesLab;
@@ -45,6 +47,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -143,8 +146,9 @@ class RealKubernetesIT {
         assertThat(KubernetesFindings.of(migration)).noneMatch(found -> found.severity() == Finding.Severity.BLOCKER);
         KubernetesSide fresh = KubernetesSides.of(orders, kubernetesClients).target();
         Resource manifest = migration.manifest().orElseThrow();
-        fresh.api().apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, manifest);
-        fresh.api().apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, manifest);
+        assertThat(fresh.findCluster()).as("The dry run stores nothing").isEmpty();
+        fresh.api().apply(ResourceKind.K8SSANDRA_CLUSTER, manifest);
+        fresh.api().apply(ResourceKind.K8SSANDRA_CLUSTER, manifest);
 
         K8ssandraCluster there = fresh.findCluster().orElseThrow();
         assertThat(there.resource().textsAt("spec", "externalDatacenters")).containsExactly("dc_old");
@@ -153,15 +157,10 @@ class RealKubernetesIT {
 
         Map<String, Object> nothing = new HashMap<>();
         nothing.put("externalDatacenters", null);
-        fresh.api()
-                .patch(
-                        io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER,
-                        "orders",
-                        "orders",
-                        Map.of("spec", nothing));
+        fresh.api().patch(ResourceKind.K8SSANDRA_CLUSTER, "orders", "orders", Map.of("spec", nothing));
         assertThat(fresh.findCluster().orElseThrow().resource().textsAt("spec", "externalDatacenters"))
                 .isEmpty();
-        fresh.api().delete(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, "orders", "orders");
+        fresh.api().delete(ResourceKind.K8SSANDRA_CLUSTER, "orders", "orders");
         assertThat(fresh.findCluster()).isEmpty();
     }
 
@@ -181,9 +180,96 @@ class RealKubernetesIT {
                 .isThrownBy(() -> KubernetesSides.of(orders, kubernetesClients)
                         .target()
                         .api()
-                        .apply(io.convoy.kubernetes.model.ResourceKind.K8SSANDRA_CLUSTER, wrong))
+                        .apply(ResourceKind.K8SSANDRA_CLUSTER, wrong))
                 .withMessageContaining("spec.cassandra.datacenters")
                 .matches(KubernetesException::isPermanent);
+    }
+
+    @Test
+    void theDryRunFindsAWrongTemplateAndAMissingNamespace() {
+        Resource template = new Resource(
+                Map.of("spec", Map.of("cassandra", Map.of("datacenters", Map.of("dc_new", Map.of("size", "three"))))));
+        KubernetesMigration migration = new KubernetesStateReader(kubernetesClients).readMigration(orders, template);
+
+        assertThat(KubernetesFindings.describeBlockers(KubernetesFindings.of(migration)))
+                .contains("A dry run of the new K8ssandraCluster failed", "size");
+
+        Resource homeless = new Resource(Map.of(
+                "apiVersion",
+                "k8ssandra.io/v1alpha1",
+                "kind",
+                "K8ssandraCluster",
+                "metadata",
+                Map.of("name", "a", "namespace", "absent")));
+        assertThatExceptionOfType(KubernetesException.class)
+                .isThrownBy(() -> targetApi().dryRunApply(ResourceKind.K8SSANDRA_CLUSTER, homeless))
+                .withMessageContaining("create its namespace");
+    }
+
+    @Test
+    void longListsAreReadPageByPageWithTheirSelector() {
+        for (int i = 0; i < 104; i++) {
+            targetApi().apply(ResourceKind.CONFIG_MAP, configMap("paged-" + i, i < 102 ? "yes" : "no"));
+        }
+
+        assertThat(targetApi().list(ResourceKind.CONFIG_MAP, "orders", Map.of("paged", "yes")))
+                .hasSize(102)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aCopyThatAnotherClusterHasJustJoinedIsNeitherDeletedNorLosesItsLabel() {
+        KubernetesApi api = targetApi();
+        api.apply(ResourceKind.CONFIG_MAP, configMap("shared", "no"));
+        Resource before = api.find(ResourceKind.CONFIG_MAP, "orders", "shared").orElseThrow();
+        api.patch(
+                ResourceKind.CONFIG_MAP,
+                "orders",
+                "shared",
+                Map.of("metadata", Map.of("labels", Map.of("used-by.convoy.io/clicks", "true"))));
+        api.apply(ResourceKind.CONFIG_MAP, configMap("shared", "no"));
+
+        assertThatExceptionOfType(KubernetesException.class)
+                .isThrownBy(() -> api.deleteIfUnchanged(ResourceKind.CONFIG_MAP, before))
+                .matches(conflict -> !conflict.isPermanent());
+        Resource after = api.find(ResourceKind.CONFIG_MAP, "orders", "shared").orElseThrow();
+        assertThat(after.findLabel("used-by.convoy.io/clicks")).isPresent();
+        api.deleteIfUnchanged(ResourceKind.CONFIG_MAP, after);
+        assertThat(api.find(ResourceKind.CONFIG_MAP, "orders", "shared")).isEmpty();
+    }
+
+    @Test
+    void anOperatorIsSwitchedToDataPlaneModeAndBackWithNothingElseChanged() {
+        KubernetesApi old =
+                KubernetesSides.of(orders, kubernetesClients).source().api();
+        Supplier<Resource> deployment =
+                () -> old.find(ResourceKind.DEPLOYMENT, OPERATOR.namespace(), OPERATOR.deployment())
+                        .orElseThrow();
+        Resource before = deployment.get();
+        Operator operator =
+                new Operator(OPERATOR.namespace(), OPERATOR.deployment(), Optional.empty(), Optional.of(true));
+        OperatorPauseManager pauseManager = new OperatorPauseManager(new InMemoryPauseLedger());
+        RunId run = new RunId(new UUID(1, 3));
+
+        pauseManager.pauseOperator(old, operator, run, orders.name());
+        assertThat(InstalledOperator.findControlPlaneSetting(deployment.get())).contains(false);
+        pauseManager.resumeOperator(old, operator, run);
+
+        assertThat(deployment.get().childAt("spec")).isEqualTo(before.childAt("spec"));
+    }
+
+    private static KubernetesApi targetApi() {
+        return KubernetesSides.of(orders, kubernetesClients).target().api();
+    }
+
+    private static Resource configMap(String name, String label) {
+        return new Resource(Map.of(
+                "apiVersion",
+                "v1",
+                "kind",
+                "ConfigMap",
+                "metadata",
+                Map.of("name", name, "namespace", "orders", "labels", Map.of("paged", label))));
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.kubernetes.client.InMemoryKubernetesClients;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.RbacPermission;
+import io.convoy.kubernetes.client.ReferenceTopology;
 import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import java.io.IOException;
@@ -63,6 +64,29 @@ class RolesTest {
 
         assertThat(read(sides, InMemoryKubernetesClients.orders()).target().missingPermissions())
                 .isEmpty();
+    }
+
+    @Test
+    void theRolesForDataPlanesSufficeThere() throws IOException {
+        ReferenceTopology topology = new ReferenceTopology();
+        for (String context : List.of("old", "old-east", "old-west", "new", "new-east", "new-west")) {
+            List<Resource> roles = roles(context.replaceFirst("-.*", "-data-plane") + ".yaml");
+            // The roles are bound in the namespace "orders".
+            topology.plane(context)
+                    .restrictPermissions(permission -> allow(
+                            roles,
+                            new RbacPermission(
+                                    permission.verb(),
+                                    permission.kind(),
+                                    permission.namespace().replace(ReferenceTopology.NAMESPACE, "orders"),
+                                    permission.name())));
+        }
+
+        KubernetesSnapshot view = read(topology, ReferenceTopology.inventory("carts", "rebuild: standard"));
+
+        assertThat(view.source().missingPermissions()).isEmpty();
+        assertThat(view.target().missingPermissions()).isEmpty();
+        assertThat(view.source().allOperators()).hasSize(3);
     }
 
     private static KubernetesSnapshot read(KubernetesClients clients, Cluster cluster) {

@@ -38,6 +38,9 @@ class RebuildByOperatorTest {
         assertThat(cluster().findAnnotation("k8ssandra.io/dc-replication"))
                 .contains("{\"dc_new\":{\"other\":0,\"shop\":2}}");
         assertThat(cluster().textAt("spec", "cassandra", "rebuild", "sourceDc")).contains("dc_first");
+        assertThat(cluster().findAnnotation("k8ssandra.io/rebuild-src-dc"))
+                .as("for operators before 1.31")
+                .contains("dc_first");
     }
 
     @Test

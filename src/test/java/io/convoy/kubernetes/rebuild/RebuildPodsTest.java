@@ -115,6 +115,17 @@ class RebuildPodsTest {
     }
 
     @Test
+    void theBodyOfAnErrorIsNotTakenForAJob() throws GeneralSecurityException {
+        sides.putInTarget(
+                ResourceKind.SECRET, "client", Map.of("data", stores.kubernetesSecretData("operator", "pods")));
+        server.removeContext("/api/v1/ops/node/rebuild");
+        server.createContext("/api/v1/ops/node/rebuild", call -> answer(call, 500, "Error"));
+
+        assertThat(look().toString()).contains("answered 500 and named no job");
+        assertThat(memory.get()).contains(new RebuildPodsHandler.PodJobs(Map.of()));
+    }
+
+    @Test
     void aSecretWithoutKeysIsNamed() {
         sides.putInTarget(ResourceKind.SECRET, "client", Map.of());
 

@@ -1,4 +1,4 @@
-package io.convoy.kubernetes.model;
+package io.convoy.inventory.model;
 
 import java.util.Locale;
 import java.util.regex.Pattern;

@@ -1,0 +1,53 @@
+package io.convoy.cassandra.reaper;
+
+import io.convoy.cassandra.link.CassandraConnections;
+import io.convoy.cassandra.link.ClusterConnections;
+import io.convoy.cassandra.ring.Ring;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StatelessHandler;
+import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.plan.model.CassandraStep.AddReaperSeeds;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Adds the new nodes to Reaper's seeds before the old ones leave, because Reaper accepts new seeds only while an old one answers. */
+@Singleton
+final class AddReaperSeedsHandler implements StatelessHandler<AddReaperSeeds> {
+
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+    private final CassandraConnections connections;
+    private final ReaperPauseLeases reaperLeases;
+
+    AddReaperSeedsHandler(CassandraConnections connections, ReaperPauseLeases reaperLeases) {
+        this.connections = connections;
+        this.reaperLeases = reaperLeases;
+    }
+
+    @Override
+    public Class<AddReaperSeeds> stepType() {
+        return AddReaperSeeds.class;
+    }
+
+    @Override
+    public Outcome advance(AddReaperSeeds step, StepContext context) {
+        Cluster cluster = context.cluster();
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        Ring ring = Ring.of(clusterConnections);
+        Optional<ReaperSeeds> seeds = reaperLeases
+                .connectToSourceReaper(cluster)
+                .flatMap(reaper -> reaper.findClusterName(ring.clusterName())
+                        .map(name -> new ReaperSeeds(reaper, name, Optional.empty())));
+        if (seeds.isEmpty()) {
+            return Outcome.done("The inventory names no Reaper that knows the cluster " + ring.clusterName());
+        }
+        return ReaperSeeds.listLiveNodes(clusterConnections, ring, step.datacenter()).stream()
+                .findFirst()
+                .map(address -> Outcome.done(
+                        "Reaper's seeds are " + seeds.get().offer(address, ReaperSeeds.jmxPortOf(cluster))))
+                .orElseGet(() -> Outcome.waiting(
+                        "No node of " + step.datacenter() + " is up for Reaper to connect to", POLL_INTERVAL));
+    }
+}
