@@ -41,6 +41,7 @@
     <archunit.version>1.4.1</archunit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <greenmail.version>2.1.13</greenmail.version>
+    <commonmark.version>0.24.0</commonmark.version>
     <helm-java.version>0.0.21</helm-java.version>
     <!-- Maven 3.8.7 binds plug-ins that fail on JDK 17; these do not. -->
     <compiler-plugin.version>3.14.1</compiler-plugin.version>
@@ -340,6 +341,12 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.icegreen</groupId>

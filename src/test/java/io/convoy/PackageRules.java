@@ -26,7 +26,8 @@ final class PackageRules {
             inventory.discovery       model binding store
             plan.model
             plan.form                 model
-            plan.review               model form
+            plan.compare              model form
+            plan.review               model form compare
             hooks.delivery
             hooks.subscriptions       delivery
             hooks.permits             delivery

@@ -145,7 +145,7 @@ class MovedClusterTest {
         page("/ui/program", "<svg", "Wave pilot", "moved", "1/2");
         page("/ui/program?zoom=weeks&open=pilot", waiting.value());
         page("/ui/program/change?change=limits.clusters=2", "What it would do", "clusters: 2", "&lt;script&gt;");
-        page("/ui/plans", moved.value(), "ann");
+        page("/ui/plans?state=all", moved.value(), "ann");
         page("/ui/evidence", moved.value(), "succeeded");
         page("/ui/clusters/" + moved + "/evidence", "What was proven", "sha256:");
         page("/ui/audit?who=ann&act=plan.approved&cluster=" + moved, "plan.approved", "follow");

@@ -54,16 +54,22 @@ public class FourEyesPolicy {
 
     /** Rejects the approval if the caller created the plan or started the cluster's wave. */
     public void checkApproval(PlanRevision plan) {
-        if (!requiresTwoPeople(plan.cluster())) {
-            return;
+        findApprovalObjection(plan.cluster(), plan.createdBy()).ifPresent(objection -> {
+            throw new MissingPermissionException(Permission.PLAN_APPROVE, objection);
+        });
+    }
+
+    /** Returns why the caller may not approve a plan of this author, or empty if the rule allows it. */
+    public Optional<String> findApprovalObjection(ClusterName cluster, Actor author) {
+        if (!requiresTwoPeople(cluster)) {
+            return Optional.empty();
         }
-        rejectIfSamePerson(
-                Permission.PLAN_APPROVE, plan.createdBy(), "You created this plan: someone else must approve it");
-        waves.findWaveStarter(plan.cluster())
-                .ifPresent(starter -> rejectIfSamePerson(
-                        Permission.PLAN_APPROVE,
-                        starter,
-                        "You started the wave of " + plan.cluster() + ": someone else must approve its plan"));
+        if (isCaller(author)) {
+            return Optional.of("You created this plan: someone else must approve it");
+        }
+        return waves.findWaveStarter(cluster)
+                .filter(this::isCaller)
+                .map(starter -> "You started the wave of " + cluster + ": someone else must approve its plan");
     }
 
     /**
@@ -136,8 +142,12 @@ public class FourEyesPolicy {
     }
 
     private void rejectIfSamePerson(Permission permission, Actor earlierActor, String detail) {
-        if (earlierActor.person().equals(caller.actor().person())) {
+        if (isCaller(earlierActor)) {
             throw new MissingPermissionException(permission, detail);
         }
+    }
+
+    private boolean isCaller(Actor actor) {
+        return actor.person().equals(caller.actor().person());
     }
 }

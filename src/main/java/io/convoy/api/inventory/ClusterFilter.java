@@ -4,8 +4,8 @@ import io.convoy.base.Refusal;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.store.ClusterQuery;
-import io.convoy.program.selection.Condition;
 import io.convoy.program.selection.DurationModel;
+import io.convoy.program.selection.ListSelector;
 import io.convoy.program.selection.SchedulingSubject;
 import io.convoy.program.selection.Selector;
 import io.convoy.wave.state.MigrationState;
@@ -50,6 +50,10 @@ public record ClusterFilter(
     public static final ClusterFilter ALL =
             new ClusterFilter(null, null, null, null, null, null, null, null, null, null, null, null, null, null);
 
+    public static ClusterFilter selecting(@Nullable String select) {
+        return new ClusterFilter(null, null, null, null, null, null, null, null, null, null, null, select, null, null);
+    }
+
     ClusterQuery toQuery() {
         // The region may include its provider, as lists print it: region=aws/us-east-1.
         int slash = region == null ? -1 : region.indexOf('/');
@@ -80,16 +84,19 @@ public record ClusterFilter(
      * their clusters: {@code tier=gold; region=aws/*; label:app=shop}.
      */
     Predicate<Cluster> toSelectorPredicate() {
-        if (nonBlank(select).isEmpty()) {
-            return cluster -> true;
-        }
+        Selector selector = parseSelector().clusters();
+        return cluster -> selector.conditions().isEmpty()
+                || selector.matches(SchedulingSubject.of(cluster, DurationModel.DEFAULT));
+    }
+
+    private ListSelector parseSelector() {
         try {
-            Selector selector = Selector.parse(String.valueOf(select));
-            if (selector.conditions().stream().anyMatch(Condition::isMiswritten)) {
+            ListSelector selector = ListSelector.parse(nonBlank(select).orElse(""));
+            if (selector.isMiswritten()) {
                 throw Refusal.invalidAt(
                         "", "'" + select + "' is not a valid selector: write it as in tier=gold; kind=kafka");
             }
-            return cluster -> selector.matches(SchedulingSubject.of(cluster, DurationModel.DEFAULT));
+            return selector;
         } catch (IllegalArgumentException e) {
             throw Refusal.invalidAt("", String.valueOf(e.getMessage()));
         }
@@ -100,7 +107,9 @@ public record ClusterFilter(
         String wantedState = nonBlank(state).map(RunStateNames::parse).orElse(null);
         Optional<MigrationState> wantedMigrationState = RunStateNames.parse(migrationState, MigrationState.class);
         Optional<PlanState> wantedPlanState = RunStateNames.parse(planState, PlanState.class);
+        ListSelector selector = parseSelector();
         return cluster -> matchesFilter(environment, cluster.environment())
+                && selector.matchesWave(Optional.ofNullable(cluster.wave()))
                 && matchesFilter(tier, cluster.tier())
                 && matchesFilter(team, cluster.owner().team())
                 && matchesFilter(version, cluster.version())

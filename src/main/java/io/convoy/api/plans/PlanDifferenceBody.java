@@ -1,8 +1,11 @@
 package io.convoy.api.plans;
 
+import io.convoy.plan.compare.PlanChange;
+import io.convoy.plan.compare.PlanComparison;
 import io.convoy.plan.model.Finding;
 import io.convoy.plan.review.FactChange;
 import io.convoy.plan.review.PlanDifference;
+import io.convoy.plan.review.PlanRevision;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param fields the changes that none of the other lists covers
  * @param facts the changes to the cluster properties that the plan relies on
  * @param findings the changes to the results of the checks made during planning
+ * @param inWords all differences as sentences, most important first
  */
 public record PlanDifferenceBody(
         int revision,
@@ -20,7 +24,8 @@ public record PlanDifferenceBody(
         List<Field> fields,
         List<StepChange> steps,
         List<FactDifference> facts,
-        List<FindingChange> findings) {
+        List<FindingChange> findings,
+        List<PlanChange> inWords) {
 
     /**
      * One changed value.
@@ -87,13 +92,15 @@ public record PlanDifferenceBody(
         }
     }
 
-    static PlanDifferenceBody of(int revision, int against, PlanDifference difference) {
+    static PlanDifferenceBody of(PlanRevision earlier, PlanRevision later) {
+        PlanDifference difference = PlanDifference.between(earlier.plan(), later.plan());
         return new PlanDifferenceBody(
-                revision,
-                against,
+                later.revision(),
+                earlier.revision(),
                 difference.fields().stream().map(Field::of).toList(),
                 difference.steps().stream().map(StepChange::of).toList(),
                 difference.facts().stream().map(FactDifference::of).toList(),
-                difference.findings().stream().map(FindingChange::of).toList());
+                difference.findings().stream().map(FindingChange::of).toList(),
+                PlanComparison.betweenRevisions(earlier.plan(), later.plan()).changes());
     }
 }

@@ -121,11 +121,9 @@ class PlanResource {
             @PathParam("revision") String revision,
             @QueryParam("against") @Nullable String against) {
         ClusterName cluster = requireClusterName(name);
-        int laterRevision = plans.requireRevision(cluster, revision).revision();
-        String baseRevision = Optional.ofNullable(against).orElse(String.valueOf(laterRevision - 1));
-        int earlierRevision = plans.requireRevision(cluster, baseRevision).revision();
-        return PlanDifferenceBody.of(
-                laterRevision, earlierRevision, plans.compareRevisions(cluster, earlierRevision, laterRevision));
+        PlanRevision later = plans.requireRevision(cluster, revision);
+        String baseRevision = Optional.ofNullable(against).orElse(String.valueOf(later.revision() - 1));
+        return PlanDifferenceBody.of(plans.requireRevision(cluster, baseRevision), later);
     }
 
     @PUT

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.convoy.api.inventory.ImportBody;
 import io.convoy.api.plans.PlanDifferenceBody;
+import io.convoy.api.plans.ReviewGroupDetail;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.MultipartForm;
@@ -33,7 +34,8 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "diff",
-        description = "Compare revisions of a plan, versions of the program, or an inventory file with the inventory.",
+        description =
+                "Compare revisions of a plan, alike plans, versions of the program, or an inventory file with the inventory.",
         footer = {"", "Exit code 2 if there are differences."},
         mixinStandardHelpOptions = true)
 final class DiffCommand {
@@ -61,6 +63,29 @@ final class DiffCommand {
                 session,
                 difference,
                 PlanDifferenceFormatter.formatLines(ApiResponses.read(difference, PlanDifferenceBody.class)));
+    }
+
+    @Command(
+            name = "group",
+            description =
+                    "Show how the alike plans of a group differ from one of them. ./convoy get groups lists the groups.",
+            mixinStandardHelpOptions = true)
+    int diffGroup(
+            @Parameters(paramLabel = "GROUP") String id,
+            @Option(names = "--wave", description = "Only the plans of this wave.", defaultValue = "") String wave,
+            @Option(
+                            names = "--reference",
+                            paramLabel = "CLUSTER",
+                            description = "The plan to compare with.",
+                            defaultValue = "")
+                    String reference,
+            @Mixin CommandSession session) {
+        JsonNode response = session.client()
+                .get("/reviews/groups/" + UrlText.encode(id) + "?wave=" + UrlText.encode(wave) + "&reference="
+                        + UrlText.encode(reference));
+        ReviewGroupDetail group = ApiResponses.read(response, ReviewGroupDetail.class);
+        session.printResult(response, List.of(), PlanDifferenceFormatter.formatGroup(group));
+        return group.differences().isEmpty() ? 0 : EXIT_DIFFERENT;
     }
 
     @Command(

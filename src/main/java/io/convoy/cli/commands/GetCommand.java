@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "get",
-        description = "List clusters, runs, waves, holds, limits, calendars, versions of the program, or subscribers.",
+        description =
+                "List clusters, runs, waves, reviews, groups of plans, holds, limits, calendars, versions or subscribers.",
         mixinStandardHelpOptions = true)
 final class GetCommand implements Callable<Integer> {
 
@@ -36,7 +37,9 @@ final class GetCommand implements Callable<Integer> {
     @Nullable
     String select;
 
-    @Option(names = "--state", description = "Only clusters or runs in this state, for example needs_attention.")
+    @Option(
+            names = "--state",
+            description = "Only clusters, runs or reviews in this state, for example needs_attention.")
     @Nullable
     String state;
 
@@ -47,6 +50,18 @@ final class GetCommand implements Callable<Integer> {
     @Option(names = "--cluster", description = "Only runs of this cluster.")
     @Nullable
     String cluster;
+
+    @Option(names = "--reviewer", description = "Only reviews assigned to this person, to me, or to no one (-).")
+    @Nullable
+    String reviewer;
+
+    @Option(names = "--has", description = "Only reviews with blockers, warnings or comments.")
+    @Nullable
+    String has;
+
+    @Option(names = "--group", description = "Only reviews in this group of alike plans.")
+    @Nullable
+    String group;
 
     @Mixin
     WatchOption watchOption;
@@ -71,6 +86,9 @@ final class GetCommand implements Callable<Integer> {
         filters.put("state", state);
         filters.put("wave", wave);
         filters.put("cluster", cluster);
+        filters.put("reviewer", reviewer);
+        filters.put("has", has);
+        filters.put("group", group);
         String separator = what.path().contains("?") ? "&" : "?";
         String query = filters.entrySet().stream()
                 .filter(filter -> filter.getValue() != null)

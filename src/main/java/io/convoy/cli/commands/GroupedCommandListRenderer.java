@@ -19,7 +19,7 @@ final class GroupedCommandListRenderer implements IHelpSectionRenderer {
                     List.of("today", "open", "status", "explain", "forecast", "get", "events", "evidence", "audit")),
             Map.entry("Telling people", List.of("notify", "my-clusters")),
             Map.entry("Backups", List.of("backup", "restore")),
-            Map.entry("Plans", List.of("plan", "review", "approve", "approval", "diff")),
+            Map.entry("Plans", List.of("plan", "review", "approve", "approval", "comment", "diff")),
             Map.entry("Schema changes", List.of("freeze", "unfreeze")),
             Map.entry("New nodes", List.of("orders", "provisioner")),
             Map.entry("Sizing and cost", List.of("size", "cost", "prices")),

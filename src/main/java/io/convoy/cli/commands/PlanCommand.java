@@ -2,9 +2,11 @@ package io.convoy.cli.commands;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.plans.PlanBody;
+import io.convoy.api.plans.ReviewItem;
 import io.convoy.base.DurationText;
+import io.convoy.base.Plurals;
 import io.convoy.cli.client.ApiResponses;
-import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.client.PagedListReader;
 import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.ClusterSelectionOptions;
 import io.convoy.cli.output.ClusterSelectionOptions.ClusterResult;
@@ -16,8 +18,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,6 +36,9 @@ import picocli.CommandLine.Option;
 final class PlanCommand implements Callable<Integer> {
 
     private static final int EXIT_BLOCKED = 2;
+
+    /** With more clusters, only those that are blocked get a line of their own. */
+    private static final int MAX_LISTED_PLANS = 20;
 
     static final List<Column> STEP_COLUMNS = List.of(
             Column.fromPointer("step", "/id"),
@@ -61,20 +68,25 @@ final class PlanCommand implements Callable<Integer> {
             defaultValue = "changeplans")
     Path directory;
 
+    @Option(names = "--missing", description = "Plan only the clusters that have a target and no plan yet.")
+    boolean onlyMissing;
+
     @Mixin
     CommandSession session;
 
     @Override
     public Integer call() {
+        if (onlyMissing) {
+            return planManyClusters(findUnplannedClusters());
+        }
         List<String> names = clusters.resolveNames(session);
-        return names.size() == 1 && clusters.isExplicit()
-                ? planSingleCluster(names.get(0))
-                : ClusterSelectionOptions.runForEach(session, names, PLAN_COLUMNS, this::planWithSummary);
+        return names.size() == 1 && clusters.isExplicit() ? planSingleCluster(names.get(0)) : planManyClusters(names);
     }
 
     private int planSingleCluster(String cluster) {
         JsonNode revision = createPlan(cluster);
         PlanOutline plan = PlanOutline.of(revision);
+        writePlanFiles(cluster, plan).forEach(file -> session.err().println("Written: " + file));
         List<String> blockers = plan.describeBlockers();
         session.printMessages(blockers);
         session.printList(revision.at("/plan/steps"), STEP_COLUMNS);
@@ -85,27 +97,58 @@ final class PlanCommand implements Callable<Integer> {
         return blockers.isEmpty() ? 0 : EXIT_BLOCKED;
     }
 
-    private ClusterResult planWithSummary(String cluster) {
-        JsonNode revision = createPlan(cluster);
-        PlanOutline plan = PlanOutline.of(revision);
-        List<String> blockers = plan.describeBlockers();
-        String summary = cluster + ": revision "
-                + ApiResponses.read(revision, PlanBody.class).revision() + ", " + plan.describeLength()
-                + (blockers.isEmpty() ? "" : "; " + blockers.get(0));
-        return new ClusterResult(blockers.isEmpty() ? 0 : EXIT_BLOCKED, revision, List.of(summary));
+    /** Prints one line for each blocked or failed cluster, and then a summary. */
+    private int planManyClusters(List<String> names) {
+        List<PlanOutline> plans = new ArrayList<>();
+        int exitCode = ClusterSelectionOptions.runForEach(session, names, PLAN_COLUMNS, cluster -> {
+            JsonNode revision = createPlan(cluster);
+            PlanOutline plan = PlanOutline.of(revision);
+            writePlanFiles(cluster, plan);
+            plans.add(plan);
+            List<String> blockers = plan.describeBlockers();
+            String line = cluster + ": revision "
+                    + ApiResponses.read(revision, PlanBody.class).revision() + ", " + plan.describeLength()
+                    + (blockers.isEmpty() ? "" : "; " + blockers.get(0));
+            boolean isListed = !blockers.isEmpty() || names.size() <= MAX_LISTED_PLANS;
+            return new ClusterResult(
+                    blockers.isEmpty() ? 0 : EXIT_BLOCKED, revision, isListed ? List.of(line) : List.of());
+        });
+        session.printMessages(summarize(plans, names.size()));
+        return exitCode;
+    }
+
+    private List<String> summarize(List<PlanOutline> plans, int clusterCount) {
+        long blocked = plans.stream()
+                .filter(plan -> !plan.describeBlockers().isEmpty())
+                .count();
+        long warned = plans.stream()
+                .filter(plan -> !plan.describeWarnings().isEmpty())
+                .count();
+        String counts = "Planned " + plans.size() + " of " + Plurals.format(clusterCount, "cluster") + ": " + blocked
+                + " blocked, " + warned + " with warnings";
+        return plans.isEmpty()
+                ? List.of(counts)
+                : List.of(counts, "The files are in " + directory + ". ./convoy get reviews lists what needs a review");
+    }
+
+    private List<String> findUnplannedClusters() {
+        Set<String> selected = clusters.isEmpty() ? Set.of() : Set.copyOf(clusters.resolveNames(session));
+        return ApiResponses.readAll(
+                        PagedListReader.fetchAll(session.client(), "/reviews?state=unplanned"), ReviewItem.class)
+                .stream()
+                .filter(ReviewItem::plannable)
+                .map(ReviewItem::cluster)
+                .filter(name -> clusters.isEmpty() || selected.contains(name))
+                .toList();
     }
 
     private JsonNode createPlan(String cluster) {
-        ConvoyClient client = session.client();
-        JsonNode revision = client.post("/clusters/" + UrlText.encode(cluster) + "/plans", Map.of());
-        writePlanFiles(client, cluster, PlanOutline.of(revision).fleet());
-        return revision;
+        return session.client().post("/clusters/" + UrlText.encode(cluster) + "/plans", Map.of());
     }
 
-    private void writePlanFiles(ConvoyClient client, String cluster, String fleet) {
+    private List<Path> writePlanFiles(String cluster, PlanOutline plan) {
         try {
-            PlanFiles.writeLatestPlan(client, cluster, fleet, directory)
-                    .forEach(file -> session.err().println("Written: " + file));
+            return PlanFiles.writeLatestPlan(session.client(), cluster, plan.fleet(), directory);
         } catch (IOException e) {
             throw new UncheckedIOException("The plan of " + cluster + " cannot be written to " + directory, e);
         }

@@ -28,13 +28,19 @@ public final class ClusterSelectionOptions {
     @Option(
             names = {"-l", "--select"},
             paramLabel = "SELECTOR",
-            description = "Select clusters, such as tier=gold, 'region=aws/*; nodes<=12' or label:app=shop.")
+            description =
+                    "Select clusters, such as wave=pilots, tier=gold, 'region=aws/*; nodes<=12' or label:app=shop.")
     @Nullable
     String select;
 
     /** Returns whether the clusters were given only by name, without a selector. */
     public boolean isExplicit() {
         return select == null;
+    }
+
+    /** Returns whether neither a name nor a selector was given. */
+    public boolean isEmpty() {
+        return named.isEmpty() && select == null;
     }
 
     public List<String> resolveNames(CommandSession session) {

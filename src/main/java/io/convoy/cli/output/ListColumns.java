@@ -99,6 +99,28 @@ final class ListColumns {
             Column.fromPointer("attempts", "/attempts"),
             Column.fromPointer("reason", "/reason"));
 
+    static final List<Column> REVIEWS = List.of(
+            Column.fromPointer("cluster", "/cluster"),
+            Column.fromPointer("wave", "/wave"),
+            Column.computed("start", review -> TimestampFormatter.formatToMinute(review.path("start"))),
+            Column.fromPointer("state", "/state"),
+            Column.computed("blockers", review -> blankIfZero(review.path("blockers"))),
+            Column.computed("warnings", review -> blankIfZero(review.path("warnings"))),
+            Column.computed("comments", review -> blankIfZero(review.path("openComments"))),
+            Column.fromPointer("reviewer", "/reviewer"),
+            Column.fromPointer("revision", "/plan/revision").wideOnly(),
+            Column.fromPointer("group", "/plan/group").wideOnly(),
+            Column.fromPointer("reason", "/reason").wideOnly());
+
+    /** The columns for groups of alike plans. {@code reference} is the cluster whose plan the reviewer reads. */
+    static final List<Column> GROUPS = List.of(
+            Column.fromPointer("group", "/id"),
+            Column.fromPointer("strategy", "/strategy"),
+            Column.fromPointer("plans", "/plans"),
+            Column.fromPointer("approvable", "/approvable"),
+            Column.fromPointer("reference", "/reference"),
+            Column.computed("waves", group -> joinTexts(group.path("waves"))));
+
     private ListColumns() {}
 
     /** Returns an empty cell for zero, so that other counts stand out. */

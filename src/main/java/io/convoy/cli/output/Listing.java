@@ -17,7 +17,9 @@ public enum Listing {
     LIMITS("/program/progress/limits"),
     CALENDARS("/program/calendars"),
     VERSIONS("/program/versions"),
-    SUBSCRIBERS("/subscribers");
+    SUBSCRIBERS("/subscribers"),
+    REVIEWS("/reviews"),
+    GROUPS("/reviews/groups");
 
     private final String path;
 
@@ -45,6 +47,8 @@ public enum Listing {
             case CALENDARS -> ListColumns.CALENDARS;
             case VERSIONS -> ListColumns.VERSIONS;
             case SUBSCRIBERS -> ListColumns.SUBSCRIBERS;
+            case REVIEWS -> ListColumns.REVIEWS;
+            case GROUPS -> ListColumns.GROUPS;
         };
     }
 }

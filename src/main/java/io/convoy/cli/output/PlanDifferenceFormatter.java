@@ -1,10 +1,14 @@
 package io.convoy.cli.output;
 
 import io.convoy.api.plans.PlanDifferenceBody;
+import io.convoy.api.plans.ReviewGroupDetail;
+import io.convoy.base.Plurals;
+import io.convoy.plan.compare.ChangeTopic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +24,10 @@ public final class PlanDifferenceFormatter {
 
     /** Formats the differences between two plans as lines of text. The list is empty if nothing differs. */
     public static List<String> formatLines(PlanDifferenceBody difference) {
+        if (!difference.inWords().isEmpty()) {
+            return formatTopics(ChangeTopic.ofOnePlan(difference.inWords()), variant -> variant.text());
+        }
+        // A server of an older release sends no sentences.
         List<String> lines = new ArrayList<>();
         addFields(lines, "~ ", difference.fields());
         difference.steps().forEach(step -> {
@@ -33,6 +41,33 @@ public final class PlanDifferenceFormatter {
                 .findings()
                 .forEach(finding -> lines.add(findSign(finding.kind()) + " " + finding.severity() + " "
                         + finding.subject() + ": " + finding.message()));
+        return lines;
+    }
+
+    /** Formats how the plans of a group differ from its reference. */
+    public static List<String> formatGroup(ReviewGroupDetail group) {
+        List<String> lines = new ArrayList<>(List.of(
+                Plurals.format(group.members().size(), "plan") + " compared with that of "
+                        + group.group().reference() + ": ./convoy review "
+                        + group.group().reference(),
+                "Names"));
+        group.members().stream()
+                .filter(member -> !member.names().isEmpty())
+                .forEach(member -> lines.add("  " + String.join(", ", member.names())));
+        lines.addAll(formatTopics(group.differences(), variant -> variant.text() + "  " + variant.clusters()));
+        return lines;
+    }
+
+    private static List<String> formatTopics(
+            List<ChangeTopic> topics, Function<ChangeTopic.Variant, String> formatter) {
+        List<String> lines = new ArrayList<>();
+        ChangeTopic.groupBySection(topics).forEach((section, topicsOfSection) -> {
+            lines.add(section.heading());
+            for (ChangeTopic topic : topicsOfSection) {
+                lines.add("  " + topic.subject());
+                topic.variants().forEach(variant -> lines.add("    " + formatter.apply(variant)));
+            }
+        });
         return lines;
     }
 

@@ -1,6 +1,7 @@
 package io.convoy.cli.output;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -62,32 +63,30 @@ public final class TextTable {
         return lines;
     }
 
+    /** Narrows the columns to their longest words first, and cuts words only if the table is then still too wide. */
     private int[] computeColumnWidths(int width) {
         int[] widths = new int[rows.get(0).size()];
+        int[] wordWidths = new int[widths.length];
         for (List<String> row : rows) {
             for (int i = 0; i < widths.length; i++) {
                 widths[i] = Math.max(widths[i], row.get(i).length() + COLUMN_GAP);
+                for (String word : row.get(i).split(" ", -1)) {
+                    wordWidths[i] = Math.max(wordWidths[i], word.length() + COLUMN_GAP);
+                }
             }
         }
-        while (sum(widths) > width + COLUMN_GAP && widths[indexOfWidest(widths)] > MIN_COLUMN_WIDTH) {
-            widths[indexOfWidest(widths)]--;
-        }
+        narrowColumns(widths, wordWidths, width);
+        narrowColumns(widths, new int[widths.length], width);
         return widths;
     }
 
-    private static int sum(int[] widths) {
-        int sum = 0;
-        for (int width : widths) {
-            sum += width;
+    private static void narrowColumns(int[] widths, int[] minimums, int width) {
+        for (int excess = IntStream.of(widths).sum() - width - COLUMN_GAP; excess > 0; excess--) {
+            IntStream.range(0, widths.length)
+                    .filter(i -> widths[i] > Math.max(MIN_COLUMN_WIDTH, minimums[i]))
+                    .boxed()
+                    .max(Comparator.comparingInt(i -> widths[i]))
+                    .ifPresent(widest -> widths[widest]--);
         }
-        return sum;
-    }
-
-    private static int indexOfWidest(int[] widths) {
-        int widestIndex = 0;
-        for (int i = 1; i < widths.length; i++) {
-            widestIndex = widths[i] > widths[widestIndex] ? i : widestIndex;
-        }
-        return widestIndex;
     }
 }

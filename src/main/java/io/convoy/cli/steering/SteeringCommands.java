@@ -22,6 +22,7 @@ public final class SteeringCommands {
                         new OpenCommand(),
                         new WaveCommand(),
                         new ApprovalCommand(),
+                        new CommentCommand(),
                         new CalendarCommand(),
                         new NotifyCommand())
                 .forEach(rootCommand::addSubcommand);

@@ -32,19 +32,20 @@ final class GeneralStepDescriptions {
     static final List<StepDescription<?>> ALL = List.of(
             new StepDescription<>(
                     Gate.class,
-                    s -> "A person has answered yes to: *" + s.question() + "*",
+                    s -> "A person has answered yes to: " + StepPhrases.emphasis(s.question()),
                     noCommand(),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     Webhook.class,
-                    s -> "The webhook of " + code(s.url()) + " was asked to " + s.purpose() + " and reported success.",
+                    s -> "The webhook of " + code(s.url()) + " was asked to " + StepPhrases.literal(s.purpose())
+                            + " and reported success.",
                     noCommand(),
                     new ClientImpact("Whatever the webhook does to them; Convoy does not know it."),
                     ResidualRisk.NONE),
             new StepDescription<>(
                     PointOfNoReturn.class,
-                    s -> "A person has confirmed: *" + s.statement() + "*",
+                    s -> "A person has confirmed: " + StepPhrases.emphasis(s.statement()),
                     noCommand(),
                     ClientImpact.NONE,
                     new ResidualRisk(
@@ -52,7 +53,8 @@ final class GeneralStepDescriptions {
                                     + " datacenters: keep your backups.")),
             new StepDescription<>(
                     ProvisionNodes.class,
-                    s -> describeNodes(s.nodes()) + " run " + s.software() + " " + s.version() + " in "
+                    s -> describeNodes(s.nodes()) + " run " + StepPhrases.literal(s.software()) + " "
+                            + StepPhrases.literal(s.version()) + " in "
                             + code(s.datacenter())
                             + ", with " + settings(s.settings()) + "."
                             + s.nodeSettings().orElse(Map.of()).entrySet().stream()
@@ -65,7 +67,7 @@ final class GeneralStepDescriptions {
             new StepDescription<>(
                     Pretend.class,
                     s -> "Nothing is changed: Convoy waits for " + DurationText.format(s.lasting()) + " instead of "
-                            + s.work() + ".",
+                            + StepPhrases.literal(s.work()) + ".",
                     noCommand(),
                     ClientImpact.NONE,
                     ResidualRisk.NONE),

@@ -1,32 +1,58 @@
 package io.convoy.plan.form;
 
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts the text of a {@link PlanDocument} to HTML. All text is escaped, and Markdown code spans and emphasis become
- * elements.
+ * Converts the text of a {@link PlanDocument} to HTML or Markdown. Code spans and emphasis are kept, and all other text
+ * is escaped.
  */
 public final class InlineMarkup {
 
-    private static final Pattern MARKUP = Pattern.compile("`([^`]+)`|(?<![\\w*])\\*([^*\\s][^*]*)\\*(?![\\w*])");
+    private static final Pattern MARKUP = Pattern.compile(
+            "(?<!`)(`++)(?<code>.+?)(?<!`)\\1(?!`)|(?<![\\w*])\\*(?<emphasis>[^*\\s][^*]*)\\*(?![\\w*])",
+            Pattern.DOTALL);
 
     private InlineMarkup() {}
 
     public static String toHtml(String text) {
-        StringBuilder html = new StringBuilder();
+        return convert(
+                text,
+                InlineMarkup::escapeHtml,
+                code -> "<code>" + escapeHtml(code) + "</code>",
+                emphasis -> "<em>" + escapeHtml(emphasis) + "</em>");
+    }
+
+    static String toMarkdown(String text) {
+        return convert(
+                text,
+                MarkdownText::escape,
+                MarkdownText::code,
+                emphasis -> "*" + MarkdownText.escape(emphasis).strip() + "*");
+    }
+
+    private static String convert(
+            String text, UnaryOperator<String> plain, UnaryOperator<String> code, UnaryOperator<String> emphasis) {
+        StringBuilder result = new StringBuilder();
         Matcher matcher = MARKUP.matcher(text);
         int end = 0;
         while (matcher.find()) {
-            html.append(escapeHtml(text.substring(end, matcher.start())));
-            boolean isCode = matcher.group(1) != null;
-            String element = isCode ? "code" : "em";
-            html.append('<').append(element).append('>');
-            html.append(escapeHtml(isCode ? matcher.group(1) : matcher.group(2)));
-            html.append("</").append(element).append('>');
+            result.append(plain.apply(text.substring(end, matcher.start())));
+            result.append(
+                    matcher.group("code") == null
+                            ? emphasis.apply(matcher.group("emphasis"))
+                            : code.apply(removePadding(matcher.group("code"))));
             end = matcher.end();
         }
-        return html.append(escapeHtml(text.substring(end))).toString();
+        return result.append(plain.apply(text.substring(end))).toString();
+    }
+
+    /** A space at both ends of a code span only separates its text from the delimiters. */
+    private static String removePadding(String code) {
+        return code.length() > 1 && code.startsWith(" ") && code.endsWith(" ")
+                ? code.substring(1, code.length() - 1)
+                : code;
     }
 
     /** Escapes text for use in HTML content and attribute values. */

@@ -114,8 +114,12 @@ final class KubernetesStepDescriptions {
                             + " exists on the new side, and all of its nodes are ready."
                             + (s.changes().isEmpty()
                                     ? " Its `spec` is that of the old one."
-                                    : " Its `spec` differs from the old one in: " + String.join("; ", s.changes())
-                                            + "."),
+                                    : " Its `spec` differs from the old one in: "
+                                            + String.join(
+                                                    "; ",
+                                                    s.changes().stream()
+                                                            .map(StepPhrases::literal)
+                                                            .toList()) + "."),
                     s -> "kubectl $NEW apply --server-side --field-manager convoy -f FILE, with this step's manifest;"
                             + " kubectl $NEW get cassandradatacenters",
                     new ClientImpact(

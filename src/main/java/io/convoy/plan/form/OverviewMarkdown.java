@@ -5,6 +5,7 @@ import io.convoy.plan.model.Overview.Site;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Renders a plan's overview as Markdown: a Mermaid diagram of the cluster before and after the migration, and a summary
@@ -42,14 +43,16 @@ final class OverviewMarkdown {
         String freeSpaceText = site.free()
                 .map(size -> "<br/>at least " + size + " of disk free on each")
                 .orElse("");
-        return (site.name() + "<br/>" + site.place() + "<br/>" + site.machines()).replace("\"", "#quot;")
+        return Stream.of(site.name(), site.place(), site.machines())
+                        .map(MarkdownText::escapeMermaid)
+                        .collect(Collectors.joining("<br/>"))
                 + freeSpaceText;
     }
 
     private static String describeData(Overview overview) {
         return "Data, with all replicas, is at most: "
                 + overview.data().stream()
-                        .map(share -> "`" + share.name() + "` " + share.size())
+                        .map(share -> MarkdownText.code(share.name()) + " " + share.size())
                         .collect(Collectors.joining(", "))
                 + ".";
     }

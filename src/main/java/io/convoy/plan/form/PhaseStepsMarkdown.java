@@ -1,5 +1,9 @@
 package io.convoy.plan.form;
 
+import static io.convoy.plan.form.InlineMarkup.toMarkdown;
+import static io.convoy.plan.form.MarkdownText.code;
+import static io.convoy.plan.form.MarkdownText.escape;
+
 import io.convoy.base.DurationText;
 import io.convoy.plan.form.PlanDocument.StepGroup;
 import io.convoy.plan.form.PlanDocument.StepText;
@@ -21,8 +25,9 @@ final class PhaseStepsMarkdown {
         String previousReason = "";
         for (StepGroup group : groups) {
             for (StepText step : group.detailedSteps()) {
-                String reason = step.planned().why();
-                paragraphs.add("**`" + step.id() + "` " + step.planned().title() + "**");
+                String reason = escape(step.planned().why());
+                paragraphs.add(
+                        "**" + (code(step.id()) + " " + escape(step.planned().title())).strip() + "**");
                 paragraphs.add(
                         renderDetails(step, reason.equals(previousReason) ? "as for the previous step." : reason));
                 previousReason = reason;
@@ -35,25 +40,25 @@ final class PhaseStepsMarkdown {
     }
 
     private static String renderDetails(StepText step, String reason) {
-        List<String> lines = new ArrayList<>(List.of("- Result: " + step.result(), "- Why: " + reason));
-        step.command().ifPresent(command -> lines.add("- By hand: `" + command + "`"));
+        List<String> lines = new ArrayList<>(List.of("- Result: " + toMarkdown(step.result()), "- Why: " + reason));
+        step.command().ifPresent(command -> lines.add("- By hand: " + code(command)));
         lines.add("- Takes: about " + DurationText.format(step.planned().expected()) + "; needs attention after "
                 + DurationText.format(step.planned().limit()) + ".");
-        lines.add("- Undo: " + step.undoResult().orElse("none.") + " " + step.undoNote());
+        lines.add("- Undo: " + toMarkdown(step.undoResult().orElse("none.")) + " " + escape(step.undoNote()));
         return String.join("\n", lines);
     }
 
     private static String renderSummaries(List<StepText> steps) {
         return "And " + steps.size() + " more like it, for the same reason:\n\n"
                 + steps.stream()
-                        .map(step -> "- `" + step.id() + "` " + step.result() + commandSuffix(step) + " About "
-                                + DurationText.format(step.planned().expected()) + ".")
+                        .map(step -> "- " + code(step.id()) + " " + toMarkdown(step.result()) + commandSuffix(step)
+                                + " About " + DurationText.format(step.planned().expected()) + ".")
                         .collect(Collectors.joining("\n"));
     }
 
     private static String commandSuffix(StepText step) {
         return step.planned().apply().waitsForOperator()
                 ? ""
-                : step.command().map(command -> " `" + command + "`").orElse("");
+                : step.command().map(command -> " " + code(command)).orElse("");
     }
 }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The content of a change plan as shown to reviewers, independent of the output format. Results, notes and effects may
- * contain Markdown code spans and emphasis, but no other markup.
+ * The content of a change plan as shown to reviewers, independent of the output format. Results, client impacts and residual risks may
+ * contain Markdown code spans and emphasis. All other texts are plain.
  *
  * @param rollback the steps that a rollback undoes, in rollback order
  * @param clientImpacts the effects that clients notice

@@ -1,5 +1,9 @@
 package io.convoy.plan.form;
 
+import static io.convoy.plan.form.InlineMarkup.toMarkdown;
+import static io.convoy.plan.form.MarkdownText.code;
+import static io.convoy.plan.form.MarkdownText.escape;
+
 import io.convoy.base.Digest;
 import io.convoy.base.DurationText;
 import io.convoy.base.Plurals;
@@ -45,15 +49,15 @@ public final class PlanMarkdown {
         writeParagraph("# Change plan: " + plan.cluster());
         plan.findings().stream()
                 .filter(finding -> finding.severity() == Finding.Severity.BLOCKER)
-                .forEach(blocker -> writeParagraph(
-                        "⛔ **Blocked**: " + blocker.subject() + ": " + blocker.message() + " " + blocker.remedy()));
-        writeParagraph(plan.summary());
+                .forEach(blocker -> writeParagraph("⛔ **Blocked**: "
+                        + escape(blocker.subject() + ": " + blocker.message() + " " + blocker.remedy())));
+        writeParagraph(MarkdownText.escapeParagraph(plan.summary()));
         writeTable(
                 List.of("", ""),
                 List.of(
-                        List.of("fleet", plan.fleet()),
+                        List.of("fleet", escape(plan.fleet())),
                         List.of("cluster", plan.cluster().value()),
-                        List.of("strategy", "`" + plan.strategy() + "`"),
+                        List.of("strategy", code(plan.strategy())),
                         List.of(
                                 "steps",
                                 plan.steps().size() + " in " + phases.all().size() + " phases"),
@@ -88,21 +92,15 @@ public final class PlanMarkdown {
 
     private String describePointOfNoReturn() {
         return plan.pointOfNoReturn()
-                .map(id -> "`" + id + "`, after about " + DurationText.format(phases.expectedBefore(id)))
+                .map(id -> code(id) + ", after about " + DurationText.format(phases.expectedBefore(id)))
                 .orElse("none: every step can be rolled back");
     }
 
     private String describeState() {
-        long blockers = countFindings(Finding.Severity.BLOCKER);
-        long warnings = countFindings(Finding.Severity.WARNING);
+        long blockers = plan.findingsOf(Finding.Severity.BLOCKER).size();
+        long warnings = plan.findingsOf(Finding.Severity.WARNING).size();
         return (blockers == 0 ? "can be approved" : "**blocked** by " + Plurals.format(blockers, "finding")) + ", "
                 + Plurals.format(warnings, "warning");
-    }
-
-    private long countFindings(Finding.Severity severity) {
-        return plan.findings().stream()
-                .filter(finding -> finding.severity() == severity)
-                .count();
     }
 
     private void writeOverview() {
@@ -124,9 +122,9 @@ public final class PlanMarkdown {
                 plan.findings().stream()
                         .map(finding -> List.of(
                                 severityLabel(finding.severity()),
-                                finding.subject(),
-                                finding.message(),
-                                finding.remedy()))
+                                escape(finding.subject()),
+                                escape(finding.message()),
+                                escape(finding.remedy())))
                         .toList());
     }
 
@@ -155,7 +153,7 @@ public final class PlanMarkdown {
         }
         writeParagraph("A rollback undoes every step that was started, in this order"
                 + plan.pointOfNoReturn()
-                        .map(id -> ". After `" + id + "` no rollback is possible.")
+                        .map(id -> ". After " + code(id) + " no rollback is possible.")
                         .orElse("."));
         writeParagraph(
                 "How long it takes depends on how far the plan was carried out; each step is expected to take as long"
@@ -172,9 +170,9 @@ public final class PlanMarkdown {
         for (PlanDocument.StepText step : document.rollback()) {
             rows.add(List.of(
                     String.valueOf(rows.size() + 1),
-                    "`" + step.id() + "`",
-                    step.undoResult().orElseThrow(),
-                    step.undoNote()));
+                    code(step.id()),
+                    toMarkdown(step.undoResult().orElseThrow()),
+                    escape(step.undoNote())));
         }
         writeTable(List.of("", "Undoes", "Result", "Note"), rows);
     }
@@ -193,7 +191,7 @@ public final class PlanMarkdown {
         writeParagraph(
                 items.isEmpty()
                         ? fallback
-                        : items.stream().map(item -> "- " + item).collect(Collectors.joining("\n")));
+                        : items.stream().map(item -> "- " + toMarkdown(item)).collect(Collectors.joining("\n")));
     }
 
     private void writeFacts() {
@@ -202,7 +200,8 @@ public final class PlanMarkdown {
         writeTable(
                 List.of("Fact", "Value", "If it changes"),
                 plan.facts().stream()
-                        .map(fact -> List.of("`" + fact.name() + "`", fact.value(), describeConsequence(fact.weight())))
+                        .map(fact ->
+                                List.of(code(fact.name()), escape(fact.value()), describeConsequence(fact.weight())))
                         .toList());
     }
 
@@ -227,7 +226,7 @@ public final class PlanMarkdown {
     }
 
     private static String formatCell(String text) {
-        return " " + text.replace("|", "\\|").replace("\n", " ") + " ";
+        return " " + text.replace("|", "\\|") + " ";
     }
 
     private void writeParagraph(String text) {

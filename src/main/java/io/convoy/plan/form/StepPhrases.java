@@ -30,6 +30,19 @@ final class StepPhrases {
     }
 
     static String code(Object value) {
-        return "`" + value + "`";
+        return MarkdownText.code(value);
+    }
+
+    /** Returns free text for use in a sentence. Text that could be mistaken for markup becomes a code span. */
+    static String literal(String text) {
+        return resemblesMarkup(text) ? code(text) : text;
+    }
+
+    static String emphasis(String text) {
+        return resemblesMarkup(text) || text.isBlank() ? code(text) : "*" + text.strip() + "*";
+    }
+
+    private static boolean resemblesMarkup(String text) {
+        return text.contains("*") || text.contains("`");
     }
 }

@@ -90,6 +90,12 @@ public record ChangePlan(
                 .findFirst();
     }
 
+    public List<Finding> findingsOf(Finding.Severity severity) {
+        return findings.stream()
+                .filter(finding -> finding.severity() == severity)
+                .toList();
+    }
+
     public boolean isBlocked() {
         return findings.stream().anyMatch(finding -> finding.severity() == Finding.Severity.BLOCKER);
     }

@@ -76,7 +76,8 @@ class ApprovalStore implements PanacheRepositoryBase<ApprovalRow, Long> {
         List<?> rows = getEntityManager().createNativeQuery("""
                         select * from (
                             select a.cluster, a.revision,
-                                case when p.digest <> a.digest and p.revision > coalesce(a.declined_revision, 0)
+                                case when p.digest <> a.digest
+                                        and p.revision > greatest(a.revision, a.declined_revision)
                                     then p.revision end as newer,
                                 (select count(*) from plan_comment c
                                     where c.cluster = a.cluster and c.resolved_at is null) as comments

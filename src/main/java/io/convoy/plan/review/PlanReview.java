@@ -49,11 +49,4 @@ public record PlanReview(
     public List<PlanComment> openComments() {
         return comments.stream().filter(PlanComment::isOpen).toList();
     }
-
-    /**
-     * Returns the comments on a step across all revisions, or the comments on the whole plan if the argument is empty.
-     */
-    public List<PlanComment> findCommentsOn(Optional<StepId> step) {
-        return comments.stream().filter(comment -> comment.step().equals(step)).toList();
-    }
 }

@@ -125,14 +125,6 @@ public class PlanService {
         return store.findRevisions(cluster);
     }
 
-    /** Returns the changes from the earlier revision to the later one. */
-    @Transactional
-    public PlanDifference compareRevisions(ClusterName cluster, int earlier, int later) {
-        return PlanDifference.between(
-                requireRevision(cluster, earlier).plan(),
-                requireRevision(cluster, later).plan());
-    }
-
     /**
      * Checks whether the cluster properties that a plan relies on have changed since planning. This contacts the live
      * cluster, so it runs outside any transaction.

@@ -113,7 +113,11 @@ public record Condition(String field, Comparison comparison, List<String> values
             return values.stream()
                     .anyMatch(value -> comparison.isSatisfiedBy(Long.compare(actual, parseAmount(value))));
         }
-        boolean anyMatches = valuesOf(subject).stream()
+        return matchesTexts(valuesOf(subject));
+    }
+
+    boolean matchesTexts(Set<String> actualValues) {
+        boolean anyMatches = actualValues.stream()
                 .anyMatch(actualValue -> values.stream().anyMatch(value -> Wildcards.matches(actualValue, value)));
         return comparison == Comparison.IS ? anyMatches : !anyMatches;
     }

@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.toMap;
 
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
+import io.convoy.plan.review.ClusterBatchRunner;
+import io.convoy.plan.review.PlanService;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.wave.service.ClusterSkipService;
 import io.convoy.wave.service.HoldService;
@@ -22,14 +24,20 @@ class BulkActionExecutor {
     private final HoldService holds;
     private final ClusterSkipService skipService;
     private final WaveReassigner waveReassigner;
-    private final BulkPlanner bulkPlanner;
+    private final PlanService plans;
+    private final ClusterBatchRunner batches;
 
     BulkActionExecutor(
-            HoldService holds, ClusterSkipService skipService, WaveReassigner waveReassigner, BulkPlanner bulkPlanner) {
+            HoldService holds,
+            ClusterSkipService skipService,
+            WaveReassigner waveReassigner,
+            PlanService plans,
+            ClusterBatchRunner batches) {
         this.holds = holds;
         this.skipService = skipService;
         this.waveReassigner = waveReassigner;
-        this.bulkPlanner = bulkPlanner;
+        this.plans = plans;
+        this.batches = batches;
     }
 
     /**
@@ -40,7 +48,7 @@ class BulkActionExecutor {
     BulkResult execute(BulkPreview preview, String reason, Actor actor) {
         List<ClusterName> clusters = preview.eligibleClusters();
         return switch (preview.order().action()) {
-            case PLAN -> bulkPlanner.planAll(clusters, actor);
+            case PLAN -> new BulkResult(clusters, batches.runAll(clusters, name -> plans.createPlan(name, actor)));
             case HOLD ->
                 applyToEach(
                         clusters, name -> holds.setHold(clusterScope(name), reason, Optional.empty(), false, actor));
@@ -61,6 +69,8 @@ class BulkActionExecutor {
         return new BulkResult(
                 clusters,
                 clusters.stream()
-                        .collect(toMap(name -> name, name -> BulkResult.runAndCatch(name, () -> action.accept(name)))));
+                        .collect(toMap(
+                                name -> name,
+                                name -> ClusterBatchRunner.runAndCatch(name, () -> action.accept(name)))));
     }
 }

@@ -2,18 +2,16 @@ package io.convoy.ui.plans;
 
 import io.convoy.plan.form.InlineMarkup;
 import io.convoy.plan.form.PlanDocument.StepText;
-import io.convoy.plan.review.PlanComment;
 import io.quarkus.qute.RawString;
 import java.time.Duration;
-import java.util.List;
 
 /**
  * One step of a migration plan on the review page.
  *
  * @param text the step with its descriptions for reviewers
- * @param approved whether the step is unchanged from the approved revision
+ * @param changed whether another revision is approved in which the step is different or missing
  */
-record PlanStepRow(StepText text, boolean approved, List<PlanComment> comments) {
+record PlanStepRow(StepText text, boolean changed, int openComments) {
 
     public String id() {
         return text.id().value();
@@ -28,9 +26,22 @@ record PlanStepRow(StepText text, boolean approved, List<PlanComment> comments) 
         return toHtml(text.result());
     }
 
-    /** Returns HTML that explains what would go wrong without the step, or in another order. */
-    public RawString why() {
-        return toHtml(text.planned().why());
+    /** Explains what would go wrong without the step, or in another order. */
+    public String why() {
+        return text.planned().why();
+    }
+
+    /** Returns the number with which the step's id begins. */
+    public String number() {
+        return id().replaceFirst("\\D.*", "");
+    }
+
+    public boolean needsPerson() {
+        return text.planned().apply().waitsForOperator();
+    }
+
+    public Duration limit() {
+        return text.planned().limit();
     }
 
     /** Returns the equivalent manual command, or an empty string if there is none. */
@@ -40,7 +51,9 @@ record PlanStepRow(StepText text, boolean approved, List<PlanComment> comments) 
 
     /** Returns HTML that describes the state after this step is rolled back, or explains why the step has no undo. */
     public RawString undo() {
-        return toHtml(text.undoResult().map(state -> state + " ").orElse("") + text.undoNote());
+        return new RawString(
+                text.undoResult().map(state -> InlineMarkup.toHtml(state) + " ").orElse("")
+                        + InlineMarkup.escapeHtml(text.undoNote()));
     }
 
     public boolean canBeUndone() {

@@ -1,88 +1,139 @@
 package io.convoy.ui.plans;
 
+import io.convoy.api.http.CallerIdentity;
 import io.convoy.api.http.CallerPermissions;
 import io.convoy.api.http.RequiresPermission;
-import io.convoy.api.program.AgendaBody;
-import io.convoy.api.program.VisibleActionItems;
+import io.convoy.api.plans.ReviewFilter;
+import io.convoy.api.plans.ReviewItem;
+import io.convoy.api.plans.ReviewQueue;
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.base.Plurals;
+import io.convoy.base.Problem;
+import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
-import io.convoy.plan.review.Approval;
-import io.convoy.plan.review.PlanComment;
-import io.convoy.plan.review.PlanCommentService;
+import io.convoy.plan.review.ClusterBatchRunner;
 import io.convoy.plan.review.PlanService;
+import io.convoy.plan.review.ReviewerAssignments;
+import io.convoy.ui.page.ConsoleUrl;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.BeanParam;
+import jakarta.ws.rs.FormParam;
 import jakarta.ws.rs.GET;
+import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.Comparator;
+import jakarta.ws.rs.core.Response;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
 
-/** Serves the page that lists the plans awaiting review and the active approvals. */
+/** Serves the review queue, and handles its forms for missing plans and reviewers. */
 @Path("/ui/plans")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
 class PlansResource {
 
-    private static final Set<String> PLAN_ITEM_KINDS = Set.of("REVIEW", "PLAN");
-    private static final int MAX_APPROVALS_SHOWN = 200;
+    private static final String PATH = "/ui/plans";
 
     private final PageSupport pages;
-    private final VisibleActionItems actionItems;
+    private final ReviewQueue queue;
     private final PlanService plans;
-    private final PlanCommentService comments;
+    private final ClusterBatchRunner batches;
+    private final ReviewerAssignments assignments;
     private final CallerPermissions permissions;
+    private final CallerIdentity caller;
 
     PlansResource(
             PageSupport pages,
-            VisibleActionItems actionItems,
+            ReviewQueue queue,
             PlanService plans,
-            PlanCommentService comments,
-            CallerPermissions permissions) {
+            ClusterBatchRunner batches,
+            ReviewerAssignments assignments,
+            CallerPermissions permissions,
+            CallerIdentity caller) {
         this.pages = pages;
-        this.actionItems = actionItems;
+        this.queue = queue;
         this.plans = plans;
-        this.comments = comments;
+        this.batches = batches;
+        this.assignments = assignments;
         this.permissions = permissions;
+        this.caller = caller;
     }
 
-    /**
-     * The template of the plans page.
-     *
-     * @param waiting the action items for plans that must be created or reviewed
-     * @param open the unresolved comments, which block an approval
-     * @param approvals the active approvals, newest first
-     * @param more the number of approvals that are not shown
-     */
+    /** The template of the review queue. */
     @CheckedTemplate(basePath = "plans", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record PlansPage(
-            PageView page, List<AgendaBody.Item> waiting, List<PlanComment> open, List<Approval> approvals, int more)
-            implements TemplateInstance {}
+    record PlansPage(PageView page, QueueView queue) implements TemplateInstance {}
 
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance showPlans() {
+    public TemplateInstance showQueue(@BeanParam ReviewFilter filter) {
         PageView page = pages.createView(Section.PLANS, "Plans");
-        List<Approval> approvals = plans.findActiveApprovals().values().stream()
-                .filter(approval -> permissions.canSeeCluster(approval.cluster()))
-                .sorted(Comparator.comparing(Approval::at).reversed())
-                .toList();
         return new PlansPage(
                 page,
-                actionItems.loadAgenda().items().stream()
-                        .filter(item -> PLAN_ITEM_KINDS.contains(item.kind()))
-                        .toList(),
-                comments.findAllOpen().stream()
-                        .filter(comment -> permissions.canSeeCluster(comment.cluster()))
-                        .toList(),
-                approvals.stream().limit(MAX_APPROVALS_SHOWN).toList(),
-                Math.max(0, approvals.size() - MAX_APPROVALS_SHOWN));
+                new QueueView(
+                        queue.listAll(),
+                        queue.toPredicate(filter.withState(ReviewFilter.ALL_STATES)),
+                        filter,
+                        pages.currentUrl()));
+    }
+
+    @POST
+    @Path("/missing")
+    @RequiresPermission(value = Permission.PLAN_MAKE, anywhere = true)
+    @Operation(hidden = true)
+    public Response createMissingPlans(@FormParam("wave") @Nullable String wave) {
+        List<ClusterName> clusters = keepPermitted(
+                queue.findItems(ReviewFilter.ofWave(wave)).stream().filter(QueueView::lacksPlan), Permission.PLAN_MAKE);
+        Actor actor = caller.actor();
+        Map<ClusterName, Optional<String>> errors =
+                batches.runAll(clusters, cluster -> plans.createPlan(cluster, actor));
+        List<Problem> failures = clusters.stream()
+                .flatMap(cluster -> errors.getOrDefault(cluster, Optional.empty()).stream()
+                        .map(error -> Problem.at("", cluster + ": " + error)))
+                .toList();
+        int pending = clusters.size() - errors.size();
+        String message = "Made " + Plurals.format(errors.size() - failures.size(), "plan")
+                + (pending == 0 ? "" : "; " + pending + " more will appear as they are made");
+        if (!failures.isEmpty()) {
+            throw Refusal.conflict(
+                    message + ". " + Plurals.format(failures.size(), "cluster") + " could not be planned", failures);
+        }
+        return pages.redirectWithMessage(
+                ConsoleUrl.of(PATH)
+                        .withParameter("wave", wave == null ? "" : wave)
+                        .toString(),
+                message);
+    }
+
+    /** Assigns all clusters that match the filter. An empty name removes their reviewers. */
+    @POST
+    @Path("/reviewer")
+    @RequiresPermission(value = Permission.PLAN_COMMENT, anywhere = true)
+    @Operation(hidden = true)
+    public Response assignReviewer(@BeanParam ReviewFilter filter, @FormParam("reviewer") @Nullable String reviewer) {
+        List<ClusterName> clusters = keepPermitted(queue.findItems(filter).stream(), Permission.PLAN_COMMENT);
+        String name = reviewer == null ? "" : reviewer.strip();
+        clusters.forEach(cluster -> assignments.assignOrRemoveReviewer(cluster, name, caller.actor()));
+        return pages.redirectWithMessage(
+                pages.currentUrl().at(PATH).toString(),
+                (name.isEmpty() ? "Removed the reviewer of " : name + " now reviews ")
+                        + Plurals.format(clusters.size(), "cluster"));
+    }
+
+    private List<ClusterName> keepPermitted(Stream<ReviewItem> items, Permission permission) {
+        return items.map(item -> new ClusterName(item.cluster()))
+                .filter(cluster -> permissions.hasPermission(permission, cluster))
+                .toList();
     }
 }

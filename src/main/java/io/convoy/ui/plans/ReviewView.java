@@ -2,18 +2,18 @@ package io.convoy.ui.plans;
 
 import io.convoy.base.StepId;
 import io.convoy.plan.form.PlanDocument;
-import io.convoy.plan.form.PlanDocument.StepGroup;
 import io.convoy.plan.form.PlanDocument.StepText;
 import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Finding;
 import io.convoy.plan.model.Overview;
+import io.convoy.plan.model.PlannedStep;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.PlanComment;
-import io.convoy.plan.review.PlanDifference;
 import io.convoy.plan.review.PlanReview;
 import io.quarkus.qute.RawString;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -30,24 +30,8 @@ final class ReviewView {
     }
 
     /** One phase of the plan. */
-    record PhaseSection(int number, String heading, Duration expected, List<SimilarSteps> groups) {}
-
-    /**
-     * A group of similar steps.
-     *
-     * @param detailed the first steps, which are shown in full
-     * @param summarised the remaining steps, which are shown as one line each
-     */
-    record SimilarSteps(List<PlanStepRow> detailed, List<PlanStepRow> summarised) {}
-
-    /**
-     * A step that differs from the approved revision.
-     *
-     * @param kind {@code added}, {@code removed} or {@code changed}
-     * @param what the step's id and title
-     * @param fields one line per changed field, with its old and new value
-     */
-    record StepChange(String kind, String what, List<String> fields) {}
+    record PhaseSection(
+            int number, String heading, Duration expected, boolean pointOfNoReturn, List<PlanStepRow> steps) {}
 
     public String cluster() {
         return review.revision().cluster().value();
@@ -63,10 +47,6 @@ final class ReviewView {
 
     public ChangePlan plan() {
         return review.document().plan();
-    }
-
-    public RawString summary() {
-        return PlanStepRow.toHtml(plan().summary());
     }
 
     /** Returns who created this revision. */
@@ -113,9 +93,30 @@ final class ReviewView {
         return review.openComments();
     }
 
-    /** Returns the comments on the plan as a whole. */
-    public List<PlanComment> comments() {
-        return review.findCommentsOn(Optional.empty());
+    public List<PlanComment> resolved() {
+        return review.comments().stream().filter(comment -> !comment.isOpen()).toList();
+    }
+
+    /** Returns the id of the comment's step in this revision, whose number may have changed; empty if there is none. */
+    public String stepOf(PlanComment comment) {
+        return plan().steps().stream()
+                .map(PlannedStep::id)
+                .filter(id -> comment.step().map(StepId::word).equals(Optional.of(id.word())))
+                .map(StepId::value)
+                .findFirst()
+                .orElse("");
+    }
+
+    public List<Finding> blockers() {
+        return plan().findingsOf(Finding.Severity.BLOCKER);
+    }
+
+    public List<Finding> warnings() {
+        return plan().findingsOf(Finding.Severity.WARNING);
+    }
+
+    public List<Finding> notes() {
+        return plan().findingsOf(Finding.Severity.NOTE);
     }
 
     /** Returns the cluster's datacenters before, during and after the migration. */
@@ -138,17 +139,19 @@ final class ReviewView {
                 chapter.phase().number(),
                 chapter.phase().heading(),
                 chapter.phase().expected(),
-                chapter.groups().stream().map(this::toSimilarSteps).toList());
-    }
-
-    private SimilarSteps toSimilarSteps(StepGroup group) {
-        return new SimilarSteps(toStepRows(group.detailedSteps()), toStepRows(group.summarisedSteps()));
+                chapter.phase().isPointOfNoReturn(),
+                toStepRows(chapter.groups().stream()
+                        .flatMap(group -> group.steps().stream())
+                        .toList()));
     }
 
     private List<PlanStepRow> toStepRows(List<StepText> steps) {
+        List<String> commentedSteps = open().stream().map(this::stepOf).toList();
         return steps.stream()
                 .map(step -> new PlanStepRow(
-                        step, approvedSteps.contains(step.id()), review.findCommentsOn(Optional.of(step.id()))))
+                        step,
+                        review.approval().isPresent() && !approvedSteps.contains(step.id()),
+                        Collections.frequency(commentedSteps, step.id().value())))
                 .toList();
     }
 
@@ -165,34 +168,6 @@ final class ReviewView {
     public List<RawString> residualRisks() {
         return review.document().residualRisks().stream()
                 .map(PlanStepRow::toHtml)
-                .toList();
-    }
-
-    public List<StepChange> changes() {
-        return review.difference().stream()
-                .flatMap(difference -> difference.steps().stream())
-                .map(change -> new StepChange(
-                        change.kind().name().toLowerCase(Locale.ROOT),
-                        change.id() + " " + change.title(),
-                        change.fields().stream()
-                                .map(ReviewView::describeFieldChange)
-                                .toList()))
-                .toList();
-    }
-
-    private static String describeFieldChange(PlanDifference.FieldChange field) {
-        return field.pointer() + ": " + field.oldValue().orElse("absent") + " → "
-                + field.newValue().orElse("gone");
-    }
-
-    /**
-     * Describes the cluster properties that the plan relies on and whose values differ between the approved revision
-     * and this one.
-     */
-    public List<String> facts() {
-        return review.difference().stream()
-                .flatMap(difference -> difference.facts().stream())
-                .map(Object::toString)
                 .toList();
     }
 }

@@ -33,4 +33,16 @@ class TableTest {
                 yz
                 """);
     }
+
+    @Test
+    void aLongIdStaysWholeWhileOtherColumnsCanWrap() {
+        TextTable table = new TextTable(List.of("step", "what"));
+        table.addRow(List.of("170-replicate-system_distributed", "Add replicas of the keyspace"));
+
+        assertThat(table.render(50)).isEqualTo("""
+                STEP                              WHAT
+                170-replicate-system_distributed  Add replicas of
+                                                  the keyspace
+                """);
+    }
 }

@@ -62,7 +62,9 @@ class PlansTest {
         assertThat(plans.requireRevision(cluster, "1").digest())
                 .isEqualTo(PlanSerializer.digestOf(first.revision().plan()));
         assertThat(plans.listRevisions(cluster)).hasSize(2);
-        assertThat(plans.compareRevisions(cluster, 1, 2).facts())
+        assertThat(PlanDifference.between(
+                                first.revision().plan(), other.revision().plan())
+                        .facts())
                 .extracting(FactChange::name)
                 .containsExactly("nodes");
     }

@@ -1,0 +1,123 @@
+package io.convoy.api.plans;
+
+import io.convoy.base.ClusterName;
+import io.convoy.base.Refusal;
+import io.convoy.plan.compare.ChangeTopic;
+import io.convoy.plan.compare.PlanComparison;
+import io.convoy.plan.review.PlanCatalog;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Groups the plans that need action by their shape, and compares each with its group's reference. */
+@ApplicationScoped
+public class ReviewGroups {
+
+    private final ReviewQueue queue;
+    private final PlanCatalog catalog;
+
+    ReviewGroups(ReviewQueue queue, PlanCatalog catalog) {
+        this.queue = queue;
+        this.catalog = catalog;
+    }
+
+    /** Returns the groups of one wave, or of the fleet. Approvable groups come first, and among them the largest. */
+    public List<ReviewGroup> listGroups(@Nullable String wave) {
+        Predicate<ReviewItem> isMember = toMemberPredicate(wave);
+        return indexByGroup().entrySet().stream()
+                .filter(group -> group.getValue().stream().anyMatch(isMember))
+                .map(group -> {
+                    List<ReviewItem> members =
+                            group.getValue().stream().filter(isMember).toList();
+                    return summarize(chooseReference(group.getValue(), members), members);
+                })
+                .sorted(Comparator.comparing(ReviewGroup::blocked).thenComparingInt(group -> -group.plans()))
+                .toList();
+    }
+
+    /**
+     * Compares a group's plans with its reference.
+     *
+     * @param referenceName any cluster of the group; by default one with an approved plan, or else a typical one
+     */
+    public ReviewGroupDetail compareGroup(String id, @Nullable String wave, @Nullable String referenceName) {
+        List<ReviewItem> alike = indexByGroup().getOrDefault(id, List.of());
+        if (alike.isEmpty()) {
+            throw Refusal.notFound("There is no group of plans '" + id + "'. Its clusters may have been planned again");
+        }
+        List<ReviewItem> members =
+                alike.stream().filter(toMemberPredicate(wave)).toList();
+        ReviewItem reference = referenceName == null || referenceName.isBlank()
+                ? chooseReference(alike, members)
+                : alike.stream()
+                        .filter(item -> item.cluster().equals(referenceName))
+                        .findFirst()
+                        .orElseThrow(() ->
+                                Refusal.notFound("Group " + id + " has no plan of a cluster '" + referenceName + "'"));
+        Map<ClusterName, PlanComparison> comparisons = new LinkedHashMap<>();
+        List<ReviewGroupDetail.Member> compared = new ArrayList<>();
+        for (ReviewItem member : members) {
+            PlanComparison comparison = catalog.compareClusters(reference.toHeader(), member.toHeader());
+            comparisons.put(new ClusterName(member.cluster()), comparison);
+            compared.add(new ReviewGroupDetail.Member(
+                    member, comparison.names(), comparison.changes().size()));
+        }
+        return new ReviewGroupDetail(
+                summarize(reference, members), reference, compared, ChangeTopic.collect(comparisons));
+    }
+
+    private Predicate<ReviewItem> toMemberPredicate(@Nullable String wave) {
+        return queue.toPredicate(ReviewFilter.ofWave(wave)).and(ReviewItem::awaitsApproval);
+    }
+
+    /** A plan that cannot be read has no strategy, and is like no other. */
+    private Map<String, List<ReviewItem>> indexByGroup() {
+        return queue.listAll().stream()
+                .filter(item ->
+                        item.plan().filter(plan -> !plan.strategy().isEmpty()).isPresent())
+                .collect(Collectors.groupingBy(item -> planOf(item).group(), LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** Prefers an approved plan, because a reviewer has read it, and then one of the most common length. */
+    private static ReviewItem chooseReference(List<ReviewItem> alike, List<ReviewItem> members) {
+        Map<Integer, Long> countsByLength = members.stream()
+                .collect(Collectors.groupingBy(item -> planOf(item).steps(), Collectors.counting()));
+        List<ReviewItem> approved = alike.stream()
+                .filter(item -> item.hasApprovedLatest() && item.openComments() == 0)
+                .toList();
+        return Stream.of(approved, members, alike)
+                .flatMap(candidates -> candidates.stream()
+                        .max(Comparator.comparingLong(
+                                item -> countsByLength.getOrDefault(planOf(item).steps(), 0L)))
+                        .stream())
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static ReviewGroup summarize(ReviewItem reference, List<ReviewItem> members) {
+        ReviewItem.LatestPlan plan = planOf(reference);
+        return new ReviewGroup(
+                plan.group(),
+                plan.strategy(),
+                reference.cluster(),
+                plan.steps(),
+                reference.blockers() > 0,
+                members.size(),
+                (int) members.stream().filter(ReviewItem::canBeApproved).count(),
+                members.stream()
+                        .flatMap(member -> member.wave().stream())
+                        .distinct()
+                        .toList());
+    }
+
+    private static ReviewItem.LatestPlan planOf(ReviewItem item) {
+        return item.plan().orElseThrow();
+    }
+}

@@ -1,0 +1,69 @@
+package io.convoy.api.plans;
+
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
+import io.convoy.plan.review.Approval;
+import io.convoy.plan.review.PlanHeader;
+import java.time.Instant;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Where a cluster stands in the review of its plan. */
+public enum ReviewState {
+    /** The latest plan awaits its approval. */
+    WAITING("To review"),
+    /** A plan is approved, but a newer revision or an open comment withholds the start. */
+    WITHHELD("Start withheld"),
+    /** The latest plan has a blocking finding. */
+    BLOCKED("Blocked"),
+    UNPLANNED("No plan"),
+    APPROVED("Approved"),
+    /** The cluster is moving, or its run has ended for good and it has not been planned since. */
+    STARTED("Started");
+
+    private final String label;
+
+    ReviewState(String label) {
+        this.label = label;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    /** Returns the state as it is written in a query. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns whether a planner or a reviewer must act before the cluster can start. */
+    public boolean needsAction() {
+        return this != APPROVED && this != STARTED;
+    }
+
+    static ReviewState of(
+            Optional<PlanHeader> latest, Optional<Approval> approval, boolean hasObjection, Optional<Run> run) {
+        if (latest.isEmpty()) {
+            return UNPLANNED;
+        }
+        if (run.filter(latestRun -> !latestRun.state().isFinal()).isPresent()) {
+            return STARTED;
+        }
+        Optional<Instant> end = findEndForGood(run, approval);
+        if (end.filter(instant -> !latest.get().createdAt().isAfter(instant)).isPresent()) {
+            return STARTED;
+        }
+        if (approval.isPresent() && end.isEmpty()) {
+            return hasObjection ? WITHHELD : APPROVED;
+        }
+        return latest.get().blocked() ? BLOCKED : WAITING;
+    }
+
+    /** Returns when the run ended, if only a new approval can start the cluster again. A rollback can be retried. */
+    private static Optional<Instant> findEndForGood(Optional<Run> endedRun, Optional<Approval> approval) {
+        return endedRun.filter(run -> !(run.state() instanceof RunState.RolledBack))
+                .map(Run::changedAt)
+                .filter(end ->
+                        approval.filter(active -> active.at().isAfter(end)).isEmpty());
+    }
+}

@@ -1,0 +1,136 @@
+package io.convoy.plan.compare;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.convoy.plan.compare.PlanChange.Section;
+import io.convoy.plan.compare.StepAlignment.StepKey;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Describes how the steps of two plans differ. An added step is described by how it differs from a similar one. */
+final class StepComparer {
+
+    private final List<JsonNode> before;
+    private final List<JsonNode> after;
+    private final List<String> labelsBefore;
+    private final List<StepKey> keysBefore;
+    private final List<StepKey> keysAfter;
+    private final int[] partners;
+    private final List<PlanChange> changes = new ArrayList<>();
+
+    /**
+     * Prepares the comparison of two lists of steps.
+     *
+     * @param labelsBefore how the reviewer knows the steps of {@code before}, whose names may have been substituted
+     */
+    StepComparer(List<JsonNode> before, List<String> labelsBefore, List<JsonNode> after) {
+        this.before = before;
+        this.after = after;
+        this.labelsBefore = labelsBefore;
+        keysBefore = before.stream().map(StepKey::of).toList();
+        keysAfter = after.stream().map(StepKey::of).toList();
+        partners = StepAlignment.align(keysBefore, keysAfter);
+    }
+
+    static String labelOf(JsonNode step) {
+        return step.path("id").asText() + " " + step.path("title").asText();
+    }
+
+    List<PlanChange> listChanges() {
+        Set<Integer> removed = IntStream.range(0, before.size()).boxed().collect(Collectors.toCollection(TreeSet::new));
+        IntStream.of(partners).forEach(removed::remove);
+        // Steps are numbered by their position, so the numbers mean something only if no step has come or gone.
+        boolean comparesNumbers = removed.isEmpty() && before.size() == after.size();
+        for (int index = 0; index < after.size(); index++) {
+            int partner = partners[index];
+            if (partner == StepAlignment.UNPAIRED) {
+                addUnpairedStep(index, removed);
+            } else {
+                addFields(labelsBefore.get(partner), "", before.get(partner), after.get(index), comparesNumbers);
+            }
+        }
+        removed.forEach(index -> changes.add(new PlanChange(Section.STEPS, "Removed", labelsBefore.get(index))));
+        return changes;
+    }
+
+    private void addUnpairedStep(int index, Set<Integer> removed) {
+        JsonNode step = after.get(index);
+        StepKey key = keysAfter.get(index);
+        String text = key.name() + " “" + step.path("title").asText() + "”, "
+                + (index == 0
+                        ? "as the first step"
+                        : "after " + keysAfter.get(index - 1).name());
+        Optional<Integer> model = IntStream.range(0, before.size())
+                .boxed()
+                .filter(candidate -> keysBefore.get(candidate).similarityTo(key) > 0)
+                .max(Comparator.comparingInt(
+                        candidate -> keysBefore.get(candidate).similarityTo(key)));
+        if (model.isEmpty()) {
+            changes.add(new PlanChange(Section.STEPS, "Added", text));
+            addNewKindOfStep(step);
+            return;
+        }
+        String label = labelsBefore.get(model.get());
+        boolean hasMoved = keysBefore.get(model.get()).equals(key) && removed.remove(model.get());
+        changes.add(new PlanChange(Section.STEPS, hasMoved ? "Moved" : "Added", text));
+        addFields(
+                hasMoved ? label : label + ": added steps like it",
+                hasMoved ? "" : key.name() + ": ",
+                hasMoved ? before.get(model.get()) : withNamesOf(step, before.get(model.get())),
+                step,
+                false);
+    }
+
+    /** The sentence that announces an added step already gives its name and title. */
+    private static JsonNode withNamesOf(JsonNode step, JsonNode model) {
+        return model.<ObjectNode>deepCopy()
+                .put("id", step.path("id").asText())
+                .put("title", step.path("title").asText());
+    }
+
+    private void addNewKindOfStep(JsonNode step) {
+        step.properties().stream()
+                .filter(field -> !Set.of("id", "title").contains(field.getKey()))
+                .forEach(field -> changes.add(describeField(
+                        labelOf(step),
+                        "",
+                        new ValueChange(List.of(field.getKey()), ValueChange.format(field.getValue())))));
+    }
+
+    private void addFields(String subject, String prefix, JsonNode oldStep, JsonNode newStep, boolean comparesNumbers) {
+        boolean hasSameName =
+                StepKey.of(oldStep).name().equals(StepKey.of(newStep).name());
+        ValueChange.between(oldStep, newStep).stream()
+                .filter(change ->
+                        comparesNumbers || !hasSameName || !change.path().equals(List.of("id")))
+                .forEach(change -> changes.add(describeField(subject, prefix, change)));
+    }
+
+    private static PlanChange describeField(String subject, String prefix, ValueChange change) {
+        List<String> path = change.path();
+        String field = path.equals(List.of("undo", "why")) ? "undo note" : path.get(0);
+        Section section =
+                switch (field) {
+                    case "expected", "limit" -> Section.DURATIONS;
+                    case "id", "title", "why", "undo note" -> Section.WORDING;
+                    default -> Section.ACTIONS;
+                };
+        String text =
+                switch (field) {
+                    case "apply" -> change.withPath(1);
+                    case "undo" -> "undo: " + change.withPath(Math.min(2, path.size()));
+                    case "expected" -> "expected to take " + change.text();
+                    case "limit" -> "needs attention after " + change.text();
+                    case "why" -> "reason: " + change.text();
+                    case "undo note" -> "undo note: " + change.text();
+                    default -> change.withPath(0);
+                };
+        return new PlanChange(section, subject, prefix + text);
+    }
+}

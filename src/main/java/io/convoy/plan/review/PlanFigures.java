@@ -1,0 +1,41 @@
+package io.convoy.plan.review;
+
+import io.convoy.plan.compare.PlanShape;
+import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.Finding;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the review queue shows of a plan's content.
+ *
+ * @param group the id that alike plans share
+ * @param firstBlocker the subject and message of the first blocking finding
+ */
+public record PlanFigures(
+        String strategy,
+        String group,
+        int steps,
+        Duration expected,
+        int blockers,
+        int warnings,
+        Optional<String> firstBlocker) {
+
+    static PlanFigures of(ChangePlan plan) {
+        List<Finding> blockers = plan.findingsOf(Finding.Severity.BLOCKER);
+        return new PlanFigures(
+                plan.strategy(),
+                PlanShape.groupIdOf(plan),
+                plan.steps().size(),
+                plan.expected(),
+                blockers.size(),
+                plan.findingsOf(Finding.Severity.WARNING).size(),
+                blockers.stream().findFirst().map(blocker -> blocker.subject() + ": " + blocker.message()));
+    }
+
+    /** Returns the figures of a stored plan that cannot be parsed, which counts as blocked. */
+    static PlanFigures ofUnreadable(String reason) {
+        return new PlanFigures("", "unreadable", 0, Duration.ZERO, 1, 0, Optional.of(reason));
+    }
+}

@@ -1,0 +1,26 @@
+package io.convoy.ui.plans;
+
+import io.convoy.plan.compare.ChangeTopic;
+import io.convoy.plan.compare.PlanChange;
+import java.util.List;
+
+/**
+ * The differences of one kind, for templates.
+ *
+ * @param important whether the differences change what a migration does, so that they are shown unfolded
+ */
+record ChangeSection(String heading, boolean important, List<ChangeTopic> topics) {
+
+    static List<ChangeSection> of(List<ChangeTopic> topics) {
+        return ChangeTopic.groupBySection(topics).entrySet().stream()
+                .map(section -> new ChangeSection(
+                        section.getKey().heading(),
+                        section.getKey().compareTo(PlanChange.Section.ACTIONS) <= 0,
+                        section.getValue()))
+                .toList();
+    }
+
+    public int count() {
+        return topics.stream().mapToInt(topic -> topic.variants().size()).sum();
+    }
+}

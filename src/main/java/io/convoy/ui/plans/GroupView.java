@@ -1,0 +1,78 @@
+package io.convoy.ui.plans;
+
+import io.convoy.api.plans.ReviewGroup;
+import io.convoy.api.plans.ReviewGroupDetail;
+import io.convoy.plan.compare.ChangeTopic;
+import io.convoy.ui.page.ConsoleUrl;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * A group of alike plans, prepared for its page.
+ *
+ * @param focus the only cluster whose differences are shown; empty for all
+ */
+record GroupView(ReviewGroupDetail detail, String focus, ConsoleUrl url) {
+
+    /** One plan of the group. */
+    record MemberRow(QueueRow row, String names, int differences, boolean reference, String focusUrl) {}
+
+    public ReviewGroup group() {
+        return detail.group();
+    }
+
+    public QueueRow reference() {
+        return new QueueRow(detail.reference());
+    }
+
+    /** Returns the plans, those with most differences first. */
+    public List<MemberRow> members() {
+        return detail.members().stream()
+                .map(member -> new MemberRow(
+                        new QueueRow(member.review()),
+                        String.join(", ", member.names()),
+                        member.differences(),
+                        member.review().cluster().equals(group().reference()),
+                        url.withParameter("cluster", member.review().cluster()) + "#differences"))
+                .sorted(Comparator.comparingInt(member -> -member.differences()))
+                .toList();
+    }
+
+    /** Returns the number of plans other than the reference. */
+    public long others() {
+        return detail.members().stream()
+                .filter(member -> !member.review().equals(detail.reference()))
+                .count();
+    }
+
+    public long differing() {
+        return detail.members().stream()
+                .filter(member -> member.differences() > 0)
+                .count();
+    }
+
+    public String unfocusedUrl() {
+        return url.withoutParameter("cluster") + "#differences";
+    }
+
+    public List<ChangeSection> sections() {
+        return ChangeSection.of(
+                focus.isEmpty()
+                        ? detail.differences()
+                        : detail.differences().stream()
+                                .map(this::narrowToFocus)
+                                .filter(topic -> !topic.variants().isEmpty())
+                                .toList());
+    }
+
+    private ChangeTopic narrowToFocus(ChangeTopic topic) {
+        return new ChangeTopic(
+                topic.section(),
+                topic.subject(),
+                topic.variants().stream()
+                        .filter(variant -> variant.clusters().stream()
+                                .anyMatch(cluster -> cluster.value().equals(focus)))
+                        .map(variant -> new ChangeTopic.Variant(variant.text(), List.of()))
+                        .toList());
+    }
+}

@@ -1,0 +1,30 @@
+package io.convoy.ui.plans;
+
+import io.convoy.plan.review.PlanRevision;
+import io.convoy.ui.page.ConsoleUrl;
+
+/** The URLs of a plan's page, which keep the filter of the review queue. */
+record ReviewLinks(ConsoleUrl url, PlanRevision plan) {
+
+    /** Returns the path of this revision, below which its forms are. */
+    public String base() {
+        return "/ui/clusters/" + plan.cluster() + "/plans/" + plan.revision();
+    }
+
+    /** Returns the queue's filter as a query string. */
+    public String query() {
+        return url.withoutParameter("against").withoutParameter("expand").at("").toString();
+    }
+
+    public String against(int revision) {
+        return url.at(base()).withParameter("against", String.valueOf(revision)) + "#changes";
+    }
+
+    public boolean isExpanded() {
+        return !url.value("expand").isEmpty();
+    }
+
+    public String toggleExpanded() {
+        return url.at(base()).withParameter("expand", isExpanded() ? "" : "all") + "#steps";
+    }
+}
