@@ -167,10 +167,12 @@ public final class AdmissionTracker {
 
     /** Returns whether there is a reason to wait, and schedules a decision for the time at which it ends. */
     private boolean mustWait(Optional<WithholdReason> reason) {
-        reason.flatMap(WithholdReason::releaseTime)
-                .filter(nextDecision::isAfter)
-                .ifPresent(release -> nextDecision = release);
-        return reason.isPresent();
+        if (reason.isEmpty()) {
+            return false;
+        }
+        Instant release = reason.get().releaseTime().orElse(Instant.MAX);
+        nextDecision = release.isBefore(nextDecision) ? release : nextDecision;
+        return true;
     }
 
     private void endSoaks(Instant now) {

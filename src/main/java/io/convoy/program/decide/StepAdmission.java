@@ -32,10 +32,13 @@ public final class StepAdmission {
         if (nextStep.started() && !nextStep.interruptible()) {
             return Optional.empty();
         }
-        return ClusterAdmission.findHold(member, holds, now)
-                .or(() -> nextStep.rollback()
-                        ? Optional.empty()
-                        : checkAgreedCutover(member, nextStep, now).or(() -> checkWindow(member, nextStep, now)));
+        // Simulations call this for every step, so it avoids chains of lambdas.
+        Optional<WithholdReason> hold = ClusterAdmission.findHold(member, holds, now);
+        if (hold.isPresent() || nextStep.rollback()) {
+            return hold;
+        }
+        Optional<WithholdReason> agreed = checkAgreedCutover(member, nextStep, now);
+        return agreed.isPresent() ? agreed : checkWindow(member, nextStep, now);
     }
 
     /**

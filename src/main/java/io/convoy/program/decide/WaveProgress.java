@@ -28,8 +28,8 @@ final class WaveProgress {
         int unfinished;
         int failed;
         int unfinishedPilots;
-        /** When the last of the finished clusters ended, or {@code Instant.MIN} if none has. */
-        Instant lastEnd = Instant.MIN;
+        /** When the wave's observation period after its last finished cluster ends, or {@code Instant.MIN}. */
+        Instant soakEnd = Instant.MIN;
         /** When the observation period of the last finished pilot ends, or {@code Instant.MIN} if none has finished. */
         Instant pilotsSoakEnd = Instant.MIN;
     }
@@ -79,7 +79,8 @@ final class WaveProgress {
         waveCounts.clusters += sign;
         programCounts.clusters += sign;
         if (ended) {
-            waveCounts.lastEnd = laterOf(waveCounts.lastEnd, progress.since());
+            waveCounts.soakEnd = laterOf(
+                    waveCounts.soakEnd, progress.since().plus(member.wave().soakDuration()));
         } else {
             waveCounts.unfinished += sign;
         }
@@ -109,10 +110,13 @@ final class WaveProgress {
             return Optional.of(
                     new WithholdReason.WaveBegins(wave, wave.notBefore().get()));
         }
-        return wave.after().stream()
-                .flatMap(precedingWave -> checkPrecedingWave(wave, precedingWave).stream())
-                .findFirst()
-                .or(() -> checkFailureLimits(wave));
+        for (String precedingWave : wave.after()) {
+            Optional<WithholdReason> reason = checkPrecedingWave(wave, precedingWave);
+            if (reason.isPresent()) {
+                return reason;
+            }
+        }
+        return checkFailureLimits(wave);
     }
 
     private Optional<WithholdReason> checkPrecedingWave(Wave wave, String precedingWave) {
@@ -120,11 +124,9 @@ final class WaveProgress {
         if (precedingCounts.unfinished > 0) {
             return Optional.of(new WithholdReason.WaveAfter(wave, precedingWave, precedingCounts.unfinished));
         }
-        Optional<Instant> soakEnd = program.findWave(precedingWave)
-                .filter(soakingWave -> !precedingCounts.lastEnd.equals(Instant.MIN))
-                .map(soakingWave -> precedingCounts.lastEnd.plus(soakingWave.soakDuration()));
-        return soakEnd.filter(situation.now()::isBefore)
-                .map(until -> new WithholdReason.Soaking("Wave " + precedingWave, until));
+        return situation.now().isBefore(precedingCounts.soakEnd)
+                ? Optional.of(new WithholdReason.Soaking("Wave " + precedingWave, precedingCounts.soakEnd))
+                : Optional.empty();
     }
 
     /**
@@ -132,6 +134,9 @@ final class WaveProgress {
      * migration, tolerates.
      */
     Optional<WithholdReason> checkFailureLimits(Wave wave) {
+        if (programCounts.failed == 0) {
+            return Optional.empty();
+        }
         ClusterTally waveCounts = countsOf(wave.name());
         int acknowledged = situation.waveStatusOf(wave.name()).acknowledgedFailures();
         Optional<WithholdReason> waveReason = wave.failures()
@@ -145,9 +150,11 @@ final class WaveProgress {
     }
 
     private int totalAcknowledgedFailures() {
-        return program.waves().stream()
-                .mapToInt(wave -> situation.waveStatusOf(wave.name()).acknowledgedFailures())
-                .sum();
+        int total = 0;
+        for (Wave wave : program.waves()) {
+            total += situation.waveStatusOf(wave.name()).acknowledgedFailures();
+        }
+        return total;
     }
 
     int countFailedClusters(Wave wave) {

@@ -19,6 +19,7 @@ public final class OpenTimes {
     public static final OpenTimes ALWAYS = new OpenTimes(List.of(), List.of());
 
     private static final int HORIZON_DAYS = 400;
+    private static final long HORIZON_SECONDS = Duration.ofDays(HORIZON_DAYS).toSeconds();
     /**
      * How far back to search for a maintenance window that opened earlier and is still open. No single opening of a
      * window lasts longer.
@@ -31,8 +32,9 @@ public final class OpenTimes {
 
     /** The periods in which work is allowed, computed for the range from {@code since} to {@code until}. */
     private record CachedSpans(Instant since, Instant until, List<Span> openSpans) {
-        boolean covers(Instant from, Instant to) {
-            return !from.isBefore(since) && !to.isAfter(until);
+
+        boolean coversHorizonFrom(Instant now) {
+            return !now.isBefore(since) && now.getEpochSecond() + HORIZON_SECONDS < until.getEpochSecond();
         }
     }
 
@@ -53,9 +55,11 @@ public final class OpenTimes {
      * period never ends. The result is empty if work is not allowed now.
      */
     public Optional<Instant> closesAt(Instant now) {
-        return findCurrentOrNextSpan(now, Duration.ofDays(1))
-                .filter(span -> span.contains(now))
-                .map(Span::to);
+        List<Span> spans = openSpans(now);
+        int index = indexOfFirstUnfinished(now, spans);
+        return index < spans.size() && spans.get(index).contains(now)
+                ? Optional.of(spans.get(index).to())
+                : Optional.empty();
     }
 
     /**
@@ -63,11 +67,11 @@ public final class OpenTimes {
      * length of time. The result is empty if the search, which reaches {@code HORIZON_DAYS} days ahead, finds none.
      */
     public Optional<Instant> findNextOpening(Duration length, Instant now) {
-        List<Span> spans = openSpans(now, Duration.ofDays(HORIZON_DAYS));
+        List<Span> spans = openSpans(now);
         for (int index = indexOfFirstUnfinished(now, spans); index < spans.size(); index++) {
             Span span = spans.get(index);
             Instant from = laterOf(span.from(), now);
-            if (span.to().equals(Instant.MAX) || !from.plus(length).isAfter(span.to())) {
+            if (fits(from, length, span.to())) {
                 return Optional.of(from);
             }
         }
@@ -76,21 +80,23 @@ public final class OpenTimes {
 
     /** Returns whether the cluster may be worked on from now on, without a break, for the given length of time. */
     public boolean isOpenFor(Duration length, Instant now) {
-        return isAlways()
-                || closesAt(now)
-                        .filter(end ->
-                                end.equals(Instant.MAX) || !now.plus(length).isAfter(end))
-                        .isPresent();
+        if (isAlways()) {
+            return true;
+        }
+        Optional<Instant> end = closesAt(now);
+        return end.isPresent() && fits(now, length, end.get());
+    }
+
+    private static boolean fits(Instant from, Duration length, Instant end) {
+        return length.isZero()
+                || end.equals(Instant.MAX)
+                || !from.plusSeconds(length.getSeconds())
+                        .plusNanos(length.getNano())
+                        .isAfter(end);
     }
 
     public boolean isAlways() {
         return windows.isEmpty() && freezes.isEmpty();
-    }
-
-    private Optional<Span> findCurrentOrNextSpan(Instant now, Duration horizon) {
-        List<Span> spans = openSpans(now, horizon);
-        int index = indexOfFirstUnfinished(now, spans);
-        return index < spans.size() ? Optional.of(spans.get(index)) : Optional.empty();
     }
 
     /** Returns the index of the first span that has not ended, by binary search. */
@@ -108,9 +114,9 @@ public final class OpenTimes {
         return low;
     }
 
-    private List<Span> openSpans(Instant now, Duration horizon) {
+    private List<Span> openSpans(Instant now) {
         CachedSpans cached = cache;
-        if (cached.covers(now, now.plus(horizon))) {
+        if (cached.coversHorizonFrom(now)) {
             return cached.openSpans();
         }
         Instant since = earlierOf(cached.since(), now);

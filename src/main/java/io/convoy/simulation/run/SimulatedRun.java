@@ -31,6 +31,9 @@ public final class SimulatedRun {
     private final int[] undoAttempts;
     private RunState state = new RunState.Pending();
     private WorkState workState = WorkState.NONE;
+    // These two repeat the state, because a simulation reads them several times for every event.
+    private int stepIndex;
+    private boolean rollingBack;
     private boolean started;
     private final int cutoverIndex;
     private Optional<WithholdReason> withholdReason = Optional.empty();
@@ -47,6 +50,7 @@ public final class SimulatedRun {
         this.schedule = schedule;
         this.runNumber = runNumber;
         this.id = id;
+        this.stepIndex = schedule.currentIndex();
         this.cutoverIndex =
                 CutoverStep.indexIn(schedule.steps(), SimulatedStep::phase, SimulatedStep::passesPointOfNoReturn);
         this.forwardAttempts = new int[schedule.steps().size()];
@@ -95,10 +99,14 @@ public final class SimulatedRun {
 
     void setState(RunState next) {
         state = next;
+        if (next instanceof RunState.Active active) {
+            stepIndex = active.step();
+            rollingBack = active.direction() == RunState.Direction.BACK;
+        }
     }
 
     int stepIndex() {
-        return activeState().step();
+        return stepIndex;
     }
 
     public SimulatedStep currentStep() {
@@ -106,7 +114,7 @@ public final class SimulatedRun {
     }
 
     public boolean isRollingBack() {
-        return activeState().direction() == RunState.Direction.BACK;
+        return rollingBack;
     }
 
     /** Returns whether no attempt at any step of this run has begun in the simulation yet. */

@@ -122,29 +122,28 @@ public final class SimulatedRunDriver {
                 && !begun
                 && !run.isRollingBack()
                 && !simulationState.progressOf(run.member).pastPointOfNoReturn();
-        return StepAdmission.findWithholdReason(run.member, simulationState.holds(), nextStep, eventQueue.now())
-                .or(() -> passesPointOfNoReturn
-                        ? simulationState.admission().checkPointOfNoReturnLimits(run.member)
-                        : Optional.empty());
+        Optional<WithholdReason> reason =
+                StepAdmission.findWithholdReason(run.member, simulationState.holds(), nextStep, eventQueue.now());
+        return reason.isEmpty() && passesPointOfNoReturn
+                ? simulationState.admission().checkPointOfNoReturnLimits(run.member)
+                : reason;
     }
 
     private void withholdRun(SimulatedRun run, WithholdReason withholdReason) {
+        Instant now = eventQueue.now();
+        Instant release = withholdReason.releaseTime().orElse(now);
+        boolean waitsOnlyForTime = withholdReason instanceof WithholdReason.Closed
+                || withholdReason instanceof WithholdReason.AgreedCutoverAhead;
         run.setWithholdReason(Optional.of(withholdReason));
-        Optional<Instant> releaseTime = withholdReason.releaseTime().filter(eventQueue.now()::isBefore);
-        boolean waitsOnlyForTime = releaseTime.isPresent()
-                && (withholdReason instanceof WithholdReason.Closed
-                        || withholdReason instanceof WithholdReason.AgreedCutoverAhead);
-        if (!waitsOnlyForTime) {
+        run.setState(run.activeState().waits(release, withholdReason.kind()));
+        if (!waitsOnlyForTime || !release.isAfter(now)) {
             withheldRuns.add(run);
         }
-        run.setState(run.activeState().waits(releaseTime.orElse(eventQueue.now()), withholdReason.kind()));
-        releaseTime
-                .map(EventQueue::ceilToEpochSecond)
-                .filter(second -> second != run.retrySecond)
-                .ifPresent(second -> {
-                    run.retrySecond = second;
-                    eventQueue.scheduleAt(second, () -> retryIfWithheld(run));
-                });
+        long releaseSecond = EventQueue.ceilToEpochSecond(release);
+        if (release.isAfter(now) && releaseSecond != run.retrySecond) {
+            run.retrySecond = releaseSecond;
+            eventQueue.scheduleAt(releaseSecond, () -> retryIfWithheld(run));
+        }
     }
 
     private void retryIfWithheld(SimulatedRun run) {

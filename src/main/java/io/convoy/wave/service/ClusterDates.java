@@ -1,5 +1,6 @@
 package io.convoy.wave.service;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.Phase;
 import java.time.Duration;
@@ -26,7 +27,7 @@ public record ClusterDates(
         Optional<Instant> end,
         Optional<Instant> baselineStart,
         Optional<Instant> baselineEnd,
-        Optional<Duration> slip,
+        @JsonFormat(shape = JsonFormat.Shape.STRING) Optional<Duration> slip,
         Optional<AgreedDate> agreed,
         Optional<String> neverBecause) {
 

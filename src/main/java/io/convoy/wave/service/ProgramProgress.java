@@ -1,5 +1,6 @@
 package io.convoy.wave.service;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.LimitUse;
 import io.convoy.program.decide.ProgramRoster;
@@ -46,7 +47,7 @@ public class ProgramProgress {
             Optional<String> missing,
             Optional<Instant> expectedEnd,
             Optional<Instant> baselineEnd,
-            Optional<Duration> slip) {}
+            @JsonFormat(shape = JsonFormat.Shape.STRING) Optional<Duration> slip) {}
 
     /** Returns a summary of each wave, in program order. */
     public List<WaveSummary> summarizeWaves() {

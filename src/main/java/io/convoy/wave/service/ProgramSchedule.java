@@ -1,5 +1,6 @@
 package io.convoy.wave.service;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import io.convoy.base.ClusterName;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ public record ProgramSchedule(
         Optional<String> neverBecause,
         Optional<Instant> end,
         Optional<Instant> baselineEnd,
-        Optional<Duration> slip,
+        @JsonFormat(shape = JsonFormat.Shape.STRING) Optional<Duration> slip,
         Optional<Deadline> deadline,
         Optional<SavedBaseline> baseline,
         List<WaveDates> waves,
@@ -51,7 +52,10 @@ public record ProgramSchedule(
      *
      * @param margin the time from the program's end to the end of that day (UTC); negative if the program is late
      */
-    public record Deadline(LocalDate date, boolean met, Optional<Duration> margin) {}
+    public record Deadline(
+            LocalDate date,
+            boolean met,
+            @JsonFormat(shape = JsonFormat.Shape.STRING) Optional<Duration> margin) {}
 
     /** Who saved the baseline, and when. */
     public record SavedBaseline(Instant savedAt, String savedBy) {}
@@ -62,7 +66,7 @@ public record ProgramSchedule(
             Optional<Instant> start,
             Optional<Instant> end,
             Optional<Instant> baselineEnd,
-            Optional<Duration> slip) {
+            @JsonFormat(shape = JsonFormat.Shape.STRING) Optional<Duration> slip) {
 
         static WaveDates of(String name, List<ClusterDates> clusters, Optional<Instant> baselineEnd) {
             Optional<Instant> start =

@@ -3,6 +3,9 @@ package io.convoy.wave.service;
 import io.convoy.base.ClusterName;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
+import io.convoy.program.decide.ClusterProgress;
+import io.convoy.program.decide.Phase;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.simulation.run.RandomnessModel;
@@ -17,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -90,12 +94,25 @@ public class ScheduleService {
         ProgramRoster roster = reports.currentRoster();
         ProgramSituation situation = reports.readSituation(roster);
         Map<ClusterName, Run> latestRuns = runs.latestByCluster();
+        ProgramSituation assumed = withRollbacksEnded(roster, situation, latestRuns);
         return new StoredState(
                 situation,
                 Scenario.fromSituation(
-                        roster, situation, scheduleLoader.loadSchedules(roster, situation, latestRuns), randomness),
+                        roster, assumed, scheduleLoader.loadSchedules(roster, assumed, latestRuns), randomness),
                 latestRuns.values().stream().collect(Collectors.toMap(Run::cluster, Run::createdAt)),
                 baselines.listEntries());
+    }
+
+    /** Treats each run that is rolling back as rolled back, so that the schedule announces no cutover for it. */
+    private static ProgramSituation withRollbacksEnded(
+            ProgramRoster roster, ProgramSituation situation, Map<ClusterName, Run> latestRuns) {
+        List<ClusterProgress> progress = roster.members().stream()
+                .map(member -> Optional.ofNullable(latestRuns.get(member.cluster()))
+                        .filter(run -> run.state().currentDirection() == RunState.Direction.BACK)
+                        .map(run -> ClusterProgress.of(Phase.ROLLED_BACK, run.changedAt()))
+                        .orElseGet(() -> situation.progressOf(member)))
+                .toList();
+        return new ProgramSituation(progress, situation.waves(), situation.holds(), situation.now());
     }
 
     /** The roster is compared by identity, because it stays the same instance until the program or inventory changes. */

@@ -4,7 +4,6 @@ import io.convoy.base.Refusal;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.model.Program;
 import io.convoy.program.selection.SchedulingSubject;
-import io.convoy.program.times.Span;
 import io.convoy.simulation.forecast.ClusterOrderOptimizer;
 import io.convoy.simulation.forecast.ExpectedSchedule;
 import io.convoy.simulation.forecast.LimitCost;
@@ -19,7 +18,6 @@ import io.convoy.wave.service.ScheduleService;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -43,11 +41,6 @@ public class WhatIfService {
         this.rosterCache = rosterCache;
     }
 
-    /** The effect of a change, with the timeline before and after it. Both begin at the same instant. */
-    public record Preview(Trial trial, Timeline current, Timeline proposed) {}
-
-    private record Comparison(ForecastSnapshot current, ForecastSnapshot proposed) {}
-
     public Trial evaluate(Program program, List<String> changes) {
         return evaluate(program, changes, () -> false);
     }
@@ -59,21 +52,15 @@ public class WhatIfService {
      * @param isCallerGone whether the client has disconnected, which stops the simulations
      */
     public Trial evaluate(Program program, List<String> changes, BooleanSupplier isCallerGone) {
-        Comparison comparison = compare(applyChanges(program, changes), isCallerGone);
-        return Trial.compare(comparison.current(), comparison.proposed());
-    }
-
-    /**
-     * Compares the schedule under an unsaved program with the current one. Throws if the program is invalid.
-     *
-     * @param range the time range for which maintenance windows are computed
-     */
-    public Preview preview(Program program, Span range) {
-        Comparison comparison = compare(program, () -> false);
-        return new Preview(
-                Trial.compare(comparison.current(), comparison.proposed()),
-                new TimelineBuilder(comparison.current().source(), Optional.of(comparison.current())).build(range),
-                new TimelineBuilder(comparison.proposed().source(), Optional.of(comparison.proposed())).build(range));
+        Program proposed = applyChanges(program, changes);
+        programs.validateProgram(proposed);
+        return runExclusively(() -> {
+            ForecastSnapshot current = forecasts.forecast(schedules.currentSnapshot(), isCallerGone);
+            ProgramRoster roster = QuarkusTransaction.requiringNew().call(() -> rosterCache.buildRoster(proposed));
+            return Trial.compare(
+                    current,
+                    ForecastSnapshot.of(current.source().withRoster(roster), forecasts.createCheckpoint(isCallerGone)));
+        });
     }
 
     /** Applies changes such as {@code limits.clusters=12} to a program. Throws if one cannot be parsed. */
@@ -114,17 +101,6 @@ public class WhatIfService {
         Runnable checkpoint = forecasts.createCheckpoint(() -> false);
         return runExclusively(
                 () -> ClusterOrderOptimizer.optimize(schedules.currentSnapshot().scenario(), listFleet(), checkpoint));
-    }
-
-    private Comparison compare(Program program, BooleanSupplier isCallerGone) {
-        programs.validateProgram(program);
-        return runExclusively(() -> {
-            ForecastSnapshot current = forecasts.forecast(schedules.currentSnapshot(), isCallerGone);
-            ProgramRoster roster = QuarkusTransaction.requiringNew().call(() -> rosterCache.buildRoster(program));
-            return new Comparison(
-                    current,
-                    ForecastSnapshot.of(current.source().withRoster(roster), forecasts.createCheckpoint(isCallerGone)));
-        });
     }
 
     private List<SchedulingSubject> listFleet() {

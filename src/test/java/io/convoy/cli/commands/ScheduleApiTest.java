@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.hasItem;
+import static org.hamcrest.Matchers.lessThan;
 import static org.hamcrest.Matchers.nullValue;
 
 import io.convoy.PostgresForTests;
@@ -89,7 +90,9 @@ class ScheduleApiTest {
                 .contains(dates.stream()
                         .map(date -> "DTSTART:" + date.replaceAll("[-:]", ""))
                         .toList());
-        assertThat(get("/ui/fleet?q=" + clusters.get(1)).asString()).contains(dates.get(0));
+        assertThat(get("/ui/clusters?q=" + clusters.get(1)).asString()).contains(dates.get(0));
+        assertThat(get("/ui/program").asString()).contains(end);
+        assertThat(get("/ui/waves/dated").asString()).contains(dates.get(0), end);
         String shownEnd = TimestampFormatter.formatToMinute(Instant.parse(end));
         assertThat(List.of(
                         convoy("schedule"),
@@ -156,6 +159,30 @@ class ScheduleApiTest {
 
         await().atMost(Duration.ofMinutes(2))
                 .until(() -> fleet.findRunState(cluster).orElseThrow() instanceof RunState.Succeeded);
+    }
+
+    @Test
+    void aRunThatIsRollingBackHasNoCutoverAhead() {
+        ClusterName cluster = fleet.importAndApprove(1, Duration.ofHours(10)).get(0);
+        ProgramCalls.putProgram("waves: [{name: back, clusters: [" + cluster + "]}]")
+                .then()
+                .statusCode(200);
+        given().post(API + "/waves/back/start").then().statusCode(200);
+        await().atMost(Duration.ofMinutes(2)).until(() -> fleet.findRunState(cluster)
+                .filter(RunState.Active.class::isInstance)
+                .isPresent());
+        assertThat(get(API + "/program/schedule").jsonPath().getString("clusters[0].cutover"))
+                .isNotNull();
+
+        String run = get(API + "/runs?cluster=" + cluster).path("items[0].id");
+        given().contentType(ContentType.JSON)
+                .body(Map.of("reason", "wrong target"))
+                .post(API + "/runs/" + run + "/rollback")
+                .then()
+                .statusCode(lessThan(300));
+
+        await().atMost(Duration.ofMinutes(2))
+                .untilAsserted(() -> get(API + "/program/schedule").then().body("clusters[0].cutover", nullValue()));
     }
 
     @Test

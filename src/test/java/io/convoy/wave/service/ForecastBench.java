@@ -20,18 +20,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /**
  * Measures what the server computes for {@code GET /forecast} after a change: the roster, the schedule, 200 simulations
  * and the critical chain. The first round of the first fleet includes the JVM's warm-up.
  */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ForecastBench {
 
     @Test
-    void theSampleFleetAndTenCopiesOfIt() {
+    void theSampleFleet() {
+        measure("212 clusters", Program2023.program(), 1, 9);
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void tenCopiesOfIt() {
         Program program = Program2023.program();
-        measure("212 clusters", program, 1, 9);
         measure("2,120 clusters, the same limits", program, 10, 3);
         measure("2,120 clusters, ten times the limits", program.withLimits(multiply(program.limits(), 10)), 10, 3);
     }
