@@ -60,7 +60,7 @@ final class PackageRules {
             wave.state                store admission
             wave.service              store admission state
             wave.timeline             admission service state
-            wave.today                admission state
+            wave.today                admission state service
             notify.model
             notify.format             model
             notify.routing            model

@@ -146,7 +146,7 @@ class MovedClusterTest {
         page("/ui/program?zoom=weeks&open=pilot", waiting.value());
         page("/ui/program/change?change=limits.clusters=2", "What it would do", "clusters: 2", "&lt;script&gt;");
         page("/ui/plans?state=all", moved.value(), "ann");
-        page("/ui/evidence", moved.value(), "succeeded");
+        page("/ui/evidence", moved.value(), "Moved</span>");
         page("/ui/clusters/" + moved + "/evidence", "What was proven", "sha256:");
         page("/ui/audit?who=ann&act=plan.approved&cluster=" + moved, "plan.approved", "follow");
         page("/ui/calendar", "Moved", moved.value());

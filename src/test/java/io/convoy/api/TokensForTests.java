@@ -32,7 +32,7 @@ public final class TokensForTests {
         return "Sec-Fetch-Site: same-origin\r\nCookie: convoy-session=" + openSession(token);
     }
 
-    static String openSession(String token) {
+    public static String openSession(String token) {
         return given().redirects()
                 .follow(false)
                 .header("Sec-Fetch-Site", "same-origin")

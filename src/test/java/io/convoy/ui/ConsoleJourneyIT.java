@@ -213,6 +213,49 @@ class ConsoleJourneyIT {
         browser.awaitText("Live");
     }
 
+    @Test
+    void anErrorStaysInItsFormWhileAHoldBannerComesAndGoes() {
+        imported("invoices");
+        open("/ui/clusters/invoices");
+        browser.awaitText("Live");
+
+        convoy.client().put("/holds/cluster:invoices", Map.of("reason", "an outage"));
+        browser.awaitText("Cluster invoices is on hold");
+        open("/ui/clusters");
+        browser.awaitText("Live");
+
+        browser.evaluate("document.querySelector('main [name=q]').focus()");
+        keys.type("half a wo").tabTo("Show what will happen").pressEnter();
+        browser.awaitText("Choose at least one cluster");
+        imported("payments");
+        browser.awaitText("payments");
+        assertThat(browser.evaluate(
+                                "[location.pathname, document.querySelector('main [name=q]').value, document.querySelector('#bulk [role=alert]').innerText].join()")
+                        .asText())
+                .isEqualTo("/ui/clusters,half a wo,Choose at least one cluster");
+
+        browser.evaluate("document.querySelector('.skip').focus()");
+        keys.expandSection("Release").activateAndAwait("Release the hold", "is released");
+        assertThat(browser.evaluate("location.pathname + ' ' + document.querySelectorAll('#hold-banner').length")
+                        .asText())
+                .isEqualTo("/ui/clusters 0");
+    }
+
+    @Test
+    void aLongNameDoesNotEnlargeTheHeaderOnAPhone() {
+        browser.emulateDisplay(375, 740, Browser.ColourScheme.LIGHT);
+        open("/ui/settings");
+        browser.evaluate(
+                "document.querySelector('.who > span').textContent = 'a.very.long.name@platform.example.com/0123456789abcdef'");
+
+        assertThat(browser.evaluate("document.querySelector('.bar').offsetHeight")
+                        .asInt())
+                .isBetween(40, 110);
+        assertThat(browser.evaluate("document.querySelector('.who').getBoundingClientRect().right")
+                        .asInt())
+                .isBetween(300, 375);
+    }
+
     private static void imported(String cluster) {
         convoy.client()
                 .postBytes("/inventory/imports", INVENTORY.formatted(cluster).getBytes(StandardCharsets.UTF_8));

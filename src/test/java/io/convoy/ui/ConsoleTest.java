@@ -64,7 +64,7 @@ class ConsoleTest {
                 .header("Cache-Control", "no-store")
                 .header("Content-Security-Policy", containsString("default-src 'self'"))
                 .body(containsString("Make a plan for " + cluster))
-                .body(containsString("./convoy plan " + cluster))
+                .body(containsString("action=\"/ui/clusters/" + cluster + "/plan\""))
                 .body(containsString("Start wave pilot"));
         get("/api/v1/today")
                 .then()

@@ -17,13 +17,18 @@ import org.assertj.core.api.SoftAssertions;
 public final class PageCheck {
 
     private static final Path SCREENSHOT_DIRECTORY = Path.of(System.getProperty("convoy.pictures", "target/console"));
-    private static final int DESKTOP_WIDTH = 1280;
+    private static final int DESKTOP_WIDTH = 1440;
     private static final int PHONE_WIDTH = 360;
-    private static final int HEIGHT = 860;
+    private static final int HEIGHT = 900;
 
     private static final String VIOLATIONS_SCRIPT = """
-            axe.run().then(found => found.violations.map(one => one.id + ': ' + one.nodes.map(node => node.html).join(' ')).join('\\n'))
+            axe.run(%s).then(found => found.violations.map(one => one.id + ': ' + one.nodes.map(node => node.html).join(' ')).join('\\n'))
             """;
+
+    private static final String ALL_RULES = "{resultTypes: ['violations']}";
+
+    /** Another colour scheme changes nothing else. */
+    private static final String COLOUR_RULES = "{resultTypes: ['violations'], runOnly: ['cat.color']}";
 
     private static final String OVERFLOW_SCRIPT = """
             document.documentElement.scrollWidth <= innerWidth ? '' : [...document.querySelectorAll('body *')]
@@ -47,18 +52,23 @@ public final class PageCheck {
                 browser.evaluate(readAxeScript());
                 for (Browser.ColourScheme scheme : Browser.ColourScheme.values()) {
                     browser.emulateDisplay(DESKTOP_WIDTH, HEIGHT, scheme);
-                    checkCurrentPage(softly, browser, page.getKey() + " in " + scheme);
+                    checkCurrentPage(
+                            softly,
+                            browser,
+                            page.getKey() + " in " + scheme,
+                            scheme == Browser.ColourScheme.LIGHT ? ALL_RULES : COLOUR_RULES);
                 }
                 browser.emulateDisplay(PHONE_WIDTH, HEIGHT, Browser.ColourScheme.LIGHT);
-                checkCurrentPage(softly, browser, page.getKey() + " on a phone");
+                checkCurrentPage(softly, browser, page.getKey() + " on a phone", ALL_RULES);
             }
             softly.assertThat(browser.errors()).isEmpty();
         }
         softly.assertAll();
     }
 
-    private static void checkCurrentPage(SoftAssertions softly, Browser browser, String page) {
-        softly.assertThat(browser.evaluate(VIOLATIONS_SCRIPT).asText("axe did not answer"))
+    private static void checkCurrentPage(SoftAssertions softly, Browser browser, String page, String axeOptions) {
+        softly.assertThat(browser.evaluate(VIOLATIONS_SCRIPT.formatted(axeOptions))
+                        .asText("axe did not answer"))
                 .as(page)
                 .isEmpty();
         softly.assertThat(browser.evaluate(OVERFLOW_SCRIPT).asText())

@@ -1,6 +1,7 @@
 package io.convoy.api.program;
 
 import io.convoy.api.http.CallerPermissions;
+import io.convoy.wave.service.ProgramSchedule;
 import io.convoy.wave.state.MigrationStatus;
 import io.convoy.wave.today.ActionItem;
 import io.convoy.wave.today.ActionItemService;
@@ -17,16 +18,18 @@ import java.util.stream.Collectors;
 public class VisibleActionItems {
 
     private final ActionItemService actionItemService;
+    private final VisibleSchedule schedules;
     private final CallerPermissions permissions;
 
-    VisibleActionItems(ActionItemService actionItemService, CallerPermissions permissions) {
+    VisibleActionItems(ActionItemService actionItemService, VisibleSchedule schedules, CallerPermissions permissions) {
         this.actionItemService = actionItemService;
+        this.schedules = schedules;
         this.permissions = permissions;
     }
 
     /** Returns the visible action items, with the number of visible clusters in each migration state. */
     public AgendaBody loadAgenda() {
-        return loadOverview().agenda();
+        return loadOverview(schedules.load()).agenda();
     }
 
     /**
@@ -36,8 +39,9 @@ public class VisibleActionItems {
      */
     public record Overview(AgendaBody agenda, List<MigrationStatus> clusters) {}
 
-    public Overview loadOverview() {
-        ActionItemService.ActionItemList itemList = actionItemService.listActionItems(permissions::canSeeCluster);
+    public Overview loadOverview(ProgramSchedule schedule) {
+        ActionItemService.ActionItemList itemList =
+                actionItemService.listActionItems(permissions::canSeeCluster, schedule);
         AgendaBody agenda = new AgendaBody(
                 itemList.clusterCounts(),
                 itemList.clusters().stream()

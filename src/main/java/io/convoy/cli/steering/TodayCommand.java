@@ -6,10 +6,12 @@ import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.TimestampFormatter;
-import io.convoy.wave.today.Standings;
+import io.convoy.wave.state.MigrationState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -17,8 +19,7 @@ import picocli.CommandLine.Mixin;
  * The {@code today} command, which lists the open action items, like the console's start page.
  *
  * <p>For each item, {@code act} says what the operator has to do, and {@code heldUp} is the number of clusters that
- * cannot start until then. The <em>standings</em> count the clusters in each migration state; those in {@code trouble}
- * cannot continue without an operator.
+ * cannot start until then.
  */
 @Command(
         name = "today",
@@ -45,13 +46,19 @@ final class TodayCommand implements Callable<Integer> {
     public Integer call() {
         JsonNode response = session.client().get("/today");
         AgendaBody agenda = ApiResponses.read(response, AgendaBody.class);
-        Standings counts = agenda.standings();
-        session.printMessages(
-                List.of(counts.moved() + " of " + counts.clusters() + " clusters have moved, " + counts.moving()
-                        + " are moving, " + counts.trouble() + " in trouble, " + counts.waiting() + " waiting"));
+        session.printMessages(List.of(summarize(agenda)));
         session.printList(response.path("items"), COLUMNS);
         agenda.items().forEach(item -> session.printMessages(formatInstructions(item)));
         return 0;
+    }
+
+    private static String summarize(AgendaBody agenda) {
+        return agenda.standings().moved() + " of " + agenda.standings().clusters() + " clusters have moved"
+                + agenda.states().entrySet().stream()
+                        .filter(count -> count.getKey() != MigrationState.MOVED)
+                        .map(count -> ", " + count.getValue() + " "
+                                + count.getKey().label().toLowerCase(Locale.ROOT))
+                        .collect(Collectors.joining());
     }
 
     /** Formats an item's instructions for printing below the table, where columns do not wrap them. */

@@ -5,6 +5,7 @@ import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.api.inventory.VisibleClusters;
 import io.convoy.api.program.VisibleExplanations;
+import io.convoy.api.program.VisibleSchedule;
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
@@ -34,6 +35,7 @@ class ClusterResource {
     private final ClusterLookup clusters;
     private final VisibleClusters fleet;
     private final VisibleExplanations explanations;
+    private final VisibleSchedule schedules;
     private final ClusterViewLoader viewLoader;
 
     ClusterResource(
@@ -41,11 +43,13 @@ class ClusterResource {
             ClusterLookup clusters,
             VisibleClusters fleet,
             VisibleExplanations explanations,
+            VisibleSchedule schedules,
             ClusterViewLoader viewLoader) {
         this.pages = pages;
         this.clusters = clusters;
         this.fleet = fleet;
         this.explanations = explanations;
+        this.schedules = schedules;
         this.viewLoader = viewLoader;
     }
 
@@ -63,7 +67,10 @@ class ClusterResource {
         return new ClusterPage(
                 page,
                 viewLoader.loadView(
-                        stored.cluster(), fleet.summarizeCluster(stored.cluster()), explanations.explainCluster(name)));
+                        stored.cluster(),
+                        fleet.summarizeCluster(stored.cluster()),
+                        explanations.explainCluster(name),
+                        schedules.load().findCluster(name)));
     }
 
     /**

@@ -13,7 +13,9 @@ import io.convoy.ui.page.ActionButton;
 import io.convoy.ui.page.ActionButtons;
 import io.convoy.ui.page.MoveDrawing;
 import io.convoy.ui.page.PageView;
+import io.convoy.ui.page.Slip;
 import io.convoy.ui.page.StateStyle;
+import io.convoy.wave.service.ClusterDates;
 import io.convoy.wave.service.Explanation;
 import io.convoy.wave.state.MigrationState;
 import io.convoy.wave.state.PlanState;
@@ -21,6 +23,7 @@ import io.convoy.wave.state.RunStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 record ClusterView(
         ClusterSummary cluster,
         MoveDrawing drawing,
+        Optional<ClusterDates> dates,
         String reason,
         Explanation why,
         ClusterStatus status,
@@ -86,8 +90,23 @@ record ClusterView(
         return cluster.kind().equals(ClusterKind.CASSANDRA.word());
     }
 
-    public @Nullable Instant expectedStart() {
-        return why.expectedStart().orElse(null);
+    /** One of the cluster's dates in the schedule. */
+    record Milestone(String name, Instant at) {}
+
+    public List<Milestone> milestones() {
+        return dates.stream()
+                .flatMap(known -> Stream.of(
+                        known.start().map(at -> new Milestone("Start", at)),
+                        known.cutover().map(at -> new Milestone("Cutover", at)),
+                        known.agreed().map(agreed -> new Milestone("Agreed cutover", agreed.from())),
+                        known.noReturn().map(at -> new Milestone("Point of no return", at)),
+                        known.end().map(at -> new Milestone("End", at))))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    public @Nullable Slip slip() {
+        return dates.flatMap(ClusterDates::slip).map(Slip::of).orElse(null);
     }
 
     /** Returns when the nodes' status was last read, or null if it has not been. */

@@ -12,6 +12,7 @@ import io.convoy.nodestatus.NodeStatusService;
 import io.convoy.plan.review.PlanService;
 import io.convoy.ui.page.CommandAdvice;
 import io.convoy.ui.page.MoveDrawing;
+import io.convoy.wave.service.ClusterDates;
 import io.convoy.wave.service.Explanation;
 import io.convoy.wave.state.MigrationState;
 import io.convoy.wave.state.MigrationStatus;
@@ -52,11 +53,13 @@ class ClusterViewLoader {
         this.permissions = permissions;
     }
 
-    ClusterView loadView(Cluster cluster, ClusterSummary summary, Explanation explanation) {
+    ClusterView loadView(
+            Cluster cluster, ClusterSummary summary, Explanation explanation, Optional<ClusterDates> dates) {
         ClusterStatus status = statuses.readLastKnown(cluster);
         return new ClusterView(
                 summary,
                 MoveDrawing.of(cluster, status.nodes(), List.of()),
+                dates,
                 describeState(cluster, explanation),
                 explanation,
                 status,

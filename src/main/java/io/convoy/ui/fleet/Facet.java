@@ -5,7 +5,8 @@ import static java.util.stream.Collectors.groupingBy;
 
 import io.convoy.api.inventory.ClusterFilter;
 import io.convoy.api.inventory.ClusterSummary;
-import io.convoy.ui.page.StateStyle;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.PlanState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -16,7 +17,8 @@ import java.util.function.Function;
 enum Facet {
     KIND("Kind", cluster -> List.of(cluster.kind())),
     VERSION("Version", cluster -> List.of(cluster.version())),
-    STATE("State", cluster -> List.of(cluster.state())),
+    STATE("State", cluster -> List.of(cluster.migrationState().name())),
+    PLAN("Plan", cluster -> List.of(cluster.planState().name())),
     WAVE("Wave", cluster -> List.of(Objects.requireNonNullElse(cluster.wave(), ClusterFilter.NONE))),
     ENVIRONMENT("Environment", cluster -> List.of(cluster.environment())),
     REGION("Region", ClusterSummary::regions),
@@ -46,7 +48,11 @@ enum Facet {
 
     /** Returns the name of the facet's query parameter. */
     public String parameter() {
-        return name().toLowerCase(Locale.ROOT);
+        return switch (this) {
+            case STATE -> "migrationState";
+            case PLAN -> "planState";
+            default -> name().toLowerCase(Locale.ROOT);
+        };
     }
 
     /**
@@ -71,6 +77,10 @@ enum Facet {
         if (value.equals(ClusterFilter.NONE)) {
             return "none";
         }
-        return this == STATE ? StateStyle.ofRun(value).word() : value;
+        return switch (this) {
+            case STATE -> MigrationState.valueOf(value).label();
+            case PLAN -> PlanState.valueOf(value).label();
+            default -> value;
+        };
     }
 }

@@ -1,48 +1,51 @@
 package io.convoy.ui.fleet;
 
-import io.convoy.api.inventory.ClusterSummary;
-import io.convoy.ui.page.PageView;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.function.Function;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/** An optional column of the cluster list. */
+/** An optional column of the cluster list, in the order of the CSV file. */
 enum FleetColumn {
-    KIND("Software", false, true, cluster -> cluster.kind() + " " + cluster.version()),
-    ENVIRONMENT("Environment", false, false, ClusterSummary::environment),
-    TIER("Tier", false, false, ClusterSummary::tier),
-    REGION("Region", false, true, cluster -> String.join(", ", cluster.regions())),
-    NODES("Nodes", true, true, cluster -> String.valueOf(cluster.nodes())),
-    SIZE("Data", true, true, cluster -> cluster.dataSize() == null ? "" : PageView.formatSize(cluster.dataSize())),
-    TEAM(
-            "Owner",
-            false,
-            true,
-            cluster -> Objects.requireNonNullElse(cluster.owner().team(), "")),
-    STRATEGY("Strategy", false, false, cluster -> Objects.requireNonNullElse(cluster.strategy(), "")),
-    WAVE("Wave", false, true, cluster -> Objects.requireNonNullElse(cluster.wave(), ""));
+    KIND("Software"),
+    ENVIRONMENT("Environment"),
+    TIER("Tier"),
+    REGION("Region"),
+    NODES("Nodes"),
+    SIZE("Data"),
+    TEAM("Owner"),
+    STRATEGY("Strategy"),
+    WAVE("Wave"),
+    MIGRATION("State"),
+    PLAN("Plan"),
+    START("Start"),
+    CUTOVER("Cutover"),
+    END("End"),
+    SLIP("Slip");
 
     private final String title;
-    private final boolean numeric;
-    private final boolean shownByDefault;
-    // The function is stateless, so the enum is immutable.
-    @SuppressWarnings("ImmutableEnumChecker")
-    private final Function<ClusterSummary, String> textOf;
 
-    FleetColumn(String title, boolean numeric, boolean shownByDefault, Function<ClusterSummary, String> textOf) {
+    FleetColumn(String title) {
         this.title = title;
-        this.numeric = numeric;
-        this.shownByDefault = shownByDefault;
-        this.textOf = textOf;
     }
 
-    /** Returns the named columns, or the default columns if no names are given. */
-    static List<FleetColumn> selectedOrDefault(List<String> names) {
-        return Arrays.stream(values())
-                .filter(column -> names.isEmpty() ? column.shownByDefault : names.contains(column.word()))
+    /** Returns the named columns, or else the default ones, with the states first. */
+    static List<FleetColumn> forPage(List<String> names) {
+        return select(names, Set.of(ENVIRONMENT, TIER, STRATEGY, REGION, NODES, TEAM))
+                .sorted(Comparator.comparing(column -> column != MIGRATION && column != PLAN))
                 .toList();
+    }
+
+    /** Returns the named columns, or else the default ones, which are more than fit on the page. */
+    static List<FleetColumn> forCsv(List<String> names) {
+        return select(names, Set.of(ENVIRONMENT, TIER, STRATEGY)).toList();
+    }
+
+    private static Stream<FleetColumn> select(List<String> names, Set<FleetColumn> omittedByDefault) {
+        return Arrays.stream(values())
+                .filter(column -> names.isEmpty() ? !omittedByDefault.contains(column) : names.contains(column.word()));
     }
 
     public String title() {
@@ -50,15 +53,15 @@ enum FleetColumn {
     }
 
     public boolean isNumber() {
-        return numeric;
+        return this == NODES || this == SIZE || this == SLIP;
     }
 
-    /** Returns the column's name in URLs. For most columns it is also a sort key. */
+    public boolean isFromSchedule() {
+        return this == START || this == CUTOVER || this == END || this == SLIP;
+    }
+
+    /** Returns the column's name in URLs, which is also its sort key. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
-    }
-
-    String cellText(ClusterSummary cluster) {
-        return textOf.apply(cluster);
     }
 }

@@ -2,8 +2,8 @@ package io.convoy.ui.fleet;
 
 import static java.util.stream.Collectors.joining;
 
-import io.convoy.api.inventory.ClusterSummary;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Renders the cluster list as CSV (RFC 4180). */
@@ -11,24 +11,26 @@ final class FleetCsv {
 
     private FleetCsv() {}
 
-    static String render(List<ClusterSummary> clusters, List<FleetColumn> columns) {
+    static String render(List<FleetRow> rows, List<FleetColumn> columns) {
         String headerLine = formatLine(
                 Stream.concat(Stream.of("cluster", "state"), columns.stream().map(FleetColumn::word)));
-        return clusters.stream()
-                .map(cluster -> formatLine(Stream.concat(
-                        Stream.of(cluster.name(), cluster.state()),
-                        columns.stream().map(column -> cellValue(cluster, column)))))
+        return rows.stream()
+                .map(row -> formatLine(Stream.concat(
+                        Stream.of(row.cluster().name(), row.cluster().state()),
+                        columns.stream().map(column -> formatCell(row, column)))))
                 .collect(joining("", headerLine, ""));
     }
 
-    /** Returns a cell's value. Sizes are plain byte counts, so that a spreadsheet can sum them. */
-    private static String cellValue(ClusterSummary cluster, FleetColumn column) {
-        boolean isKnownSize = column == FleetColumn.SIZE && cluster.dataSize() != null;
-        return isKnownSize ? String.valueOf(cluster.dataSize()) : column.cellText(cluster);
+    /** Sizes and slips are plain numbers, so that a spreadsheet can calculate with them. */
+    private static String formatCell(FleetRow row, FleetColumn column) {
+        if (column == FleetColumn.SIZE) {
+            return Objects.toString(row.cluster().dataSize(), "");
+        }
+        return column.isNumber() ? row.text(column) : escapeCell(row.text(column));
     }
 
     private static String formatLine(Stream<String> cells) {
-        return cells.map(FleetCsv::escapeCell).collect(joining(",", "", "\r\n"));
+        return cells.collect(joining(",", "", "\r\n"));
     }
 
     /**

@@ -3,6 +3,7 @@ package io.convoy.ui.fleet;
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.ClusterFilter;
 import io.convoy.api.inventory.VisibleClusters;
+import io.convoy.api.program.VisibleSchedule;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.BeanParam;
@@ -13,7 +14,9 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
+import java.util.Objects;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the cluster list as a CSV download. */
 @Path("/ui/clusters.csv")
@@ -23,15 +26,23 @@ class FleetCsvResource {
 
     private final VisibleClusters fleet;
 
-    FleetCsvResource(VisibleClusters fleet) {
+    private final VisibleSchedule schedules;
+
+    FleetCsvResource(VisibleClusters fleet, VisibleSchedule schedules) {
+        this.schedules = schedules;
         this.fleet = fleet;
     }
 
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public Response downloadCsv(@BeanParam ClusterFilter filter, @QueryParam("columns") List<String> columns) {
-        return Response.ok(FleetCsv.render(fleet.findClusters(filter), FleetColumn.selectedOrDefault(columns)))
+    public Response downloadCsv(
+            @BeanParam ClusterFilter filter,
+            @QueryParam("columns") List<String> columns,
+            @QueryParam("order") @Nullable String order) {
+        List<FleetRow> rows =
+                FleetRow.listRows(fleet.findClusters(filter), schedules.load(), Objects.requireNonNullElse(order, ""));
+        return Response.ok(FleetCsv.render(rows, FleetColumn.forCsv(columns)))
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"clusters.csv\"")
                 .build();
     }

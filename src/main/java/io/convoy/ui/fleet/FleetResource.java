@@ -4,6 +4,7 @@ import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.inventory.ClusterFilter;
 import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.api.inventory.VisibleClusters;
+import io.convoy.api.program.VisibleSchedule;
 import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.PageView;
@@ -32,14 +33,13 @@ class FleetResource {
     private final PageSupport pages;
     private final VisibleClusters fleet;
     private final ProgramService programs;
-    private final ClusterOutlookLoader outlookLoader;
+    private final VisibleSchedule schedules;
 
-    FleetResource(
-            PageSupport pages, VisibleClusters fleet, ProgramService programs, ClusterOutlookLoader outlookLoader) {
+    FleetResource(PageSupport pages, VisibleClusters fleet, ProgramService programs, VisibleSchedule schedules) {
         this.pages = pages;
         this.fleet = fleet;
         this.programs = programs;
-        this.outlookLoader = outlookLoader;
+        this.schedules = schedules;
     }
 
     /**
@@ -66,7 +66,7 @@ class FleetResource {
                 matchingClusters,
                 fleet.findClusters(ClusterFilter.ALL),
                 pages.currentUrl(),
-                FleetColumn.selectedOrDefault(columns),
+                FleetColumn.forPage(columns),
                 Arrays.stream(Facet.values())
                         .filter(facet -> facet.parameter().equals(group))
                         .findFirst(),
@@ -75,7 +75,7 @@ class FleetResource {
         return new FleetPage(
                 page,
                 view,
-                view.rows(outlookLoader.load()),
+                view.rows(schedules.load()),
                 BulkOrder.listPermitted(
                         page.grants(), programs.readProgram().program().waves()));
     }

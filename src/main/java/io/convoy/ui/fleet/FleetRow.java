@@ -1,22 +1,101 @@
 package io.convoy.ui.fleet;
 
 import io.convoy.api.inventory.ClusterSummary;
+import io.convoy.base.ClusterName;
+import io.convoy.ui.page.PageView;
+import io.convoy.ui.page.Slip;
 import io.convoy.ui.page.StateStyle;
+import io.convoy.wave.service.ClusterDates;
+import io.convoy.wave.service.ProgramSchedule;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** One row of the cluster list. */
-record FleetRow(String name, StateStyle state, ClusterOutlookLoader.ClusterOutlook outlook, List<Cell> cells) {
+/**
+ * One row of the cluster list.
+ *
+ * @param dates empty if the cluster is in no wave
+ */
+record FleetRow(ClusterSummary cluster, Optional<ClusterDates> dates) {
 
-    /** The text of one column in a row. */
-    record Cell(FleetColumn column, String text) {}
+    /**
+     * Joins clusters with their dates.
+     *
+     * @param order the date column to sort by, with a leading minus for descending order; any other text keeps the clusters' order
+     */
+    static List<FleetRow> listRows(List<ClusterSummary> clusters, ProgramSchedule schedule, String order) {
+        Map<ClusterName, ClusterDates> dates = schedule.byCluster();
+        Stream<FleetRow> rows = clusters.stream()
+                .map(cluster -> new FleetRow(cluster, Optional.ofNullable(dates.get(new ClusterName(cluster.name())))));
+        Comparator<Long> direction = order.startsWith("-") ? Comparator.reverseOrder() : Comparator.naturalOrder();
+        return Arrays.stream(FleetColumn.values())
+                .filter(column -> column.isFromSchedule() && column.word().equals(order.replaceFirst("^-", "")))
+                .findFirst()
+                .map(column -> rows.sorted(Comparator.comparing(
+                        (FleetRow row) -> row.findSeconds(column).orElse(null), Comparator.nullsLast(direction))))
+                .orElse(rows)
+                .toList();
+    }
 
-    static FleetRow of(ClusterSummary cluster, List<FleetColumn> columns, ClusterOutlookLoader.ClusterOutlook outlook) {
-        return new FleetRow(
-                cluster.name(),
-                StateStyle.ofRun(cluster.state()),
-                outlook,
-                columns.stream()
-                        .map(column -> new Cell(column, column.cellText(cluster)))
-                        .toList());
+    private Optional<Long> findSeconds(FleetColumn column) {
+        return column == FleetColumn.SLIP
+                ? dates.flatMap(ClusterDates::slip).map(Duration::toSeconds)
+                : Optional.ofNullable(time(column)).map(Instant::getEpochSecond);
+    }
+
+    public StateStyle state() {
+        return StateStyle.of(cluster.migrationState());
+    }
+
+    public StateStyle plan() {
+        return StateStyle.of(cluster.planState());
+    }
+
+    public @Nullable Slip slip() {
+        return dates.flatMap(ClusterDates::slip).map(Slip::of).orElse(null);
+    }
+
+    /** Returns the time in a date column, or null if there is none. */
+    public @Nullable Instant time(FleetColumn column) {
+        return dates.flatMap(known -> switch (column) {
+                    case START -> known.start();
+                    case CUTOVER -> known.cutover();
+                    case END -> known.end();
+                    default -> Optional.<Instant>empty();
+                })
+                .orElse(null);
+    }
+
+    /** Returns a cell as plain text. Times are in UTC, and the slip is a number of days. */
+    public String text(FleetColumn column) {
+        return switch (column) {
+            case KIND -> cluster.kind() + " " + cluster.version();
+            case ENVIRONMENT -> cluster.environment();
+            case TIER -> cluster.tier();
+            case REGION -> String.join(", ", cluster.regions());
+            case NODES -> String.valueOf(cluster.nodes());
+            case SIZE -> cluster.dataSize() == null ? "" : PageView.formatSize(cluster.dataSize());
+            case TEAM -> Objects.requireNonNullElse(cluster.owner().team(), "");
+            case STRATEGY -> Objects.requireNonNullElse(cluster.strategy(), "");
+            case WAVE -> Objects.requireNonNullElse(cluster.wave(), "");
+            case MIGRATION -> cluster.migrationState().name();
+            case PLAN -> cluster.planState().name();
+            case START, CUTOVER, END ->
+                Optional.ofNullable(time(column))
+                        .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
+                        .orElse("");
+            case SLIP ->
+                Optional.ofNullable(slip())
+                        .map(slip -> String.valueOf(slip.days()))
+                        .orElse("");
+        };
     }
 }

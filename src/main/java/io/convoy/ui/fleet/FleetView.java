@@ -2,10 +2,13 @@ package io.convoy.ui.fleet;
 
 import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.ui.page.ConsoleUrl;
+import io.convoy.ui.page.StateStyle;
+import io.convoy.wave.service.ProgramSchedule;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,11 +46,34 @@ record FleetView(
     /** An optional column, and whether it is currently shown. */
     record ColumnChoice(FleetColumn column, boolean chosen) {}
 
-    List<FleetRow> rows(Function<ClusterSummary, ClusterOutlookLoader.ClusterOutlook> outlookOf) {
-        return found.stream()
+    List<FleetRow> rows(ProgramSchedule schedule) {
+        return FleetRow.listRows(found, schedule, address.value("order")).stream()
                 .skip((number - 1L) * ROWS_PER_PAGE)
                 .limit(ROWS_PER_PAGE)
-                .map(cluster -> FleetRow.of(cluster, columns, outlookOf.apply(cluster)))
+                .toList();
+    }
+
+    /** A link that narrows the list to one state, or widens it again if that state is chosen. */
+    record StateChip(StateStyle style, long clusters, String address, boolean chosen) {}
+
+    public List<StateChip> states() {
+        return fleet.stream()
+                .collect(Collectors.groupingBy(ClusterSummary::migrationState, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(count -> {
+                    boolean isChosen = address.value("migrationState")
+                            .equalsIgnoreCase(count.getKey().name());
+                    return new StateChip(
+                            StateStyle.of(count.getKey()),
+                            count.getValue(),
+                            address.withoutParameter("page")
+                                    .withParameter(
+                                            "migrationState",
+                                            isChosen ? "" : count.getKey().name())
+                                    .toString(),
+                            isChosen);
+                })
                 .toList();
     }
 
@@ -95,20 +121,29 @@ record FleetView(
 
     /** Returns the table headers. Each sorts by its column, and reverses the order when clicked again. */
     public List<ListLink> columnHeaders() {
-        Stream<ListLink> nameHeader = Stream.of(sortLink("Cluster", "name", false));
-        Stream<ListLink> optionalHeaders =
-                columns.stream().map(column -> sortLink(column.title(), column.word(), column.isNumber()));
-        return Stream.of(nameHeader, optionalHeaders, Stream.of(sortLink("State", "state", false)))
-                .flatMap(headers -> headers)
+        return Stream.concat(
+                        Stream.of(sortLink("Cluster", "sort", "name", false)),
+                        columns.stream()
+                                .map(column -> sortLink(
+                                        column.title(),
+                                        column.isFromSchedule() ? "order" : "sort",
+                                        column.word(),
+                                        column.isNumber())))
                 .toList();
     }
 
-    private ListLink sortLink(String title, String sortKey, boolean isNumber) {
-        String currentSort = address.value("sort").isEmpty() ? "name" : address.value("sort");
+    /** Creates a header's link. The parameter is {@code sort} for the API's sort keys, and {@code order} for the schedule's columns. */
+    private ListLink sortLink(String title, String parameter, String sortKey, boolean isNumber) {
+        String currentSort = Stream.of(address.value("order"), address.value("sort"))
+                .filter(key -> !key.isEmpty())
+                .findFirst()
+                .orElse("name");
         boolean ascending = currentSort.equals(sortKey);
         String order = ascending ? "ascending" : currentSort.equals("-" + sortKey) ? "descending" : "";
         String url = address.withoutParameter("page")
-                .withParameter("sort", ascending ? "-" + sortKey : sortKey)
+                .withoutParameter("sort")
+                .withoutParameter("order")
+                .withParameter(parameter, ascending ? "-" + sortKey : sortKey)
                 .toString();
         return new ListLink(title, sortKey, url, order, isNumber);
     }

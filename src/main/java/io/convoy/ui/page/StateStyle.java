@@ -14,28 +14,6 @@ import java.util.Map;
  */
 public record StateStyle(String icon, String colour, String word) {
 
-    private static final Map<String, StateStyle> RUN_STYLES = Map.of(
-            "NOT_STARTED",
-            new StateStyle("none", "quiet", "Not started"),
-            "PENDING",
-            new StateStyle("waiting", "moving", "Starting"),
-            "RUNNING",
-            new StateStyle("moving", "moving", "Moving"),
-            "WAITING",
-            new StateStyle("moving", "moving", "Under way"),
-            "PAUSED",
-            new StateStyle("paused", "warn", "Paused"),
-            "ROLLING_BACK",
-            new StateStyle("back", "warn", "Rolling back"),
-            "NEEDS_ATTENTION",
-            new StateStyle("attention", "bad", "Needs attention"),
-            "SUCCEEDED",
-            new StateStyle("done", "good", "Moved"),
-            "ROLLED_BACK",
-            new StateStyle("back", "quiet", "Rolled back"),
-            "ABANDONED",
-            new StateStyle("skipped", "bad", "Abandoned"));
-
     private static final Map<String, StateStyle> STEP_STYLES = Map.of(
             "PENDING", new StateStyle("none", "quiet", "To do"),
             "UNDER_WAY", new StateStyle("moving", "moving", "Under way"),
@@ -90,11 +68,6 @@ public record StateStyle(String icon, String colour, String word) {
     /** Returns the URL of the icon. */
     public String symbol() {
         return StaticFiles.versionedUrl("icons.svg") + "#" + icon;
-    }
-
-    /** Returns the style for a run's state, or for {@code NOT_STARTED} if a cluster has had no run. */
-    public static StateStyle ofRun(String state) {
-        return lookUp(RUN_STYLES, state);
     }
 
     public static StateStyle ofStep(String status) {

@@ -63,7 +63,7 @@ class PaletteResource {
                                 .map(section -> new PaletteEntry(section.title(), "page", section.path())),
                         actionEntry(page, Permission.MOVE_STOP, "Hold everything", "/ui/program#act-hold"),
                         actionEntry(page, Permission.PROGRAM_WRITE, "Change the program", "/ui/program/change"),
-                        actionEntry(page, Permission.INVENTORY_IMPORT, "Import an inventory", "/ui/settings#import"),
+                        actionEntry(page, Permission.INVENTORY_IMPORT, "Import an inventory", "/ui/import"),
                         clusters.stream()
                                 .map(cluster ->
                                         new PaletteEntry(cluster.name(), "cluster", "/ui/clusters/" + cluster.name())),
@@ -82,7 +82,11 @@ class PaletteResource {
         String address = "/ui/runs/" + run.id();
         Stream<PaletteEntry> runEntry = Stream.of(new PaletteEntry("Run of " + run.cluster(), "run", address));
         if (run.state().isFinal()) {
-            return runEntry;
+            return run.state() instanceof RunState.RolledBack
+                    ? Stream.concat(
+                            runEntry,
+                            actionEntry(page, Permission.MOVE_START, "Retry " + run.cluster(), address + "#act-retry"))
+                    : runEntry;
         }
         Stream<PaletteEntry> pauseOrResume = run.state() instanceof RunState.Paused
                 ? actionEntry(page, Permission.MOVE_START, "Resume " + run.cluster(), address + "#act-resume")

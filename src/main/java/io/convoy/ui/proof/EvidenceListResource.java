@@ -8,6 +8,9 @@ import io.convoy.identity.roles.Permission;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
+import io.convoy.ui.page.StateStyle;
+import io.convoy.wave.state.MigrationStatusService;
+import io.convoy.wave.state.RunStatus;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
 import io.smallrye.common.annotation.Blocking;
@@ -19,7 +22,6 @@ import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
@@ -37,23 +39,23 @@ class EvidenceListResource {
 
     private final PageSupport pages;
     private final RunService runs;
+    private final MigrationStatusService statuses;
     private final CallerPermissions permissions;
 
-    EvidenceListResource(PageSupport pages, RunService runs, CallerPermissions permissions) {
+    EvidenceListResource(
+            PageSupport pages, RunService runs, MigrationStatusService statuses, CallerPermissions permissions) {
         this.pages = pages;
         this.runs = runs;
+        this.statuses = statuses;
         this.permissions = permissions;
     }
 
     /** A row that summarises a cluster's latest run. */
-    record EvidenceRow(String cluster, String outcome, String wave, Instant at) {
+    record EvidenceRow(String cluster, StateStyle outcome, String wave, Instant at) {
 
-        static EvidenceRow of(Run run) {
-            return new EvidenceRow(
-                    run.cluster().value(),
-                    run.state().word().toLowerCase(Locale.ROOT).replace('_', ' '),
-                    run.wave(),
-                    run.changedAt());
+        static EvidenceRow of(RunStatus status) {
+            Run run = status.run();
+            return new EvidenceRow(run.cluster().value(), StateStyle.of(status.state()), run.wave(), run.changedAt());
         }
     }
 
@@ -77,6 +79,7 @@ class EvidenceListResource {
                 .filter(run -> run.getKey().value().contains(nameFilter) && permissions.canSeeCluster(run.getKey()))
                 .map(Map.Entry::getValue)
                 .sorted(Comparator.comparing(Run::changedAt).reversed())
+                .map(statuses::readRun)
                 .map(EvidenceRow::of)
                 .toList();
         return new EvidenceListPage(

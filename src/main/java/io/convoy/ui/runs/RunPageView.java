@@ -6,6 +6,7 @@ import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.RunReport;
 import io.convoy.execution.store.RunReport.StepReport;
+import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.Step;
 import io.convoy.ui.page.StateStyle;
 import io.convoy.wave.state.MigrationState;
@@ -35,8 +36,22 @@ record RunPageView(
         PhaseView shown,
         List<RunActionButton> actions) {
 
-    /** A step that waits for an operator's answer. */
-    record GateQuestion(String step, String title, String why) {}
+    /**
+     * A step that waits for an operator's answer.
+     *
+     * @param text the question or statement to confirm, which the step's title may repeat or shorten
+     */
+    record GateQuestion(String step, String title, String text, String why) {
+
+        public String heading() {
+            return text.contains(title) ? text : title;
+        }
+
+        /** Returns the text, or an empty string if the heading already has it. */
+        public String detail() {
+            return heading().contains(text) ? "" : text;
+        }
+    }
 
     static RunPageView of(RunReport report, RunStatus status, String reason, Optional<Integer> phase, Instant now) {
         List<StepView> steps =
@@ -91,6 +106,7 @@ record RunPageView(
             return Optional.of(new GateQuestion(
                     currentStep.planned().id().value(),
                     "Are these nodes deleted, with their data?",
+                    "",
                     "Convoy sees only whether their ports are closed."));
         }
         boolean isRollingBack = run.state().currentDirection() == RunState.Direction.BACK;
@@ -102,9 +118,17 @@ record RunPageView(
                 .map(gateStep -> new GateQuestion(
                         currentStep.planned().id().value(),
                         currentStep.planned().title(),
+                        textOf(gateStep),
                         isRollingBack
                                 ? currentStep.planned().undo().why()
                                 : currentStep.planned().why()));
+    }
+
+    private static String textOf(Step gate) {
+        if (gate instanceof GeneralStep.PointOfNoReturn pointOfNoReturn) {
+            return pointOfNoReturn.statement();
+        }
+        return gate instanceof GeneralStep.Gate question ? question.question() : "";
     }
 
     public StateStyle style() {
@@ -119,19 +143,17 @@ record RunPageView(
         return status.position().orElse(null);
     }
 
-    /** Returns whether the run only waits for the answer to a planned gate, so that the question says all there is to say. */
+    /** Returns whether the current step is a planned gate, which the question's form describes. */
     public boolean isOnlyAsking() {
-        return question != null && status.isAtGate() && status.request().isEmpty();
+        return question != null && status.isAtGate();
     }
 
     /** Returns the reason below the heading, or an empty string if the question or the current step already gives it. */
     public String lead() {
-        boolean isRepeated = status.state() != MigrationState.HELD
-                && (isOnlyAsking()
-                        || (status.state() == MigrationState.MOVING
-                                && currentStep != null
-                                && currentStep.progress() != null));
-        return isRepeated ? "" : reason;
+        boolean repeatsQuestion = question != null && !question.text().isEmpty() && reason.endsWith(question.text());
+        boolean repeatsProgress =
+                status.state() == MigrationState.MOVING && currentStep != null && currentStep.progress() != null;
+        return repeatsQuestion || repeatsProgress ? "" : reason;
     }
 
     public boolean isAskedNow(RunStepRow row) {

@@ -1,47 +1,60 @@
 package io.convoy.ui.today;
 
 import io.convoy.api.program.AgendaBody;
-import io.convoy.base.DurationText;
 import io.convoy.base.Plurals;
+import io.convoy.identity.roles.Permission;
+import io.convoy.ui.page.ActionButton;
+import io.convoy.ui.page.ActionButtons;
 import io.convoy.ui.page.ConsoleUrl;
 import io.convoy.ui.page.StateStyle;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.PlanState;
+import io.convoy.wave.today.Remedy;
 import java.time.Instant;
-import java.util.Map;
+import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One action item on the console's start page, that is, something that an operator must do.
- *
- * <p>The item's kind says what is needed: fixing a failed run ({@code REPAIR}), answering a step's question ({@code
- * ANSWER}), manual work on nodes ({@code ACT}), resuming a run ({@code RESUME}), lifting a pause ({@code HOLD}),
- * changing the migration schedule ({@code PROGRAM}), fixing a receiver ({@code WEBHOOK}), approving or creating a plan
- * ({@code REVIEW}, {@code PLAN}) or starting a group of clusters ({@code WAVE}).
- */
+/** One action item on the console's start page, with the link and the buttons that resolve it. */
 record ActionItemRow(AgendaBody.Item item) {
 
-    private static final Map<String, StateStyle> STYLES_BY_KIND = Map.of(
-            "REPAIR", new StateStyle("attention", "bad", "In trouble"),
-            "ANSWER", new StateStyle("question", "warn", "Question"),
-            "ACT", new StateStyle("question", "warn", "By hand"),
-            "RESUME", new StateStyle("paused", "warn", "Paused"),
-            "HOLD", new StateStyle("held", "warn", "Held"),
-            "PROGRAM", new StateStyle("attention", "warn", "Never starts"),
-            "WEBHOOK", new StateStyle("attention", "warn", "Not delivered"),
-            "REVIEW", new StateStyle("plans", "moving", "To review"),
-            "PLAN", new StateStyle("plans", "quiet", "To plan"),
-            "WAVE", new StateStyle("program", "moving", "Wave"));
+    private static final Set<Remedy> ROUTINE_REMEDIES =
+            Set.of(Remedy.CREATE_PLAN, Remedy.UNBLOCK_PLAN, Remedy.REVIEW_PLAN, Remedy.START_WAVE);
+
+    boolean isRoutine() {
+        return ROUTINE_REMEDIES.contains(item.remedy());
+    }
 
     /**
      * Returns an element id that is stable for the same item, so that the page does not jump when other items appear or
      * disappear.
      */
     public String id() {
-        return String.join("-", item.kind(), item.run().or(item::wave).orElse(""), String.join("-", item.clusters()))
+        return String.join(
+                        "-",
+                        item.remedy().name(),
+                        item.run().or(item::wave).or(item::hold).orElse(""),
+                        String.join("-", item.clusters()))
                 .replaceAll("[^A-Za-z0-9-]", "_");
     }
 
     public StateStyle style() {
-        return STYLES_BY_KIND.getOrDefault(item.kind(), new StateStyle("waiting", "quiet", "Waits"));
+        return switch (item.remedy()) {
+            case ANSWER_GATE, WORK_ON_NODES -> StateStyle.of(MigrationState.WAITING_FOR_PERSON);
+            case RETRY_STEP -> StateStyle.of(MigrationState.NEEDS_ATTENTION);
+            case REMOVE_OBSTACLE, UNBLOCK_PLAN, INCLUDE_CLUSTER, IMPORT_CLUSTER, CHANGE_PROGRAM ->
+                StateStyle.of(MigrationState.BLOCKED);
+            case RETRY_OR_SKIP -> StateStyle.of(MigrationState.ROLLED_BACK);
+            case REPLAN_OR_SKIP -> StateStyle.of(MigrationState.ABANDONED);
+            case RESUME_RUN, RESUME_WAVE -> StateStyle.of(MigrationState.PAUSED);
+            case RELEASE_HOLD -> StateStyle.of(MigrationState.HELD);
+            case REVIEW_PLAN -> StateStyle.of(PlanState.IN_REVIEW);
+            case CREATE_PLAN -> StateStyle.of(PlanState.NONE);
+            case START_WAVE -> new StateStyle("program", "moving", "Wave");
+            case AGREE_CUTOVER -> new StateStyle("calendar", "warn", "Late");
+            case SYNCHRONISE_CLOCKS, REPAIR_RECEIVER, REPAIR_NOTIFICATION_ROUTE ->
+                new StateStyle("attention", "warn", "Server");
+        };
     }
 
     /** Returns the URL of the page on which the operator can handle the item. */
@@ -49,21 +62,112 @@ record ActionItemRow(AgendaBody.Item item) {
         if (item.run().isPresent()) {
             return "/ui/runs/" + item.run().get();
         }
-        String waveUrl =
-                item.wave().map(name -> "/ui/waves/" + ConsoleUrl.encode(name)).orElse("/ui/program");
-        String clusterUrl =
-                item.count() == 1 ? "/ui/clusters/" + item.clusters().get(0) : "";
-        return switch (item.kind()) {
-            case "WAVE", "RESUME" -> waveUrl;
-            case "HOLD" -> "/ui/program#holds";
-            case "WEBHOOK" -> "/ui/settings#subscribers";
-            case "REVIEW" -> clusterUrl.isEmpty() ? "/ui/plans" : clusterUrl + "/plans/latest";
-            case "PLAN" ->
-                ConsoleUrl.of("/ui/clusters")
-                        .withParameter("wave", item.wave().orElse(""))
-                        .toString();
-            default -> clusterUrl.isEmpty() ? waveUrl : clusterUrl;
+        ConsoleUrl queue = ConsoleUrl.of("/ui/plans").withParameter("wave", wave());
+        String onlyPlan = item.count() == 1 ? "/ui/clusters/" + firstCluster() + "/plans/latest" : "";
+        return switch (item.remedy()) {
+            case START_WAVE, RESUME_WAVE -> "/ui/waves/" + ConsoleUrl.encode(wave());
+            case RELEASE_HOLD -> "/ui/program#holds";
+            case REPAIR_RECEIVER -> "/ui/settings#subscribers";
+            case REPAIR_NOTIFICATION_ROUTE -> "/ui/notifications";
+            case REVIEW_PLAN -> onlyPlan.isEmpty() ? queue.toString() : onlyPlan;
+            case UNBLOCK_PLAN ->
+                onlyPlan.isEmpty() ? fleetList(PlanState.BLOCKED).toString() : onlyPlan;
+            case CREATE_PLAN -> fleetList(PlanState.NONE).toString();
+            case INCLUDE_CLUSTER -> "/ui/clusters/" + firstCluster();
+            case IMPORT_CLUSTER -> "/ui/import";
+            case CHANGE_PROGRAM -> "/ui/program/change";
+            case AGREE_CUTOVER -> "/ui/program/change/cluster/" + firstCluster();
+            default -> "/ui/settings";
         };
+    }
+
+    private ConsoleUrl fleetList(PlanState plan) {
+        return ConsoleUrl.of("/ui/clusters").withParameter("wave", wave()).withParameter("planState", plan.name());
+    }
+
+    /** Returns the buttons that resolve the item without leaving the page. */
+    public List<ActionButton> buttons() {
+        return switch (item.remedy()) {
+            case RETRY_OR_SKIP -> List.of(ActionButtons.retry(firstCluster()), ActionButtons.skip(firstCluster()));
+            case REPLAN_OR_SKIP ->
+                List.of(ActionButtons.plan(firstCluster(), PlanState.APPROVED), ActionButtons.skip(firstCluster()));
+            case INCLUDE_CLUSTER -> List.of(ActionButtons.include(firstCluster()));
+            case RELEASE_HOLD ->
+                item.hold().map(ActionButtons::releaseHold).stream().toList();
+            case CREATE_PLAN ->
+                item.count() == 1 ? List.of(ActionButtons.plan(firstCluster(), PlanState.NONE)) : List.of();
+            case RETRY_STEP ->
+                List.of(
+                        runButton(
+                                "retry",
+                                "Retry",
+                                "Retry the step of ",
+                                "The step begins again. If the cluster was changed outside Convoy, you accept it as it is now."));
+            case RESUME_RUN ->
+                List.of(runButton("resume", "Resume", "Resume ", "The run continues at the step where it was paused."));
+            case START_WAVE ->
+                List.of(waveButton("start", "Start", "Its approved clusters start as the windows and limits allow."));
+            case RESUME_WAVE ->
+                List.of(
+                        waveButton(
+                                "resume",
+                                "Resume",
+                                "Its clusters start again and its paused runs continue. The failures so far no longer count towards its limit."));
+            default -> List.of();
+        };
+    }
+
+    private ActionButton runButton(String action, String label, String title, String consequence) {
+        return new ActionButton(
+                action,
+                label,
+                title + firstCluster(),
+                "/ui/runs/" + item.run().orElseThrow() + "/" + action,
+                Permission.MOVE_START,
+                true,
+                consequence);
+    }
+
+    private ActionButton waveButton(String action, String label, String consequence) {
+        return new ActionButton(
+                action,
+                label,
+                label + " wave " + wave(),
+                "/ui/waves/" + ConsoleUrl.encode(wave()) + "/" + action,
+                Permission.MOVE_START,
+                false,
+                consequence);
+    }
+
+    /** Returns the URL of the preview that plans all of the item's clusters, or an empty string if the item is not about that. */
+    public String planAllAddress() {
+        boolean isAboutSeveralPlans =
+                item.count() > 1 && (item.remedy() == Remedy.CREATE_PLAN || item.remedy() == Remedy.UNBLOCK_PLAN);
+        return isAboutSeveralPlans
+                ? fleetList(item.remedy() == Remedy.CREATE_PLAN ? PlanState.NONE : PlanState.BLOCKED)
+                        .at("/ui/bulk")
+                        .toString()
+                : "";
+    }
+
+    /** Returns the label of the link to {@link #address}, or an empty string if buttons resolve the item. */
+    public String linkLabel() {
+        if (!buttons().isEmpty() || !planAllAddress().isEmpty()) {
+            return "";
+        }
+        return switch (item.remedy()) {
+            case ANSWER_GATE -> "Answer";
+            case REVIEW_PLAN -> "Review";
+            default -> "Open";
+        };
+    }
+
+    private String wave() {
+        return item.wave().orElse("");
+    }
+
+    private String firstCluster() {
+        return item.clusters().get(0);
     }
 
     public @Nullable Instant since() {
@@ -71,13 +175,9 @@ record ActionItemRow(AgendaBody.Item item) {
     }
 
     /**
-     * Describes how many clusters cannot start until an operator handles this item, and how much migration time that
-     * delays. Returns an empty string if no cluster waits for it.
+     * Describes how many clusters cannot start until an operator handles this item. Returns an empty string if no cluster waits for it.
      */
     public String blockedWork() {
-        return item.heldUp() == 0
-                ? ""
-                : Plurals.format(item.heldUp(), "cluster") + " blocked by this, " + DurationText.format(item.work())
-                        + " of work";
+        return item.heldUp() == 0 ? "" : Plurals.format(item.heldUp(), "cluster waits", "clusters wait") + " for this";
     }
 }

@@ -6,6 +6,9 @@ import io.convoy.database.DatabaseClock;
 import io.convoy.hooks.subscriptions.ForbiddenSubscribers;
 import io.convoy.hooks.subscriptions.SubscriberReport;
 import io.convoy.hooks.subscriptions.Subscribers;
+import io.convoy.wave.service.AgreedDate;
+import io.convoy.wave.service.ClusterDates;
+import io.convoy.wave.service.ProgramSchedule;
 import io.convoy.wave.state.FleetStatus;
 import io.convoy.wave.state.MigrationStatus;
 import io.convoy.wave.state.MigrationStatusService;
@@ -65,13 +68,15 @@ public class ActionItemService {
      * Returns the open action items.
      *
      * @param isVisible selects the clusters that are counted, for users who may not see all of them
+     * @param schedule the current schedule, which cannot be computed inside a transaction
      */
     @Transactional
-    public ActionItemList listActionItems(Predicate<ClusterName> isVisible) {
+    public ActionItemList listActionItems(Predicate<ClusterName> isVisible, ProgramSchedule schedule) {
         FleetStatus fleet = statuses.readAll();
         Map<String, String> secretProblems = forbiddenSubscribers.describeAll();
         List<ActionItem> items = Stream.of(
                         MigrationActionItems.listItems(fleet),
+                        schedule.listMissedCutovers().stream().map(ActionItemService::createCutoverItem),
                         otherSources.stream().flatMap(source -> source.listItems().stream()),
                         findClockItem(clock.localClockOffset()).stream(),
                         subscribers.listReports().stream()
@@ -119,5 +124,20 @@ public class ActionItemService {
                                 + ", so this instance does not start or continue runs",
                         "status",
                         Optional.empty()));
+    }
+
+    private static ActionItem createCutoverItem(ClusterDates dates) {
+        return new ActionItem(
+                Remedy.AGREE_CUTOVER,
+                List.of(dates.cluster()),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                "Check the agreed cutover date of " + dates.cluster(),
+                dates.agreed().flatMap(AgreedDate::problem).orElse(""),
+                List.of(),
+                "./convoy explain " + dates.cluster(),
+                Optional.empty(),
+                BlockedWork.NONE);
     }
 }

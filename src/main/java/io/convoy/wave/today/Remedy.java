@@ -24,6 +24,8 @@ public enum Remedy {
     INCLUDE_CLUSTER(Kind.PROGRAM),
     IMPORT_CLUSTER(Kind.PROGRAM),
     CHANGE_PROGRAM(Kind.PROGRAM),
+    /** The schedule does not meet a cluster's agreed cutover date. */
+    AGREE_CUTOVER(Kind.PROGRAM),
     SYNCHRONISE_CLOCKS(Kind.PROGRAM),
     REPAIR_RECEIVER(Kind.WEBHOOK),
     REPAIR_NOTIFICATION_ROUTE(Kind.WEBHOOK);

@@ -49,7 +49,7 @@ final class RunActionItems {
 
     private Optional<ActionItem> findItemOfDrivenRun(RunStatus status) {
         ClusterName cluster = status.run().cluster();
-        if (status.isAtGate()) {
+        if (status.isAtGate() && status.state() != MigrationState.WAITING_FOR_WINDOW) {
             return createItem(status, Remedy.ANSWER_GATE, "Answer the question of " + cluster, "answer");
         }
         if (status.request().isPresent()) {

@@ -7,14 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs Convoy's CLI commands in this JVM against the test's server. */
-final class CliRunner {
+public final class CliRunner {
 
     private CliRunner() {}
 
     /** The exit code, standard output and standard error of a command. */
-    record CommandOutput(int exitCode, String out, String err) {}
+    public record CommandOutput(int exitCode, String out, String err) {}
 
-    static CommandOutput run(String... arguments) {
+    public static CommandOutput run(String... arguments) {
         List<String> argumentsWithUrl = new ArrayList<>(List.of(arguments));
         argumentsWithUrl.add("--url=" + RestAssured.baseURI + ":" + RestAssured.port);
         return runWithoutServer(argumentsWithUrl.toArray(String[]::new));

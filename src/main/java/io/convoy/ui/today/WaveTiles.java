@@ -1,0 +1,65 @@
+package io.convoy.ui.today;
+
+import io.convoy.ui.page.StateStyle;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.MigrationStatus;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The clusters of one wave on the start page. */
+record WaveTiles(String name, List<Tile> tiles) {
+
+    private static final Set<MigrationState> STATES_WITHOUT_ICON =
+            Set.of(MigrationState.MOVED, MigrationState.NOT_STARTED);
+
+    /** One cluster. */
+    record Tile(MigrationStatus status) {
+
+        public StateStyle style() {
+            return StateStyle.of(status.state());
+        }
+
+        /** The two common states differ in brightness and have no icon, so that the others stand out without colour. */
+        public boolean hasIcon() {
+            return !STATES_WITHOUT_ICON.contains(status.state());
+        }
+
+        public String description() {
+            return status.cluster() + ": " + status.state().label()
+                    + status.position()
+                            .map(position -> ", " + position.percent() + " %")
+                            .orElse("");
+        }
+
+        /** Returns the page of the active run, or else that of the cluster. */
+        public String address() {
+            return status.run()
+                    .filter(run -> !run.state().isFinal())
+                    .map(run -> "/ui/runs/" + run.id())
+                    .orElse("/ui/clusters/" + status.cluster());
+        }
+    }
+
+    static List<WaveTiles> groupByWave(List<MigrationStatus> clusters) {
+        return clusters.stream()
+                .map(Tile::new)
+                .collect(Collectors.groupingBy(
+                        tile -> tile.status().wave().orElse(""), LinkedHashMap::new, Collectors.toList()))
+                .entrySet()
+                .stream()
+                .map(wave -> new WaveTiles(wave.getKey(), wave.getValue()))
+                .toList();
+    }
+
+    public long moved() {
+        return tiles.stream()
+                .filter(tile -> tile.status().state() == MigrationState.MOVED)
+                .count();
+    }
+
+    public List<StateShare> shares() {
+        return StateShare.countStates(tiles.stream().map(Tile::status).toList());
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.convoy.ui.today;
+
+import org.jspecify.annotations.NullMarked;
