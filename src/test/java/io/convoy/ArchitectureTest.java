@@ -71,6 +71,7 @@ class ArchitectureTest {
                     "notify",
                     Set.of("base", "database", "audit", "inventory", "plan", "hooks", "execution", "program", "wave")),
             Map.entry("cost", Set.of("base", "database", "audit", "inventory", "program", "wave")),
+            Map.entry("readiness", Set.of("base", "database", "audit", "inventory", "execution", "program", "wave")),
             Map.entry("chart", Set.of("base", "program", "simulation", "wave")),
             Map.entry("provision", Set.of("base", "inventory", "plan", "execution")),
             Map.entry(
@@ -116,6 +117,7 @@ class ArchitectureTest {
                     "api",
                     Set.of(
                             "base",
+                            "readiness",
                             "notify",
                             "cost",
                             "database",
@@ -136,6 +138,7 @@ class ArchitectureTest {
                     "ui",
                     Set.of(
                             "base",
+                            "readiness",
                             "notify",
                             "cost",
                             "chart",

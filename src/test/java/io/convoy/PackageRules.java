@@ -136,6 +136,7 @@ final class PackageRules {
             api.status                http inventory
             api.notifications         http
             api.cost                  http inventory
+            api.readiness             http
             api.description
             api.metrics               inventory
             api.audit                 http
@@ -153,6 +154,7 @@ final class PackageRules {
             ui.plans                  page
             ui.proof                  page
             ui.cost                   page
+            ui.readiness              page
             ui.calendar               page
             ui.settings               page
             cli.client
@@ -162,8 +164,9 @@ final class PackageRules {
             cli.steering              client output
             cli.provisioning          client output
             cli.cost                  client output
+            cli.readiness             client output
             cli.backup                server
-            cli.commands              client output server demo steering provisioning backup cost
+            cli.commands              client output server demo steering provisioning backup cost readiness
             """;
 
     static final Map<String, Set<String>> ALLOWED_IMPORTS = IMPORT_TABLE

@@ -21,6 +21,8 @@ final class BodyLimit {
             "/api/v1/inventory/imports",
             "/api/v1/costs/prices",
             "/ui/costs/prices",
+            "/api/v1/controls",
+            "/ui/controls",
             "/api/v1/program",
             "/ui/program/change",
             "/ui/settings/import",

@@ -10,6 +10,7 @@ import io.convoy.cli.cost.PricesCommand;
 import io.convoy.cli.cost.SizeCommand;
 import io.convoy.cli.provisioning.OrdersCommand;
 import io.convoy.cli.provisioning.ProvisionerCommand;
+import io.convoy.cli.readiness.ControlsCommand;
 import io.convoy.cli.steering.SteeringCommands;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
@@ -38,6 +39,7 @@ import picocli.CommandLine.Command;
             ApproveCommand.class,
             OrdersCommand.class,
             ProvisionerCommand.class,
+            ControlsCommand.class,
             SizeCommand.class,
             CostCommand.class,
             PricesCommand.class,

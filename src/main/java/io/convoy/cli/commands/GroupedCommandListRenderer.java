@@ -22,7 +22,7 @@ final class GroupedCommandListRenderer implements IHelpSectionRenderer {
             Map.entry("Plans", List.of("plan", "review", "approve", "approval", "comment", "diff")),
             Map.entry("Schema changes", List.of("freeze", "unfreeze")),
             Map.entry("New nodes", List.of("orders", "provisioner")),
-            Map.entry("Sizing and cost", List.of("size", "cost", "prices")),
+            Map.entry("Before the move", List.of("controls", "size", "cost", "prices")),
             Map.entry("The program", List.of("program", "schedule", "wave", "calendar", "hold", "release", "skip")),
             Map.entry(
                     "Runs",

@@ -65,7 +65,7 @@ public final class CsvRows {
             problems.add(locate(column), message);
         }
 
-        private SourceLocation locate(String column) {
+        public SourceLocation locate(String column) {
             return problems.rootLocation(line, columns.getOrDefault(column, 0) + 1)
                     .child(column);
         }

@@ -192,6 +192,8 @@ public final class AdmissionTracker {
     }
 
     private static boolean isWaiting(ClusterProgress progress) {
-        return progress.phase() == Phase.NOT_STARTED && progress.planProblem().isEmpty();
+        return progress.phase() == Phase.NOT_STARTED
+                && progress.planProblem().isEmpty()
+                && progress.unmetControl().isEmpty();
     }
 }

@@ -91,6 +91,7 @@ public final class ClusterAdmission {
                         member.wave().name(), name -> waveProgress.findWithholdReason(member.wave())))
                 .or(() -> checkWaveMembership(member, situation))
                 .or(() -> situation.progressOf(member).planProblem().map(WithholdReason.Unready::new))
+                .or(() -> situation.progressOf(member).unmetControl().map(WithholdReason.Control::new))
                 .or(() -> waveProgress.checkPilots(member))
                 .or(() -> checkDependencies(member))
                 .or(() -> checkAgreedStart(member, situation.now()))

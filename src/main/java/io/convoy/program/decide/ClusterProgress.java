@@ -12,9 +12,28 @@ import java.util.Optional;
  *     concurrency limit restricts the number of such clusters
  * @param needsAttention whether it is migrating and cannot continue without an operator
  * @param planProblem why its plan cannot be run, for example because it is missing or unapproved, or empty if it can
+ * @param unmetControl describes a readiness control that withholds its start
  */
 public record ClusterProgress(
-        Phase phase, Instant since, boolean pastPointOfNoReturn, boolean needsAttention, Optional<String> planProblem) {
+        Phase phase,
+        Instant since,
+        boolean pastPointOfNoReturn,
+        boolean needsAttention,
+        Optional<String> planProblem,
+        Optional<String> unmetControl) {
+
+    public ClusterProgress(
+            Phase phase,
+            Instant since,
+            boolean pastPointOfNoReturn,
+            boolean needsAttention,
+            Optional<String> planProblem) {
+        this(phase, since, pastPointOfNoReturn, needsAttention, planProblem, Optional.empty());
+    }
+
+    public ClusterProgress withUnmetControl(Optional<String> description) {
+        return new ClusterProgress(phase, since, pastPointOfNoReturn, needsAttention, planProblem, description);
+    }
 
     public static ClusterProgress of(Phase phase, Instant since) {
         return new ClusterProgress(phase, since, false, false, Optional.empty());

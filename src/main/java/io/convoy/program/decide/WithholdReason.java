@@ -139,6 +139,9 @@ public sealed interface WithholdReason {
     /** The cluster's plan cannot be run, for example because it is not approved. */
     record Unready(String description) implements WithholdReason {}
 
+    /** A readiness control that the cluster requires is not met. */
+    record Control(String description) implements WithholdReason {}
+
     /** More clusters have failed than the wave, or the whole fleet's migration, tolerates. */
     record TooManyFailures(String description) implements WithholdReason {}
 

@@ -10,6 +10,7 @@ public enum Section {
     CALENDAR("Calendar", "/ui/calendar", "calendar", "c", Permission.FLEET_READ),
     PLANS("Plans", "/ui/plans", "plans", "l", Permission.FLEET_READ),
     RUNS("Runs", "/ui/runs", "runs", "r", Permission.FLEET_READ),
+    CONTROLS("Controls", "/ui/controls", "locked", "t", Permission.FLEET_READ),
     COSTS("Costs", "/ui/costs", "costs", "o", Permission.FLEET_READ),
     EVIDENCE("Evidence", "/ui/evidence", "evidence", "e", Permission.FLEET_READ),
     AUDIT("Audit", "/ui/audit", "audit", "a", Permission.AUDIT_READ),
@@ -57,6 +58,6 @@ public enum Section {
 
     /** Returns whether the section is hidden from callers who have its permission only for a part of the fleet. */
     boolean needsWholeFleet() {
-        return this == COSTS;
+        return this == CONTROLS || this == COSTS;
     }
 }

@@ -42,7 +42,7 @@ record ActionItemRow(AgendaBody.Item item) {
         return switch (item.remedy()) {
             case ANSWER_GATE, WORK_ON_NODES -> StateStyle.of(MigrationState.WAITING_FOR_PERSON);
             case RETRY_STEP -> StateStyle.of(MigrationState.NEEDS_ATTENTION);
-            case REMOVE_OBSTACLE, UNBLOCK_PLAN, INCLUDE_CLUSTER, IMPORT_CLUSTER, CHANGE_PROGRAM ->
+            case REMOVE_OBSTACLE, UNBLOCK_PLAN, INCLUDE_CLUSTER, IMPORT_CLUSTER, CHANGE_PROGRAM, MEET_CONTROL ->
                 StateStyle.of(MigrationState.BLOCKED);
             case RETRY_OR_SKIP -> StateStyle.of(MigrationState.ROLLED_BACK);
             case REPLAN_OR_SKIP -> StateStyle.of(MigrationState.ABANDONED);
@@ -75,6 +75,7 @@ record ActionItemRow(AgendaBody.Item item) {
             case CREATE_PLAN -> fleetList(PlanState.NONE).toString();
             case INCLUDE_CLUSTER -> "/ui/clusters/" + firstCluster();
             case IMPORT_CLUSTER -> "/ui/import";
+            case MEET_CONTROL -> "/ui/controls";
             case CHANGE_PROGRAM -> "/ui/program/change";
             case AGREE_CUTOVER -> "/ui/program/change/cluster/" + firstCluster();
             default -> "/ui/settings";

@@ -17,6 +17,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Reads the stored state that is needed to decide which clusters may start: the progress of every cluster, the state of
@@ -29,9 +30,17 @@ class SituationReader {
     private final HoldStore holds;
     private final RunService runs;
     private final ApprovedPlans plans;
+    private final StartCondition condition;
     private final Clock clock;
 
-    SituationReader(ProgramStore store, HoldStore holds, RunService runs, ApprovedPlans plans, Clock clock) {
+    SituationReader(
+            ProgramStore store,
+            HoldStore holds,
+            RunService runs,
+            ApprovedPlans plans,
+            StartCondition condition,
+            Clock clock) {
+        this.condition = condition;
         this.store = store;
         this.holds = holds;
         this.runs = runs;
@@ -45,9 +54,15 @@ class SituationReader {
                 plans.snapshot(),
                 store.readSkipDecisions(),
                 roster.program().limits().hasBoundOn(LimitMeasure.PAST_RETURN));
+        Function<ProgramMember, Optional<String>> obstacles = condition.readObstacles(roster, clock.instant());
         return new ProgramSituation(
                 roster.members().stream()
-                        .map(member -> determineProgress(member, facts))
+                        .map(member -> {
+                            ClusterProgress progress = determineProgress(member, facts);
+                            return progress.phase() == Phase.NOT_STARTED
+                                    ? progress.withUnmetControl(obstacles.apply(member))
+                                    : progress;
+                        })
                         .toList(),
                 store.readWaveStatuses(),
                 holds.listHolds(),

@@ -129,6 +129,7 @@ public final class FleetStatus {
                                         : "was rolled back or abandoned")))
                 .or(() -> findWithholdReason(member.cluster())
                         .filter(reason -> reason instanceof WithholdReason.OverLimit
+                                || reason instanceof WithholdReason.Control
                                 || (reason instanceof WithholdReason.Closed
                                         && reason.releaseTime().isEmpty()))
                         .map(WithholdReason::description));

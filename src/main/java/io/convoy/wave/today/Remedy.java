@@ -26,6 +26,7 @@ public enum Remedy {
     CHANGE_PROGRAM(Kind.PROGRAM),
     /** The schedule does not meet a cluster's agreed cutover date. */
     AGREE_CUTOVER(Kind.PROGRAM),
+    MEET_CONTROL(Kind.PROGRAM),
     SYNCHRONISE_CLOCKS(Kind.PROGRAM),
     REPAIR_RECEIVER(Kind.WEBHOOK),
     REPAIR_NOTIFICATION_ROUTE(Kind.WEBHOOK);

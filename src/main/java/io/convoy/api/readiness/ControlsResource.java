@@ -1,0 +1,66 @@
+package io.convoy.api.readiness;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.http.Page;
+import io.convoy.api.http.RequiresPermission;
+import io.convoy.base.Refusal;
+import io.convoy.identity.roles.Permission;
+import io.convoy.readiness.ControlDecision;
+import io.convoy.readiness.ControlReport;
+import io.convoy.readiness.ControlService;
+import io.smallrye.common.annotation.Blocking;
+import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
+import jakarta.ws.rs.PUT;
+import jakarta.ws.rs.Path;
+import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.core.MediaType;
+import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.eclipse.microprofile.openapi.annotations.tags.Tag;
+import org.jspecify.annotations.Nullable;
+
+/** Serves the readiness controls. */
+@Path("/api/v1/controls")
+@Tag(name = "Controls")
+@Blocking
+class ControlsResource {
+    private final ControlService controls;
+    private final CallerIdentity caller;
+
+    ControlsResource(ControlService controls, CallerIdentity caller) {
+        this.controls = controls;
+        this.caller = caller;
+    }
+
+    @GET
+    @RequiresPermission(Permission.FLEET_READ)
+    @Operation(summary = "The readiness controls, and the clusters that wait for each")
+    public Page<ControlReport> listControls() {
+        return new Page<>(controls.listControls(), null);
+    }
+
+    @PUT
+    @Consumes(MediaType.WILDCARD)
+    @RequiresPermission(Permission.PROGRAM_WRITE)
+    @Operation(
+            summary = "Replace the controls with the YAML, JSON or CSV file in the body",
+            description =
+                    "A control without a state keeps its stored one. If the file has a problem, nothing is stored, and problems[] has its line and column.")
+    public Page<ControlReport> importControls(byte @Nullable [] file) {
+        controls.importControls(file == null ? new byte[0] : file, caller.actor());
+        return listControls();
+    }
+
+    @PUT
+    @Path("/{id}/state")
+    @RequiresPermission(Permission.PROGRAM_WRITE)
+    @Operation(
+            summary = "Set a control's state",
+            description = "met needs evidence; accepted needs reason and until, the last valid day.")
+    public ControlReport decideControl(@PathParam("id") String id, @Nullable ControlDecision decision) {
+        if (decision == null) {
+            throw Refusal.invalidAt("/state", "Send a state: open, gap, accepted or met");
+        }
+        return controls.decide(id, decision, caller.actor());
+    }
+}

@@ -1,0 +1,60 @@
+package io.convoy.readiness;
+
+import com.fasterxml.jackson.annotation.JsonValue;
+import io.convoy.inventory.model.Quoted;
+import io.convoy.program.decide.HoldScope;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A requirement that a person confirms. It is stored as JSON.
+ *
+ * @param requiredBy the clusters that wait for it, written like the scopes of holds; empty if it is only tracked
+ * @param before what those clusters may not do until it is met
+ * @param decidedBy who last changed its status
+ */
+public record Control(
+        String id,
+        String title,
+        String owner,
+        Optional<LocalDate> due,
+        List<String> requiredBy,
+        Milestone before,
+        ControlStatus status,
+        String decidedBy,
+        Instant decidedAt) {
+
+    public enum Milestone {
+        START,
+        POINT_OF_NO_RETURN;
+
+        static Milestone parse(String text) {
+            return Stream.of(values())
+                    .filter(milestone -> milestone.word().equalsIgnoreCase(text.replace(' ', '-')))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            Quoted.of(text) + " cannot require a control: write start or point-of-no-return"));
+        }
+
+        @JsonValue
+        public String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
+    public Control {
+        requiredBy = List.copyOf(requiredBy);
+    }
+
+    Control withStatus(ControlStatus newStatus, String actor, Instant now) {
+        return new Control(id, title, owner, due, requiredBy, before, newStatus, actor, now);
+    }
+
+    Stream<HoldScope> scopes() {
+        return requiredBy.stream().map(HoldScope::new);
+    }
+}

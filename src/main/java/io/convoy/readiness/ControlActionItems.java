@@ -1,0 +1,53 @@
+package io.convoy.readiness;
+
+import io.convoy.wave.today.ActionItem;
+import io.convoy.wave.today.ActionItemSource;
+import io.convoy.wave.today.BlockedWork;
+import io.convoy.wave.today.Remedy;
+import jakarta.inject.Singleton;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+
+/** Lists the unmet controls for which clusters wait, or that are overdue. */
+@Singleton
+class ControlActionItems implements ActionItemSource {
+    private final ControlService controls;
+    private final Clock clock;
+
+    ControlActionItems(ControlService controls, Clock clock) {
+        this.controls = controls;
+        this.clock = clock;
+    }
+
+    @Override
+    public List<ActionItem> listItems() {
+        LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
+        return controls.listControls().stream()
+                .filter(control -> control.problem().isPresent())
+                .filter(control -> !control.waitingClusters().isEmpty()
+                        || control.due().filter(today::isAfter).isPresent())
+                .map(ControlActionItems::toItem)
+                .toList();
+    }
+
+    private static ActionItem toItem(ControlReport control) {
+        return new ActionItem(
+                Remedy.MEET_CONTROL,
+                control.waitingClusters(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                (control.owner().isEmpty() ? "Repair" : control.owner() + ": meet or accept") + " the control "
+                        + control.id(),
+                control.title() + ". It " + control.problem().orElseThrow()
+                        + control.due().map(day -> "; due on " + day).orElse(""),
+                List.of(),
+                "./convoy controls",
+                Optional.empty(),
+                new BlockedWork(control.waitingClusters().size(), Duration.ZERO));
+    }
+}

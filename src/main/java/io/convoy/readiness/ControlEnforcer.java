@@ -1,0 +1,59 @@
+package io.convoy.readiness;
+
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.StartPermission;
+import io.convoy.execution.run.UpcomingStep;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.readiness.Control.Milestone;
+import io.convoy.wave.admission.RosterCache;
+import io.convoy.wave.admission.StartCondition;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Withholds starts and points of no return for unmet controls, in the transactions that begin them. Rollbacks are never withheld. */
+@ApplicationScoped
+class ControlEnforcer implements StartCondition, StartPermission {
+    private final ControlStore store;
+    private final RosterCache rosterCache;
+
+    ControlEnforcer(ControlStore store, RosterCache rosterCache) {
+        this.store = store;
+        this.rosterCache = rosterCache;
+    }
+
+    @Override
+    public Function<ProgramMember, Optional<String>> readObstacles(ProgramRoster roster, Instant now) {
+        List<UnmetControl> unmet = UnmetControl.listAll(store.readAll(), roster, now);
+        return member -> findObstacle(unmet, member, Milestone.START);
+    }
+
+    @Override
+    public Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
+        if (!upcomingStep.passesPointOfNoReturn()) {
+            return Optional.empty();
+        }
+        ProgramRoster roster = rosterCache.current();
+        return findObstacle(
+                UnmetControl.listAll(store.readAll(), roster, now),
+                rosterCache.memberOf(run, roster),
+                Milestone.POINT_OF_NO_RETURN);
+    }
+
+    /** Controls do not depend on durations. Zero leaves the estimate to the program's rules, because the longest one counts. */
+    @Override
+    public Duration estimateP90(Duration expected) {
+        return Duration.ZERO;
+    }
+
+    private static Optional<String> findObstacle(List<UnmetControl> unmet, ProgramMember member, Milestone milestone) {
+        return unmet.stream()
+                .filter(control -> control.withholds(member, milestone))
+                .findFirst()
+                .map(UnmetControl::describe);
+    }
+}

@@ -1,0 +1,68 @@
+package io.convoy.readiness;
+
+import io.convoy.base.ClusterName;
+import io.convoy.readiness.Control.Milestone;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A control as the API shows it. Its keys are those of a file of controls, so a list of these can be sent back.
+ *
+ * @param problem why it does not count as fulfilled, such as "is open"; empty if it does
+ * @param waitingClusters the clusters that it withholds or will withhold
+ */
+public record ControlReport(
+        String id,
+        String title,
+        String owner,
+        Optional<LocalDate> due,
+        List<String> requiredBy,
+        Milestone before,
+        ControlStatus.State state,
+        String evidence,
+        String reason,
+        Optional<LocalDate> until,
+        String decidedBy,
+        Optional<Instant> decidedAt,
+        Optional<String> problem,
+        List<ClusterName> waitingClusters) {
+
+    static ControlReport of(Control control, Optional<String> problem, List<ClusterName> waitingClusters) {
+        ControlStatus status = control.status();
+        return new ControlReport(
+                control.id(),
+                control.title(),
+                control.owner(),
+                control.due(),
+                control.requiredBy(),
+                control.before(),
+                status.state(),
+                status.evidence(),
+                status.reason(),
+                status.until(),
+                control.decidedBy(),
+                Optional.of(control.decidedAt()),
+                problem,
+                waitingClusters);
+    }
+
+    static ControlReport ofUnreadable(UnmetControl unmet, List<ClusterName> waitingClusters) {
+        return new ControlReport(
+                unmet.id(),
+                "Import the list of controls again",
+                "",
+                Optional.empty(),
+                List.of("program"),
+                Milestone.START,
+                ControlStatus.State.OPEN,
+                "",
+                "",
+                Optional.empty(),
+                "",
+                Optional.empty(),
+                Optional.of(unmet.problem()),
+                waitingClusters);
+    }
+}

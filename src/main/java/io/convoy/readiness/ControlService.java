@@ -1,0 +1,174 @@
+package io.convoy.readiness;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.convoy.base.ClusterName;
+import io.convoy.base.Digest;
+import io.convoy.base.Refusal;
+import io.convoy.database.PartialReadResult;
+import io.convoy.execution.engine.AdmissionLocks;
+import io.convoy.inventory.model.Quoted;
+import io.convoy.program.decide.Phase;
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.decide.ProgramSituation;
+import io.convoy.program.model.ProgramMember;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.readiness.Control.Milestone;
+import io.convoy.wave.admission.RosterCache;
+import io.convoy.wave.admission.WaveReports;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Lists, imports and decides controls. A change waits for the transactions that are starting a run or a step. */
+@ApplicationScoped
+@Transactional
+public class ControlService {
+    private final ControlStore store;
+    private final RosterCache rosterCache;
+    private final WaveReports reports;
+    private final AdmissionLocks locks;
+    private final AuditLog audit;
+    private final Clock clock;
+
+    ControlService(
+            ControlStore store,
+            RosterCache rosterCache,
+            WaveReports reports,
+            AdmissionLocks locks,
+            AuditLog audit,
+            Clock clock) {
+        this.store = store;
+        this.rosterCache = rosterCache;
+        this.reports = reports;
+        this.locks = locks;
+        this.audit = audit;
+        this.clock = clock;
+    }
+
+    /** Lists the controls in the order of their file, after any that cannot be read. */
+    public List<ControlReport> listControls() {
+        PartialReadResult<Control> stored = store.readAll();
+        ProgramRoster roster = rosterCache.current();
+        List<UnmetControl> unmet = UnmetControl.listAll(stored, roster, clock.instant());
+        List<ProgramMember> unfinished = unmet.isEmpty() ? List.of() : listUnfinished(roster);
+        Function<UnmetControl, List<ClusterName>> waiting = control -> unfinished.stream()
+                .filter(member -> control.withholds(member, Milestone.POINT_OF_NO_RETURN))
+                .map(ProgramMember::cluster)
+                .toList();
+        Map<String, UnmetControl> unmetById =
+                unmet.stream().collect(Collectors.toMap(UnmetControl::id, control -> control));
+        return Stream.concat(
+                        unmet.stream()
+                                .filter(control -> control.control().isEmpty())
+                                .map(control -> ControlReport.ofUnreadable(control, waiting.apply(control))),
+                        stored.values().stream().map(control -> {
+                            Optional<UnmetControl> found = Optional.ofNullable(unmetById.get(control.id()));
+                            return ControlReport.of(
+                                    control,
+                                    found.map(UnmetControl::problem),
+                                    found.map(waiting).orElse(List.of()));
+                        }))
+                .toList();
+    }
+
+    private List<ProgramMember> listUnfinished(ProgramRoster roster) {
+        ProgramSituation situation = reports.readSituation(roster);
+        return roster.members().stream()
+                .filter(member -> !Set.of(Phase.SUCCEEDED, Phase.SKIPPED)
+                        .contains(situation.progressOf(member).phase()))
+                .toList();
+    }
+
+    /** Replaces the list. If the file has problems, this throws a {@code Refusal} and stores nothing. */
+    public void importControls(byte[] file, Actor actor) {
+        ProgramRoster roster = rosterCache.current();
+        List<SchedulingSubject> fleet = rosterCache.listFleet();
+        List<ControlFileReader.Definition> definitions = ControlFileReader.read(
+                file,
+                scope -> scope.value().startsWith("wave:")
+                        ? !UnmetControl.namesMissingWave(scope, roster)
+                        : scope.isProgram() || scope.countCoveredClusters(roster, fleet) > 0);
+        locks.lockRulesForWrite();
+        Map<String, Control> stored =
+                store.readAll().values().stream().collect(Collectors.toMap(Control::id, control -> control));
+        List<Control> controls = definitions.stream()
+                .map(definition -> merge(definition, Optional.ofNullable(stored.remove(definition.id())), actor))
+                .toList();
+        store.replaceAll(controls);
+        audit.record(
+                actor,
+                "controls.imported",
+                "program",
+                Map.of(
+                        "file",
+                        Digest.of(file).value(),
+                        "removed",
+                        stored.keySet().stream().sorted().toList(),
+                        "required",
+                        controls.stream()
+                                .collect(Collectors.toMap(
+                                        Control::id,
+                                        control -> String.join(" ", control.requiredBy()) + " before "
+                                                + control.before().word()))));
+    }
+
+    /** Keeps who decided a status and when, unless the file changes that status. */
+    private Control merge(ControlFileReader.Definition definition, Optional<Control> stored, Actor actor) {
+        Control control = new Control(
+                definition.id(),
+                definition.title(),
+                definition.owner(),
+                definition.due(),
+                definition.requiredBy(),
+                definition.before(),
+                stored.map(Control::status).orElse(ControlStatus.OPEN),
+                stored.map(Control::decidedBy).orElse(actor.name()),
+                stored.map(Control::decidedAt).orElse(clock.instant()));
+        return definition
+                .status()
+                .map(status -> changeStatus(control, status, actor))
+                .orElse(control);
+    }
+
+    /** Marks a control as open, as a gap, as accepted or as met. */
+    public ControlReport decide(String id, ControlDecision decision, Actor actor) {
+        locks.lockRulesForWrite();
+        Control control = store.readAll().values().stream()
+                .filter(stored -> stored.id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> Refusal.notFound(
+                        "There is no readable control " + Quoted.of(id) + ": ./convoy controls lists them"));
+        store.update(changeStatus(control, decision.toStatus(clock.instant()), actor));
+        return listControls().stream()
+                .filter(report -> report.id().equals(id))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private Control changeStatus(Control control, ControlStatus status, Actor actor) {
+        if (status.equals(control.status())) {
+            return control;
+        }
+        audit.record(
+                actor,
+                "control." + status.state().word(),
+                "control:" + control.id(),
+                Map.of(
+                        "evidence",
+                        status.evidence(),
+                        "reason",
+                        status.reason(),
+                        "until",
+                        status.until().map(LocalDate::toString).orElse("")));
+        return control.withStatus(status, actor.name(), clock.instant());
+    }
+}

@@ -1,0 +1,13 @@
+package io.convoy.wave.admission;
+
+import io.convoy.program.decide.ProgramRoster;
+import io.convoy.program.model.ProgramMember;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** A condition outside the program that a cluster must meet before its run starts. */
+public interface StartCondition {
+    /** Reads the stored state once, in the caller's transaction, and returns a function that says why a cluster may not start. */
+    Function<ProgramMember, Optional<String>> readObstacles(ProgramRoster roster, Instant now);
+}
