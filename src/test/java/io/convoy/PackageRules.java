@@ -127,7 +127,7 @@ final class PackageRules {
             lab.kafkaclients          files software servers witness
             lab.kubernetes            files software
             lab.management            files servers
-            lab.k8ssandra             files servers nodes cassandraclients kubernetes management
+            lab.k8ssandra             files software servers nodes cassandraclients kubernetes management
             api.http
             api.inventory             http
             api.plans                 http inventory identity

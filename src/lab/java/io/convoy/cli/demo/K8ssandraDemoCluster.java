@@ -11,6 +11,7 @@ import io.convoy.lab.cassandraclients.KeyspaceLayout;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.cassandraclients.TableDropper;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
+import io.convoy.lab.kubernetes.KubernetesObject;
 import io.convoy.lab.nodes.Lab;
 import io.convoy.lab.nodes.LabCluster;
 import java.nio.file.Path;
@@ -32,23 +33,28 @@ public final class K8ssandraDemoCluster implements DemoCluster {
     private static final String TARGET_DATACENTER = "dc-new";
     private static final int NODE_COUNT = 2;
 
+    /**
+     * The shape of the source cluster.
+     *
+     * @param datacenters its datacenters; the clients use {@code dc-old}
+     * @param dataPlanes the {@code k8sContext} of each datacenter, or none if all run in the control plane
+     * @param extraSpec more keys of the K8ssandraCluster's {@code spec}, as YAML
+     */
+    record Layout(List<String> datacenters, List<String> dataPlanes, String extraSpec) {}
+
     private final Lab lab;
-    private final List<String> datacenters;
+    private final Layout layout;
     private final Path directory;
     private @Nullable K8ssandraLab kubernetes;
 
     K8ssandraDemoCluster(Lab lab, DemoDirectory demoDirectory) {
-        this(lab, demoDirectory, List.of(SOURCE_DATACENTER));
+        this(lab, demoDirectory, new Layout(List.of(SOURCE_DATACENTER), List.of(), "{}"));
     }
 
-    /**
-     * Creates the cluster without starting it.
-     *
-     * @param datacenters the datacenters of the source cluster; its clients use {@code dc-old}
-     */
-    K8ssandraDemoCluster(Lab lab, DemoDirectory demoDirectory, List<String> datacenters) {
+    /** Creates the cluster without starting it. */
+    K8ssandraDemoCluster(Lab lab, DemoDirectory demoDirectory, Layout layout) {
         this.lab = lab;
-        this.datacenters = List.copyOf(datacenters);
+        this.layout = layout;
         this.directory = demoDirectory.directory().resolve("kubernetes");
     }
 
@@ -88,10 +94,10 @@ public final class K8ssandraDemoCluster implements DemoCluster {
     @Override
     public void start() {
         lab.directory().setMachineImage(CLUSTER, LabCluster.SKIP_SCHEMA_FLUSH_SETTINGS);
-        K8ssandraLab kubernetesLab = K8ssandraLab.start(directory, lab);
+        K8ssandraLab kubernetesLab = K8ssandraLab.start(directory, lab, layout.dataPlanes());
         kubernetes = kubernetesLab;
         kubernetesLab.createSuperuserSecret(CLUSTER, LabAccounts.operatorLogin(List.of(), SOURCE_DATACENTER));
-        kubernetesLab.createCluster(CLUSTER, datacenters);
+        kubernetesLab.createCluster(CLUSTER, layout.datacenters(), KubernetesObject.parse(layout.extraSpec()));
         LabAccounts.createApplication(operatorClientConfig());
     }
 
@@ -101,8 +107,8 @@ public final class K8ssandraDemoCluster implements DemoCluster {
      */
     @Override
     public void loadData(ByteSize dataSize) {
-        Map<String, Integer> replicationFactors =
-                datacenters.stream().collect(Collectors.toMap(datacenter -> datacenter, datacenter -> NODE_COUNT));
+        Map<String, Integer> replicationFactors = layout.datacenters().stream()
+                .collect(Collectors.toMap(datacenter -> datacenter, datacenter -> NODE_COUNT));
         DataLoader.load(
                 operatorClientConfig(),
                 new DataLoadSpec(List.of(new KeyspaceLayout.NetworkTopology("shop", replicationFactors)), dataSize),

@@ -50,11 +50,21 @@ public final class ClusterAdministrator implements AutoCloseable {
                 + new KeyspaceLayout.NetworkTopology(keyspace, factors).replicationClause());
     }
 
+    public void createKeyspace(String keyspace, Map<String, Integer> factors) {
+        session.execute(new KeyspaceLayout.NetworkTopology(keyspace, factors).createStatement());
+    }
+
     /** Creates a superuser for the given login. If the role already exists, only its password is set. */
     public void upsertSuperuser(CqlClientConfig login) {
-        session.execute(LabAccounts.createRoleStatement(login, true));
-        session.execute("ALTER ROLE \"%s\" WITH PASSWORD = '%s'"
-                .formatted(login.user(), login.password().replace("'", "''")));
+        // Cassandra refuses a second change of a password within five seconds, so a new role is not altered as well.
+        boolean exists = session.execute("SELECT role FROM system_auth.roles WHERE role = ?", login.user())
+                        .one()
+                != null;
+        session.execute(
+                exists
+                        ? "ALTER ROLE \"%s\" WITH PASSWORD = '%s'"
+                                .formatted(login.user(), login.password().replace("'", "''"))
+                        : LabAccounts.createRoleStatement(login, true));
     }
 
     @Override

@@ -1,192 +1,161 @@
 package io.convoy.lab.k8ssandra;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.cassandraclients.LabAccounts;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.kubernetes.LabKubernetesCluster;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
-import io.convoy.lab.nodes.Lab;
-import io.convoy.lab.nodes.LabNode;
+import io.convoy.lab.management.ManagementClient;
 import io.convoy.lab.servers.LabCassandraProbe;
-import io.convoy.provision.ProvisionState;
-import io.convoy.provision.Provisioner;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
- * Simulates how cass-operator reconciles a CassandraDatacenter that is not being deleted: its nodes, pods, superuser
- * and status.
- *
- * <p>Each pod is backed by a real Cassandra process in the lab, the set of local test servers. {@code pod.order()}
- * specifies that process, and {@code spec.ringName()} names the Cassandra cluster that it belongs to. An empty address
- * means that the pod does not serve clients.
+ * Simulates how cass-operator reconciles a CassandraDatacenter: it creates the StatefulSets, starts Cassandra in their
+ * pods, creates the roles and reports the status. Unlike the real operator, it starts all pods at once.
  */
 final class CassandraDatacenterReconciler {
 
-    private static final String SUPERUSER_UPSERTED_FIELD = "superUserUpserted";
+    private static final String USERS_UPSERTED_FIELD = "usersUpserted";
+    private static final String STARTING = "Starting";
+    private static final String STARTED = "Started";
 
-    private final LabKubernetesCluster cluster;
-    private final Lab lab;
-    private final Provisioner provisioner;
+    private final LabKubernetesClient api;
     private final RingAdminSessions ringSessions;
-    private final PodReconciler pods;
-    private final ManagementApiServers managementApis;
+    private final DatacenterRemoval removal;
 
-    CassandraDatacenterReconciler(
-            LabKubernetesCluster cluster,
-            Lab lab,
-            RingAdminSessions ringSessions,
-            ManagementApiServers managementApis) {
-        this.cluster = cluster;
-        this.lab = lab;
-        this.provisioner = lab.provisioner();
+    CassandraDatacenterReconciler(LabKubernetesClient api, RingAdminSessions ringSessions) {
+        this.api = api;
         this.ringSessions = ringSessions;
-        this.pods = new PodReconciler(cluster.api());
-        this.managementApis = managementApis;
+        this.removal = new DatacenterRemoval(api);
     }
 
     /** Moves the datacenter one step towards the state that its resource specifies. */
     void reconcile(KubernetesObject resource) {
-        CassandraDatacenterSpec spec = new CassandraDatacenterSpec(cluster.context(), resource);
-        Finalizers.add(
-                cluster.api(), LabResourceKind.CASSANDRA_DATACENTER, resource, K8ssandraNames.DATACENTER_FINALIZER);
-        Map<CassandraPod, String> addresses = new LinkedHashMap<>();
-        spec.listPods(chooseSeeds(spec))
-                .forEach(pod -> addresses.put(pod, spec.isStopped() ? stopPod(pod) : startPod(spec, pod)));
-        pods.publishPods(spec, addresses);
-        boolean isUp = !spec.isStopped() && !addresses.containsValue("");
+        CassandraDatacenterSpec spec = new CassandraDatacenterSpec(resource);
+        if (resource.isBeingDeleted()) {
+            removal.reconcile(spec);
+            return;
+        }
+        Finalizers.add(api, LabResourceKind.CASSANDRA_DATACENTER, resource, K8ssandraNames.DATACENTER_FINALIZER);
         ObjectNode status = ResourceStatus.mutableCopyOf(resource);
+        if (status.path("observedGeneration").asLong() != resource.generation()) {
+            List<String> seeds = new ArrayList<>();
+            resource.spec().path("additionalSeeds").forEach(seed -> seeds.add(seed.asText()));
+            spec.additionalSeeds(api).publish(OperatorKind.CASS, seeds);
+            spec.applyStatefulSets(api, spec.isStopped() ? 0 : spec.size());
+        }
+        List<KubernetesObject> pods =
+                spec.listPods(api).stream().filter(pod -> !pod.isBeingDeleted()).toList();
+        startPods(pods);
+        List<KubernetesObject> startedPods = pods.stream()
+                .filter(pod -> pod.hasCondition("Ready") && pod.hasLabel(K8ssandraNames.POD_STATE, STARTED))
+                .toList();
+        boolean isUp = !spec.isStopped() && startedPods.size() == spec.size();
         if (isUp) {
-            addresses.forEach((pod, address) -> managementApis.ensureStarted(pod.name(), address));
-            ensureSuperuser(spec, addresses, status);
+            ensureUsers(
+                    spec,
+                    startedPods.stream()
+                            .map(CassandraDatacenterReconciler::addressOf)
+                            .toList(),
+                    status);
         }
-        fillStatus(spec, addresses, isUp, status);
-        ResourceStatus.writeIfChanged(cluster.api(), LabResourceKind.CASSANDRA_DATACENTER, resource, status);
+        fillStatus(spec, startedPods, isUp, status);
+        ResourceStatus.writeIfChanged(api, LabResourceKind.CASSANDRA_DATACENTER, resource, status);
     }
 
-    /** Returns the resource's additional seeds plus the datacenter's own first node. */
-    private List<String> chooseSeeds(CassandraDatacenterSpec spec) {
-        List<String> seeds = new ArrayList<>(spec.additionalSeeds());
-        CassandraPod firstPod = spec.listPods(seeds).get(0);
-        seeds.add(findNode(spec, firstPod).map(LabNode::address).orElseGet(() -> lab.defineCassandraCluster(
-                        spec.ringName(), List.of(firstPod.order()))
-                .addresses()
-                .get(0)));
-        return seeds;
-    }
-
-    private Optional<LabNode> findNode(CassandraDatacenterSpec spec, CassandraPod pod) {
-        return lab.directory().findNode(spec.ringName().value(), pod.order().node());
-    }
-
-    /**
-     * Starts the pod's node and returns its address once it serves clients. The result is an empty string while the
-     * node starts, or if it failed.
-     */
-    private String startPod(CassandraDatacenterSpec spec, CassandraPod pod) {
-        Optional<String> servingAddress = findNode(spec, pod)
-                .filter(LabNode::isRunning)
-                .map(LabNode::address)
-                .filter(address -> reportedAddressOf(spec, pod).equals(address));
-        if (servingAddress.isPresent()) {
-            return servingAddress.get();
-        }
-        return provisioner.provide(pod.order()) instanceof ProvisionState.Present present ? present.address() : "";
-    }
-
-    private static String reportedAddressOf(CassandraDatacenterSpec spec, CassandraPod pod) {
-        return spec.resource()
-                .status()
-                .path("nodeStatuses")
-                .path(pod.name())
-                .path("ip")
-                .asText();
-    }
-
-    private String stopPod(CassandraPod pod) {
-        provisioner.stop(pod.order());
-        return "";
-    }
-
-    /**
-     * Creates the superuser from the Kubernetes secret, unless that was done before or the datacenter is annotated to
-     * skip user creation. A datacenter with additional seeds joins an existing cluster, so the role is created through
-     * an existing superuser. The login is then remembered for the simulated operators' later CQL sessions.
-     */
-    private void ensureSuperuser(CassandraDatacenterSpec spec, Map<CassandraPod, String> addresses, ObjectNode status) {
-        KubernetesObject resource = spec.resource();
-        String secretName = resource.spec().path("superuserSecretName").asText(spec.ringName() + "-superuser");
-        KubernetesObject secret = cluster.api()
-                .get(LabResourceKind.SECRET.objectPath(resource.namespace(), secretName))
-                .map(KubernetesObject::new)
-                .orElseThrow(() -> new LabException("There is no secret " + secretName));
-        CqlClientConfig superuser = new CqlClientConfig(
-                List.copyOf(addresses.values()),
-                spec.datacenterName(),
-                decodeSecretValue(secret, "username"),
-                decodeSecretValue(secret, "password"));
-        if (!status.has(SUPERUSER_UPSERTED_FIELD)
-                && !resource.annotation(K8ssandraNames.SKIP_USER_CREATION).equals(Optional.of("true"))) {
-            if (spec.additionalSeeds().isEmpty()) {
-                LabAccounts.createSuperuser(superuser);
-            } else {
-                ringSessions.runAsSuperuser(spec.ringName(), administrator -> administrator.upsertSuperuser(superuser));
+    /** Starts Cassandra in every pod that waits for it. Ready pods are seeds; while there is none, the first pod is. */
+    private void startPods(List<KubernetesObject> pods) {
+        boolean hasSeed = pods.stream().anyMatch(pod -> pod.hasLabel(K8ssandraNames.POD_SEED, "true"));
+        for (KubernetesObject pod : pods) {
+            if (pod.hasLabel(K8ssandraNames.POD_STATE, CassandraDatacenterSpec.READY_TO_START)
+                    && !addressOf(pod).isEmpty()) {
+                if (!hasSeed) {
+                    labelPod(pod, Map.of(K8ssandraNames.POD_SEED, "true"));
+                    hasSeed = true;
+                }
+                new ManagementClient(addressOf(pod)).startCassandra();
+                labelPod(pod, Map.of(K8ssandraNames.POD_STATE, STARTING));
+            } else if (pod.hasLabel(K8ssandraNames.POD_STATE, STARTING) && pod.hasCondition("Ready")) {
+                labelPod(pod, Map.of(K8ssandraNames.POD_STATE, STARTED, K8ssandraNames.POD_SEED, "true"));
             }
-            status.put(SUPERUSER_UPSERTED_FIELD, StatusConditions.currentTimestamp());
+        }
+    }
+
+    private void labelPod(KubernetesObject pod, Map<String, String> labels) {
+        ObjectNode patch = JsonNodeFactory.instance.objectNode();
+        labels.forEach(patch.withObject("/metadata/labels")::put);
+        api.mergePatch(LabResourceKind.POD.pathOf(pod), patch);
+    }
+
+    static String addressOf(KubernetesObject pod) {
+        return pod.status().path("podIP").asText();
+    }
+
+    /**
+     * Creates the superuser and the resource's other users from their secrets, or overwrites their passwords, unless an
+     * annotation forbids it. In a cluster that exists already, that takes the login of a known superuser.
+     */
+    private void ensureUsers(CassandraDatacenterSpec spec, List<String> addresses, ObjectNode status) {
+        KubernetesObject resource = spec.resource();
+        boolean isCurrent = status.has(USERS_UPSERTED_FIELD)
+                && status.path("observedGeneration").asLong() == resource.generation();
+        if (isCurrent || resource.annotation(K8ssandraNames.SKIP_USER_CREATION).equals(Optional.of("true"))) {
+            return;
+        }
+        CqlClientConfig superuser = readLogin(
+                spec, addresses, resource.spec().path("superuserSecretName").asText(spec.ringName() + "-superuser"));
+        if (ringSessions.hasSuperuser(spec.ringName())) {
+            ringSessions.runAsSuperuser(spec.ringName(), administrator -> administrator.upsertSuperuser(superuser));
+        } else {
+            LabAccounts.createSuperuser(superuser);
         }
         ringSessions.registerSuperuser(spec.ringName(), superuser.user(), superuser.password());
+        for (String secretName : resource.spec().path("users").findValuesAsText("secretName")) {
+            CqlClientConfig user = readLogin(spec, addresses, secretName);
+            ringSessions.runAsSuperuser(spec.ringName(), administrator -> administrator.upsertSuperuser(user));
+        }
+        status.put(USERS_UPSERTED_FIELD, StatusConditions.currentTimestamp());
     }
 
-    private static String decodeSecretValue(KubernetesObject secret, String key) {
-        return new String(
-                Base64.getDecoder().decode(secret.json().path("data").path(key).asText()), StandardCharsets.UTF_8);
+    private CqlClientConfig readLogin(CassandraDatacenterSpec spec, List<String> addresses, String secretName) {
+        KubernetesObject secret = api.get(
+                        LabResourceKind.SECRET.objectPath(spec.resource().namespace(), secretName))
+                .map(KubernetesObject::new)
+                .orElseThrow(() -> new LabException("There is no secret " + secretName));
+        return new CqlClientConfig(
+                addresses, spec.datacenterName(), secret.secretValue("username"), secret.secretValue("password"));
     }
 
     private static void fillStatus(
-            CassandraDatacenterSpec spec, Map<CassandraPod, String> addresses, boolean isUp, ObjectNode status) {
+            CassandraDatacenterSpec spec, List<KubernetesObject> startedPods, boolean isUp, ObjectNode status) {
         status.put("observedGeneration", spec.resource().generation())
                 .put("datacenterName", spec.datacenterName())
                 .put("cassandraOperatorProgress", isUp || spec.isStopped() ? "Ready" : "Updating");
-        ObjectNode nodes = status.putObject("nodeStatuses");
-        addresses.forEach((pod, address) -> {
-            if (!address.isEmpty()) {
-                nodes.putObject(pod.name())
-                        .put("hostID", findHostId(spec, pod, address))
-                        .put("ip", address)
-                        .put("rack", pod.rack());
+        for (KubernetesObject pod : startedPods) {
+            ObjectNode node = status.withObject("/nodeStatuses/" + pod.name())
+                    .put("ip", addressOf(pod))
+                    .put("rack", pod.label(K8ssandraNames.POD_RACK).orElseThrow());
+            if (!node.has("hostID")) {
+                new LabCassandraProbe(addressOf(pod))
+                        .readStorageServiceAttribute("LocalHostId")
+                        .ifPresent(id -> node.put("hostID", id.toString()));
             }
-        });
+        }
         StatusConditions conditions = new StatusConditions(spec.resource().status())
                 .set("Valid", true)
                 .set("Healthy", isUp)
-                .set("Ready", isUp)
                 .set("Updating", false)
                 .set("Stopped", spec.isStopped());
-        if (isUp) {
-            conditions.set("Initialized", true);
+        // The real operator leaves Ready true when a pod is lost later.
+        if (isUp || spec.isStopped()) {
+            conditions.set("Initialized", true).set("Ready", isUp);
         }
         status.set("conditions", conditions.toJson());
-    }
-
-    private static String findHostId(CassandraDatacenterSpec spec, CassandraPod pod, String address) {
-        String reportedHostId = spec.resource()
-                .status()
-                .path("nodeStatuses")
-                .path(pod.name())
-                .path("hostID")
-                .asText();
-        return reportedHostId.isEmpty()
-                ? new LabCassandraProbe(address)
-                        .readStorageServiceAttribute("LocalHostId")
-                        .map(Object::toString)
-                        .orElse("")
-                : reportedHostId;
     }
 }

@@ -1,49 +1,23 @@
 package io.convoy.lab.k8ssandra;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.base.ClusterName;
 import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.servers.TestClusterSettings;
-import io.convoy.provision.NodeOrder;
-import java.util.ArrayList;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 
-/**
- * The parts of a CassandraDatacenter's spec that the lab supports. Each pod is backed by one real Cassandra node.
- *
- * @param context the name of the Kubernetes cluster, which distinguishes pods of the same name
- */
-record CassandraDatacenterSpec(String context, KubernetesObject resource) {
+/** The parts of a CassandraDatacenter that the lab supports, and the StatefulSets that cass-operator derives from them. */
+record CassandraDatacenterSpec(KubernetesObject resource) {
 
-    /** The {@code cassandra.yaml} keys that the lab sets itself and therefore ignores in the resource. */
-    private static final Set<String> LAB_MANAGED_SETTINGS = Set.of(
-            "listen_address",
-            "rpc_address",
-            "broadcast_address",
-            "broadcast_rpc_address",
-            "storage_port",
-            "native_transport_port",
-            "data_file_directories",
-            "commitlog_directory",
-            "hints_directory",
-            "saved_caches_directory",
-            "cdc_raw_directory",
-            "endpoint_snitch",
-            "seed_provider");
+    static final String READY_TO_START = "Ready-to-Start";
 
-    /** Returns the cluster's name in Cassandra. */
-    String clusterName() {
+    private String clusterName() {
         return resource.spec().path("clusterName").asText();
     }
 
-    /**
-     * Returns the name under which the local test servers of this Cassandra cluster are grouped: its Cassandra name,
-     * reduced to the characters that Kubernetes accepts.
-     */
+    /** Returns the name under which the lab groups the nodes of this Cassandra cluster. */
     ClusterName ringName() {
         return new ClusterName(K8ssandraNames.toKubernetesName(clusterName()));
     }
@@ -62,73 +36,88 @@ record CassandraDatacenterSpec(String context, KubernetesObject resource) {
         return resource.spec().path("stopped").asBoolean();
     }
 
-    List<String> additionalSeeds() {
-        List<String> seeds = new ArrayList<>();
-        resource.spec().path("additionalSeeds").forEach(seed -> seeds.add(seed.asText()));
-        return seeds;
+    /** Returns the prefix of the names of the datacenter's objects. */
+    String namePrefix() {
+        return ringName() + "-" + resource.name();
     }
 
-    /**
-     * Returns the pods in the order in which the operator starts them, alternating between racks.
-     *
-     * @param seeds the seed addresses, or an empty list to make each node its own seed
-     */
-    List<CassandraPod> listPods(List<String> seeds) {
-        List<String> racks = new ArrayList<>();
-        resource.spec()
-                .path("racks")
-                .forEach(rack -> racks.add(rack.path("name").asText()));
-        if (racks.isEmpty()) {
-            racks.add("default");
+    SeedEndpoints additionalSeeds(LabKubernetesClient api) {
+        return new SeedEndpoints(api, resource.namespace(), additionalSeedService());
+    }
+
+    private String additionalSeedService() {
+        return namePrefix() + "-additional-seed-service";
+    }
+
+    /** Returns whether a pod or claim belongs to this datacenter, which takes both the cluster and the datacenter label. */
+    boolean owns(KubernetesObject object) {
+        return object.namespace().equals(resource.namespace())
+                && object.hasLabel(K8ssandraNames.POD_CLUSTER, clusterLabel())
+                && object.hasLabel(K8ssandraNames.POD_DATACENTER, resource.name());
+    }
+
+    private String clusterLabel() {
+        return clusterName().replaceAll("[^-\\w.]", "");
+    }
+
+    List<KubernetesObject> listPods(LabKubernetesClient api) {
+        return api.listCached(LabResourceKind.POD).stream().filter(this::owns).toList();
+    }
+
+    /** Creates or updates one StatefulSet for each rack, and spreads the given number of pods over them. */
+    void applyStatefulSets(LabKubernetesClient api, int podCount) {
+        List<String> racks = resource.spec().path("racks").isEmpty()
+                ? List.of("default")
+                : resource.spec().path("racks").findValuesAsText("name");
+        for (int index = 0; index < racks.size(); index++) {
+            ObjectNode set = buildStatefulSet(racks.get(index), (podCount + racks.size() - 1 - index) / racks.size());
+            api.apply(
+                    LabResourceKind.STATEFUL_SET.objectPath(resource.namespace(), new KubernetesObject(set).name()),
+                    OperatorKind.CASS.program(),
+                    set);
         }
-        List<CassandraPod> pods = new ArrayList<>();
-        for (int index = 0; index < size(); index++) {
-            String rack = racks.get(index % racks.size());
-            String name = "%s-%s-%s-sts-%d"
-                    .formatted(
-                            ringName(),
-                            K8ssandraNames.toKubernetesName(resource.name()),
-                            K8ssandraNames.toKubernetesName(rack),
-                            index / racks.size());
-            pods.add(new CassandraPod(name, rack, buildNodeOrder(name, rack, seeds)));
-        }
-        return pods;
     }
 
-    /** Builds the specification of the local Cassandra process that stands in for a pod. */
-    private NodeOrder buildNodeOrder(String pod, String rack, List<String> seeds) {
-        Map<String, String> settings =
-                TestClusterSettings.of(clusterName(), seeds.isEmpty() ? List.of(NodeOrder.ADDRESS_PLACEHOLDER) : seeds);
-        settings.putAll(settings());
-        return new NodeOrder(
-                ringName(),
-                context + "-" + pod,
-                new NodeOrder.Placement(datacenterName(), rack, Optional.empty()),
-                Optional.empty(),
-                "cassandra",
-                resource.spec().path("serverVersion").asText(),
-                settings);
+    private ObjectNode buildStatefulSet(String rack, int replicas) {
+        String version = resource.spec().path("serverVersion").asText();
+        // The real operator restarts pods after a change of their template. The simulation leaves running pods alone.
+        ObjectNode set = KubernetesObject.parse(
+                """
+                apiVersion: apps/v1
+                kind: StatefulSet
+                metadata: {name: %s-%s-sts}
+                spec:
+                  replicas: %d
+                  podManagementPolicy: Parallel
+                  updateStrategy: {type: OnDelete}
+                  template: {spec: {containers: [{name: cassandra, image: "k8ssandra/cass-management-api:%s"}]}}
+                  volumeClaimTemplates: [{metadata: {name: server-data}}]
+                """.formatted(namePrefix(), K8ssandraNames.toKubernetesName(rack), replicas, version));
+        set.withArray("/metadata/ownerReferences").add(resource.toOwnerReference());
+        ObjectNode selector = set.withObject("/spec/selector/matchLabels")
+                .put(K8ssandraNames.POD_CLUSTER, clusterLabel())
+                .put(K8ssandraNames.POD_DATACENTER, resource.name())
+                .put(K8ssandraNames.POD_RACK, rack);
+        set.withObject("/spec/template/metadata/labels")
+                .put(K8ssandraNames.POD_STATE, READY_TO_START)
+                .put(K8ssandraNames.CREATED_BY_LABEL, OperatorKind.CASS.program())
+                .setAll(selector);
+        set.withObject("/spec/volumeClaimTemplates/0")
+                .set("spec", resource.spec().at("/storageConfig/cassandraDataVolumeClaimSpec"));
+        ArrayNode variables = set.withArray("/spec/template/spec/containers/0/env");
+        variables
+                .addObject()
+                .put("name", CassandraPodSpec.CONFIG_VARIABLE)
+                .put("value", buildConfig().toString());
+        variables.addObject().put("name", CassandraPodSpec.RACK_VARIABLE).put("value", rack);
+        variables.addObject().put("name", CassandraPodSpec.VERSION_VARIABLE).put("value", version);
+        return set;
     }
 
-    private Map<String, String> settings() {
-        Map<String, String> settings = new TreeMap<>();
-        // This is the operator's default if the resource sets no value.
-        settings.put("num_tokens", "16");
-        resource.spec().at("/config/cassandra-yaml").properties().forEach(entry -> {
-            if (!LAB_MANAGED_SETTINGS.contains(entry.getKey())) {
-                settings.put(entry.getKey(), toSettingValue(entry.getValue()));
-            }
-        });
-        for (JsonNode option : resource.spec().at("/config/cassandra-env-sh/additional-jvm-opts")) {
-            String[] property = option.asText().split("=", 2);
-            if (property.length == 2 && property[0].startsWith("-Dcassandra.")) {
-                settings.put(property[0], property[1]);
-            }
-        }
-        return settings;
-    }
-
-    private static String toSettingValue(JsonNode value) {
-        return value.isValueNode() ? value.asText() : value.toString();
+    private ObjectNode buildConfig() {
+        ObjectNode config = resource.spec().deepCopy().withObject("/config");
+        config.putObject("cluster-info").put("name", clusterName()).put("seeds", additionalSeedService());
+        config.putObject("datacenter-info").put("name", datacenterName());
+        return config;
     }
 }

@@ -26,7 +26,16 @@ final class CassandraTaskReconciler {
      * Advances a CassandraTask, which runs one Management API job on each pod in turn: polls the job of the current
      * pod, or starts the job of the next pod.
      */
-    void reconcile(KubernetesObject task) {
+    void reconcile(KubernetesObject cachedTask) {
+        if (!cachedTask.hasCondition("Complete")) {
+            // A stale status would start a pod's job twice.
+            api.get(LabResourceKind.CASSANDRA_TASK.pathOf(cachedTask))
+                    .map(KubernetesObject::new)
+                    .ifPresent(this::advance);
+        }
+    }
+
+    private void advance(KubernetesObject task) {
         if (task.isBeingDeleted() || task.hasCondition("Complete")) {
             return;
         }

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.lab.files.LabException;
 import io.convoy.lab.kubernetes.KubernetesObject;
-import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import java.util.Collection;
 import java.util.Map;
@@ -17,11 +16,9 @@ final class DatacenterDecommission {
 
     private static final String PROGRESS_FIELD = "decommissionProgress";
 
-    private final LabKubernetesClient api;
     private final RingAdminSessions ringSessions;
 
-    DatacenterDecommission(LabKubernetesClient api, RingAdminSessions ringSessions) {
-        this.api = api;
+    DatacenterDecommission(RingAdminSessions ringSessions) {
         this.ringSessions = ringSessions;
     }
 
@@ -33,20 +30,18 @@ final class DatacenterDecommission {
      * @return false if no datacenter is left to decommission
      */
     boolean advanceDecommission(
-            KubernetesObject cluster, Collection<KubernetesObject> removedDatacenters, ObjectNode datacenterStatuses) {
-        for (KubernetesObject datacenter : removedDatacenters) {
-            if (datacenter.isBeingDeleted()) {
-                datacenterStatuses.withObject("/" + datacenter.name()).put(PROGRESS_FIELD, "Decommissioning");
-                Finalizers.remove(
-                        api, LabResourceKind.CASSANDRA_DATACENTER, datacenter, K8ssandraNames.CLUSTER_FINALIZER);
-            } else {
-                datacenterStatuses.withObject("/" + datacenter.name()).put(PROGRESS_FIELD, "UpdatingReplication");
-                requireNoUserReplicas(cluster, datacenter);
+            KubernetesObject cluster, Collection<ManagedDatacenter> removedDatacenters, ObjectNode datacenterStatuses) {
+        removedDatacenters.stream().findFirst().ifPresent(datacenter -> {
+            ObjectNode status =
+                    datacenterStatuses.withObject("/" + datacenter.resource().name());
+            if (!datacenter.resource().isBeingDeleted()) {
+                status.put(PROGRESS_FIELD, "UpdatingReplication");
+                requireNoUserReplicas(cluster, datacenter.resource());
                 deleteWithDecommission(datacenter);
             }
-            return true;
-        }
-        return false;
+            status.put(PROGRESS_FIELD, "Decommissioning");
+        });
+        return !removedDatacenters.isEmpty();
     }
 
     private void requireNoUserReplicas(KubernetesObject cluster, KubernetesObject datacenter) {
@@ -61,11 +56,11 @@ final class DatacenterDecommission {
         });
     }
 
-    private void deleteWithDecommission(KubernetesObject datacenter) {
-        String path = LabResourceKind.CASSANDRA_DATACENTER.objectPath(datacenter.namespace(), datacenter.name());
+    private static void deleteWithDecommission(ManagedDatacenter datacenter) {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.putObject("metadata").putObject("annotations").put(K8ssandraNames.DECOMMISSION_ON_DELETE, "true");
-        api.mergePatch(path, change);
-        api.delete(path);
+        ObjectNode annotated =
+                datacenter.api().mergePatch(LabResourceKind.CASSANDRA_DATACENTER.pathOf(datacenter.resource()), change);
+        new ManagedDatacenter(datacenter.api(), new KubernetesObject(annotated)).delete();
     }
 }

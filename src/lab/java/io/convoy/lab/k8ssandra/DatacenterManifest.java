@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.base.Digest;
 import io.convoy.lab.kubernetes.KubernetesObject;
 import java.util.List;
+import java.util.stream.StreamSupport;
 
 /**
  * Builds the CassandraDatacenter that k8ssandra-operator derives from one datacenter of a K8ssandraCluster. The
@@ -35,6 +36,21 @@ final class DatacenterManifest {
         this.template = template;
     }
 
+    static List<DatacenterManifest> listOf(KubernetesObject cluster) {
+        return StreamSupport.stream(cluster.spec().at("/cassandra/datacenters").spliterator(), false)
+                .map(template -> new DatacenterManifest(cluster, template))
+                .toList();
+    }
+
+    /** Returns the {@code k8sContext}, which is empty for the control plane. */
+    String context() {
+        return template.path("k8sContext").asText();
+    }
+
+    boolean hasStargate() {
+        return template.has("stargate") || cluster.spec().has("stargate");
+    }
+
     String name() {
         return template.at("/metadata/name").asText();
     }
@@ -59,22 +75,16 @@ final class DatacenterManifest {
         return cluster.spec().at("/cassandra/clusterName").asText(cluster.name());
     }
 
-    static String superuserSecretNameOf(KubernetesObject cluster) {
-        return cluster.spec()
-                .at("/cassandra/superuserSecretRef/name")
-                .asText(K8ssandraNames.toKubernetesName(clusterNameOf(cluster)) + "-superuser");
-    }
-
     /**
      * Builds the complete CassandraDatacenter resource.
      *
      * @param isFirst whether this is the cluster's first datacenter, the only one in which the operator creates the
      *     superuser
      */
-    ObjectNode buildResource(boolean isFirst, List<String> seeds) {
+    ObjectNode buildResource(boolean isFirst, ClusterSecrets secrets) {
         ObjectNode resource = JsonNodeFactory.instance.objectNode();
         resource.put("apiVersion", "cassandra.datastax.com/v1beta1").put("kind", "CassandraDatacenter");
-        ObjectNode spec = buildSpec(seeds);
+        ObjectNode spec = buildSpec(secrets);
         ObjectNode metadata = resource.putObject("metadata").put("name", name()).put("namespace", namespace());
         metadata.putArray("finalizers").add(K8ssandraNames.CLUSTER_FINALIZER);
         metadata.putObject("labels")
@@ -82,25 +92,30 @@ final class DatacenterManifest {
                 .put(K8ssandraNames.CLUSTER_NAMESPACE_LABEL, cluster.namespace())
                 .put("app.kubernetes.io/managed-by", "k8ssandra-operator");
         ObjectNode annotations = metadata.putObject("annotations");
-        if (template.at("/metadata/annotations") instanceof ObjectNode templateAnnotations) {
+        boolean hasExternalDatacenters =
+                !cluster.spec().path("externalDatacenters").isEmpty();
+        // With external datacenters, the real operator replaces the datacenter's own annotations.
+        if (!hasExternalDatacenters && template.at("/metadata/annotations") instanceof ObjectNode templateAnnotations) {
             annotations.setAll(templateAnnotations);
         }
-        if (!isFirst) {
+        if (!isFirst || hasExternalDatacenters) {
             annotations.put(K8ssandraNames.SKIP_USER_CREATION, "true");
         }
-        annotations.put(K8ssandraNames.RESOURCE_HASH, Digest.of(spec.toString()).brief());
+        annotations.put(
+                K8ssandraNames.RESOURCE_HASH,
+                Digest.of(spec.toString() + annotations).brief());
         resource.set("spec", spec);
         return resource;
     }
 
-    private ObjectNode buildSpec(List<String> seeds) {
+    private ObjectNode buildSpec(ClusterSecrets secrets) {
         ObjectNode spec = JsonNodeFactory.instance
                 .objectNode()
                 .put("clusterName", clusterNameOf(cluster))
                 .put("serverType", cluster.spec().at("/cassandra/serverType").asText("cassandra"))
                 .put("size", template.path("size").asInt())
                 .put("stopped", template.path("stopped").asBoolean())
-                .put("superuserSecretName", superuserSecretNameOf(cluster));
+                .put("superuserSecretName", secrets.superuserName());
         for (String field : COPIED_FIELDS) {
             JsonNode value = resolveField(field);
             if (!value.isMissingNode()) {
@@ -108,15 +123,22 @@ final class DatacenterManifest {
             }
         }
         ObjectNode yaml = spec.putObject("config").putObject("cassandra-yaml");
+        ArrayNode options = spec.withArray("/config/cassandra-env-sh/additional-jvm-opts")
+                .add("-Dcassandra.allow_alter_rf_during_range_movement=true");
         for (JsonNode section : List.of(cluster.spec().path("cassandra"), template)) {
             if (section.at("/config/cassandraYaml") instanceof ObjectNode keys) {
                 yaml.setAll(keys);
             }
-            if (section.at("/config/jvmOptions/additionalOptions") instanceof ArrayNode options) {
-                spec.withObject("/config/cassandra-env-sh").set("additional-jvm-opts", options);
-            }
+            section.at("/config/jvmOptions/additionalOptions").forEach(options::add);
         }
-        seeds.forEach(spec.putArray("additionalSeeds")::add);
+        // A Reaper that does not use the Management API gets remote JMX, which then asks for a CQL role.
+        if (!cluster.spec().at("/reaper/httpManagement/enabled").asBoolean(true)) {
+            options.add(CassandraPodSpec.JMX_LOGIN_OPTION);
+        }
+        secrets.listToolUserNames().forEach(name -> spec.withArray("/users")
+                .addObject()
+                .put("secretName", name)
+                .put("superuser", true));
         return spec;
     }
 }

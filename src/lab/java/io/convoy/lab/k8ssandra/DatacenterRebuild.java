@@ -24,11 +24,11 @@ final class DatacenterRebuild {
 
     private static final JsonMapper JSON = new JsonMapper();
 
-    private final LabKubernetesClient api;
+    private final KubernetesSide side;
     private final RingAdminSessions ringSessions;
 
-    DatacenterRebuild(LabKubernetesClient api, RingAdminSessions ringSessions) {
-        this.api = api;
+    DatacenterRebuild(KubernetesSide side, RingAdminSessions ringSessions) {
+        this.side = side;
         this.ringSessions = ringSessions;
     }
 
@@ -41,8 +41,11 @@ final class DatacenterRebuild {
         ObjectNode change = JsonNodeFactory.instance.objectNode();
         change.putObject("metadata").putObject("annotations").put(K8ssandraNames.REBUILD_DATACENTER, datacenter);
         cluster.json()
-                .setAll(api.mergePatch(
-                        LabResourceKind.K8SSANDRA_CLUSTER.objectPath(cluster.namespace(), cluster.name()), change));
+                .setAll(side.controlPlane()
+                        .api()
+                        .mergePatch(
+                                LabResourceKind.K8SSANDRA_CLUSTER.objectPath(cluster.namespace(), cluster.name()),
+                                change));
     }
 
     /**
@@ -60,6 +63,7 @@ final class DatacenterRebuild {
                 .ifPresent(factors -> ringSessions.runAsSuperuser(
                         K8ssandraClusterReconciler.ringNameOf(cluster),
                         administrator -> addUserReplicas(administrator, datacenter.cassandraName(), factors)));
+        LabKubernetesClient api = side.apiOf(datacenter.context());
         Optional<KubernetesObject> task = api.get(taskPath(datacenter)).map(KubernetesObject::new);
         if (task.isEmpty()) {
             api.create(
@@ -118,7 +122,7 @@ final class DatacenterRebuild {
     }
 
     /**
-     * Returns the datacenter from which to rebuild: the configured source if it is ready, or else the first other ready
+     * Returns the datacenter from which to rebuild: the configured source, which must be ready, or else the first other ready
      * datacenter. A datacenter outside this K8ssandraCluster is never chosen.
      */
     private static String chooseSource(
@@ -128,6 +132,9 @@ final class DatacenterRebuild {
                 .asText(cluster.annotation(K8ssandraNames.REBUILD_SOURCE).orElse(""));
         if (readySizes.containsKey(configuredSource)) {
             return configuredSource;
+        }
+        if (!configuredSource.isEmpty()) {
+            throw new LabException("rebuild error: src dc must a ready dc");
         }
         for (JsonNode template : cluster.spec().at("/cassandra/datacenters")) {
             String candidate = new DatacenterManifest(cluster, template).cassandraName();

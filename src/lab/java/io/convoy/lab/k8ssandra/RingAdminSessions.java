@@ -30,6 +30,10 @@ final class RingAdminSessions implements AutoCloseable {
         this.lab = lab;
     }
 
+    synchronized boolean hasSuperuser(ClusterName ring) {
+        return passwordsByRing.containsKey(ring);
+    }
+
     synchronized void registerSuperuser(ClusterName ring, String user, String password) {
         passwordsByRing.computeIfAbsent(ring, unused -> new LinkedHashMap<>()).put(user, password);
     }

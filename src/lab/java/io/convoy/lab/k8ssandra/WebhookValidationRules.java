@@ -17,7 +17,15 @@ final class WebhookValidationRules {
 
     private WebhookValidationRules() {}
 
-    static Optional<String> validateClusterChange(JsonNode request) {
+    static Optional<String> validateCluster(JsonNode request, List<String> knownContexts) {
+        return request.at("/object/spec/cassandra/datacenters").findValuesAsText("k8sContext").stream()
+                .filter(context -> !knownContexts.contains(context))
+                .map(context -> "unable to find k8sContext " + context + " from ClientConfigs")
+                .findFirst()
+                .or(() -> validateClusterChange(request));
+    }
+
+    private static Optional<String> validateClusterChange(JsonNode request) {
         JsonNode before = request.path("oldObject");
         JsonNode after = request.path("object");
         if (!before.isObject()) {

@@ -1,6 +1,6 @@
 /**
- * Simulates k8ssandra-operator and cass-operator on the lab's API servers, with real Cassandra nodes in place of pods.
- * The entry point is {@link LabOperators}.
+ * Runs k8ssandra-operator and cass-operator, simulated or real, on the lab's Kubernetes clusters, with a real Cassandra
+ * node in each pod. The entry point is {@link K8ssandraLab}.
  */
 @NullMarked
 package io.convoy.lab.k8ssandra;

@@ -17,31 +17,30 @@ import java.util.Objects;
  * Loads the definitions (CRDs) of K8ssandra's resources. They come from the directory that the system property {@code
  * convoy.lab.crds} names, if it exists, and otherwise from the lab's minimal ones.
  */
-final class K8ssandraCrds {
+public final class K8ssandraCrds {
 
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private K8ssandraCrds() {}
 
-    static List<ObjectNode> loadDefinitions() {
+    public static List<ObjectNode> loadDefinitions() {
         String directory = System.getProperty("convoy.lab.crds", "");
-        try {
-            return !directory.isEmpty() && Files.isDirectory(Path.of(directory))
-                    ? readDirectory(Path.of(directory))
-                    : readBundled();
-        } catch (IOException e) {
-            throw new UncheckedIOException("The definitions of K8ssandra's resources cannot be read", e);
-        }
+        return !directory.isEmpty() && Files.isDirectory(Path.of(directory))
+                ? readDirectory(Path.of(directory))
+                : readMinimal();
     }
 
-    private static List<ObjectNode> readBundled() throws IOException {
+    public static List<ObjectNode> readMinimal() {
         try (InputStream file =
                 Objects.requireNonNull(K8ssandraCrds.class.getResourceAsStream("custom-resources.yaml"))) {
             return YAML.readerFor(ObjectNode.class).<ObjectNode>readValues(file).readAll();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private static List<ObjectNode> readDirectory(Path directory) throws IOException {
+    /** Reads a directory with one definition in each {@code *.yaml} file. */
+    public static List<ObjectNode> readDirectory(Path directory) {
         List<ObjectNode> definitions = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.yaml")) {
             for (Path file : files) {
@@ -49,6 +48,8 @@ final class K8ssandraCrds {
                 relaxByteFields(definition.path("spec"));
                 definitions.add(definition);
             }
+        } catch (IOException e) {
+            throw new UncheckedIOException("The resource definitions in " + directory + " cannot be read", e);
         }
         return definitions;
     }

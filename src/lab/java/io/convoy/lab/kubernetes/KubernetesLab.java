@@ -9,56 +9,76 @@ import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.files.LoopbackAddresses;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * An old and a new Kubernetes cluster for tests. Each is a real API server with K8ssandra's resource definitions, and
- * both share one etcd.
+ * The Kubernetes clusters of a test, among them {@code old} and {@code new}. Each is a real API server with K8ssandra's
+ * resource definitions, and all share one etcd.
  */
 public final class KubernetesLab implements AutoCloseable {
+
+    public static final String OLD = "old";
+    public static final String NEW = "new";
 
     private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
     private static final int ETCD_PORT = 2379;
     private static final int ETCD_PEER_PORT = 2380;
-    private static final int OLD_CLUSTER_PORT = 6443;
-    private static final int NEW_CLUSTER_PORT = 6444;
+    private static final int FIRST_CLUSTER_PORT = 6443;
 
     private final Path directory;
+    private final String address;
     private final OwnedProcess etcd;
     private final LabTokens tokens;
-    private final LabKubernetesCluster oldCluster;
-    private final LabKubernetesCluster newCluster;
+    private final Map<String, LabKubernetesCluster> clustersByContext = new LinkedHashMap<>();
 
-    private KubernetesLab(Path directory, ApiServerBinaries binaries, String address) {
+    private KubernetesLab(Path directory, ApiServerBinaries binaries, String address, Set<String> contexts) {
         this.directory = directory;
+        this.address = address;
         this.tokens = LabTokens.random();
         LabFiles.writeAtomically(directory.resolve("tokens.csv"), tokens.toTokenFileContent());
         ServiceAccountKey key = ServiceAccountKey.create(directory);
         this.etcd = OwnedProcess.start(directory.resolve("etcd.log"), etcdCommand(binaries, address));
-        this.oldCluster = createCluster(binaries, new Endpoint(address, OLD_CLUSTER_PORT), "old", key);
-        this.newCluster = createCluster(binaries, new Endpoint(address, NEW_CLUSTER_PORT), "new", key);
+        for (String context : new TreeSet<>(contexts)) {
+            Endpoint endpoint = new Endpoint(address, FIRST_CLUSTER_PORT + clustersByContext.size());
+            clustersByContext.put(context, createCluster(binaries, endpoint, context, key));
+        }
     }
 
     /**
-     * Starts the old and the new Kubernetes cluster and installs only K8ssandra's resource definitions, which takes a
-     * few seconds. If the server binaries are missing, the exception explains how to install them.
+     * Starts the API servers {@code old} and {@code new}, without controllers, which takes a few seconds. If the server
+     * binaries are missing, the exception explains how to install them.
      */
     public static KubernetesLab start(Path directory) {
+        List<ObjectNode> definitions = K8ssandraCrds.loadDefinitions();
+        return start(directory, Map.of(OLD, definitions, NEW, definitions));
+    }
+
+    /** Starts an API server for each context, and installs that context's resource definitions. */
+    public static KubernetesLab start(Path directory, Map<String, List<ObjectNode>> definitionsByContext) {
         Path home = directory.toAbsolutePath().normalize();
         ApiServerBinaries binaries = ApiServerBinaries.find();
         LabFiles.deleteTree(home);
-        String address = LoopbackAddresses.findFreeAddress(
-                List.of(ETCD_PORT, ETCD_PEER_PORT, OLD_CLUSTER_PORT, NEW_CLUSTER_PORT));
-        KubernetesLab lab = new KubernetesLab(home, binaries, address);
+        String address = LoopbackAddresses.findFreeAddress(IntStream.concat(
+                        IntStream.of(ETCD_PORT, ETCD_PEER_PORT),
+                        IntStream.range(FIRST_CLUSTER_PORT, FIRST_CLUSTER_PORT + definitionsByContext.size()))
+                .boxed()
+                .toList());
+        KubernetesLab lab = new KubernetesLab(home, binaries, address, definitionsByContext.keySet());
         try {
             lab.etcd.awaitReady(
                     "etcd", START_TIMEOUT, () -> LoopbackAddresses.isListening(new Endpoint(address, ETCD_PORT)));
-            List<ObjectNode> definitions = K8ssandraCrds.loadDefinitions();
-            lab.clusters().parallel().forEach(cluster -> {
+            lab.clusters().forEach(LabKubernetesCluster::launch);
+            definitionsByContext.entrySet().parallelStream().forEach(entry -> {
+                LabKubernetesCluster cluster = lab.cluster(entry.getKey());
                 cluster.start();
-                installDefinitions(cluster.api(), definitions);
+                installDefinitions(cluster.api(), entry.getValue());
             });
             LabFiles.writeAtomically(lab.kubeconfig(), lab.kubeconfigText());
             return lab;
@@ -69,19 +89,28 @@ public final class KubernetesLab implements AutoCloseable {
     }
 
     public LabKubernetesCluster oldCluster() {
-        return oldCluster;
+        return cluster(OLD);
     }
 
     public LabKubernetesCluster newCluster() {
-        return newCluster;
+        return cluster(NEW);
     }
 
-    private Stream<LabKubernetesCluster> clusters() {
-        return Stream.of(oldCluster, newCluster);
+    public LabKubernetesCluster cluster(String context) {
+        return Objects.requireNonNull(clustersByContext.get(context), () -> "The lab has no context " + context);
+    }
+
+    public Stream<LabKubernetesCluster> clusters() {
+        return clustersByContext.values().stream();
+    }
+
+    /** Returns the loopback address on which all API servers listen. */
+    public String address() {
+        return address;
     }
 
     /**
-     * Returns the path of a kubeconfig with the contexts {@code old} and {@code new}. Its user {@code convoy} is a
+     * Returns the path of a kubeconfig with a context for each cluster. Its user {@code convoy} is a
      * cluster administrator until its roles are changed.
      */
     public Path kubeconfig() {
@@ -90,7 +119,7 @@ public final class KubernetesLab implements AutoCloseable {
 
     @Override
     public void close() {
-        clusters().forEach(LabKubernetesCluster::stop);
+        clusters().forEach(LabKubernetesCluster::close);
         etcd.close();
     }
 
@@ -132,7 +161,7 @@ public final class KubernetesLab implements AutoCloseable {
                 // These plugins depend on controllers that create service accounts and release volumes, which the lab
                 // lacks.
                 "--disable-admission-plugins=ServiceAccount,StorageObjectInUseProtection");
-        return new LabKubernetesCluster(endpoint, home, command, key, tokens);
+        return new LabKubernetesCluster(endpoint, home, command, binaries.controllerManager(), key, tokens);
     }
 
     private static void installDefinitions(LabKubernetesClient api, List<ObjectNode> definitions) {
@@ -170,24 +199,6 @@ public final class KubernetesLab implements AutoCloseable {
     }
 
     private String kubeconfigText() {
-        StringBuilder text = new StringBuilder("apiVersion: v1\nkind: Config\ncurrent-context: old\n");
-        text.append("users:\n- {name: convoy, user: {token: \"")
-                .append(tokens.convoy())
-                .append("\"}}\nclusters:\n");
-        clusters()
-                .forEach(cluster ->
-                        text.append("- {name: %s, cluster: {server: \"%s\", certificate-authority-data: %s}}\n"
-                                .formatted(
-                                        cluster.context(),
-                                        cluster.url(),
-                                        Base64.getEncoder()
-                                                .encodeToString(LabFiles.read(cluster.certificate())
-                                                        .orElseThrow()
-                                                        .getBytes(java.nio.charset.StandardCharsets.UTF_8)))));
-        text.append("contexts:\n");
-        clusters()
-                .forEach(cluster -> text.append(
-                        "- {name: %1$s, context: {cluster: %1$s, user: convoy}}\n".formatted(cluster.context())));
-        return text.toString();
+        return Kubeconfigs.format(OLD, clustersByContext, tokens.convoy());
     }
 }

@@ -1,12 +1,59 @@
 package io.convoy.lab.kubernetes;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.convoy.lab.files.LabException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
 /** A Kubernetes object in JSON form, with accessors for the fields that all kinds share. */
 public record KubernetesObject(ObjectNode json) {
+
+    private static final YAMLMapper YAML = new YAMLMapper();
+
+    /** Parses a YAML or JSON object. */
+    public static ObjectNode parse(String text) {
+        try {
+            return YAML.readValue(text, ObjectNode.class);
+        } catch (JsonProcessingException e) {
+            throw new LabException("Not a YAML or JSON object: " + e.getOriginalMessage(), e);
+        }
+    }
+
+    public String uid() {
+        return json.at("/metadata/uid").asText();
+    }
+
+    /** Returns an entry for {@code ownerReferences}, so that the garbage collector deletes the owned object with this one. */
+    public ObjectNode toOwnerReference() {
+        ObjectNode reference =
+                json.objectNode().put("name", name()).put("uid", uid()).put("controller", true);
+        return reference
+                .put("apiVersion", json.path("apiVersion").asText())
+                .put("kind", json.path("kind").asText());
+    }
+
+    /** Returns the value of an environment variable of any container of this pod. */
+    public Optional<String> environmentVariable(String name) {
+        return spec().findValues("env").stream()
+                .flatMap(variables -> StreamSupport.stream(variables.spliterator(), false))
+                .filter(variable -> variable.path("name").asText().equals(name) && variable.has("value"))
+                .map(variable -> variable.path("value").asText())
+                .findFirst();
+    }
+
+    /** Returns the decoded value of one key of this secret. */
+    public String secretValue(String key) {
+        return new String(Base64.getDecoder().decode(json.path("data").path(key).asText()), StandardCharsets.UTF_8);
+    }
+
+    public boolean hasLabel(String key, String value) {
+        return label(key).filter(value::equals).isPresent();
+    }
 
     public String name() {
         return json.at("/metadata/name").asText();

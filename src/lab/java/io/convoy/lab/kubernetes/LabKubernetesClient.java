@@ -12,13 +12,17 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.fabric8.kubernetes.client.dsl.base.ResourceDefinitionContext;
+import io.fabric8.kubernetes.client.informers.SharedIndexInformer;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +42,8 @@ public final class LabKubernetesClient {
     private final URI server;
     private final Path certificate;
     private final KubernetesClient client;
+    private final Map<LabResourceKind, SharedIndexInformer<GenericKubernetesResource>> informers =
+            new ConcurrentHashMap<>();
 
     LabKubernetesClient(URI server, Path certificate, String token) {
         this.server = server;
@@ -70,6 +76,36 @@ public final class LabKubernetesClient {
         List<ObjectNode> items = new ArrayList<>();
         send("GET", path, null).path("items").forEach(item -> items.add((ObjectNode) item));
         return items;
+    }
+
+    /**
+     * Returns all objects of a namespaced kind from a cache that a watch keeps up to date, so that polling costs the API
+     * server nothing. The result may lag behind a write.
+     */
+    public List<KubernetesObject> listCached(LabResourceKind kind) {
+        return informers.computeIfAbsent(kind, this::startInformer).getStore().list().stream()
+                .map(object -> new KubernetesObject(
+                        client.getKubernetesSerialization().convertValue(object, ObjectNode.class)))
+                .sorted(Comparator.comparing(KubernetesObject::name))
+                .toList();
+    }
+
+    private SharedIndexInformer<GenericKubernetesResource> startInformer(LabResourceKind kind) {
+        SharedIndexInformer<GenericKubernetesResource> informer = client.genericKubernetesResources(
+                        new ResourceDefinitionContext.Builder()
+                                .withGroup(kind.apiGroup())
+                                .withVersion(kind.version())
+                                .withPlural(kind.plural())
+                                .withNamespaced(true)
+                                .build())
+                .inAnyNamespace()
+                .runnableInformer(0);
+        // Once it has started, the informer must outlast an outage of the API server.
+        return informer.exceptionHandler((hasStarted, failure) -> hasStarted).run();
+    }
+
+    void stopWatching() {
+        informers.values().forEach(SharedIndexInformer::stop);
     }
 
     public ObjectNode create(String path, JsonNode object) {
@@ -106,6 +142,12 @@ public final class LabKubernetesClient {
         // The body is an empty string: fabric8 would send a request with a null body as a GET, and with a non-empty
         // body the API server would ignore the delete options in the query string.
         ignoreStatus(HttpURLConnection.HTTP_NOT_FOUND, () -> send("DELETE", path, ""));
+    }
+
+    /** Removes a pod without a grace period, unless another pod of the same name has replaced it. */
+    void removePod(KubernetesObject pod) {
+        String options = "{\"gracePeriodSeconds\": 0, \"preconditions\": {\"uid\": \"" + pod.uid() + "\"}}";
+        ignoreStatus(HttpURLConnection.HTTP_NOT_FOUND, () -> send("DELETE", LabResourceKind.POD.pathOf(pod), options));
     }
 
     boolean isReady() {

@@ -12,6 +12,9 @@ public record LabResourceKind(String group, String plural) {
     public static final LabResourceKind POD = core("pods");
     public static final LabResourceKind SECRET = core("secrets");
     public static final LabResourceKind VOLUME_CLAIM = core("persistentvolumeclaims");
+    public static final LabResourceKind CONFIG_MAP = core("configmaps");
+    public static final LabResourceKind ENDPOINT_SLICE =
+            new LabResourceKind("apis/discovery.k8s.io/v1", "endpointslices");
     public static final LabResourceKind SERVICE_ACCOUNT = core("serviceaccounts");
     public static final LabResourceKind DEPLOYMENT = new LabResourceKind("apis/apps/v1", "deployments");
     public static final LabResourceKind STATEFUL_SET = new LabResourceKind("apis/apps/v1", "statefulsets");
@@ -22,6 +25,10 @@ public record LabResourceKind(String group, String plural) {
             new LabResourceKind("apis/apiextensions.k8s.io/v1", "customresourcedefinitions");
     public static final LabResourceKind WEBHOOK =
             new LabResourceKind("apis/admissionregistration.k8s.io/v1", "validatingwebhookconfigurations");
+    public static final LabResourceKind MUTATING_WEBHOOK =
+            new LabResourceKind("apis/admissionregistration.k8s.io/v1", "mutatingwebhookconfigurations");
+    public static final LabResourceKind CLIENT_CONFIG =
+            new LabResourceKind("apis/config.k8ssandra.io/v1beta1", "clientconfigs");
     public static final LabResourceKind K8SSANDRA_CLUSTER =
             new LabResourceKind("apis/k8ssandra.io/v1alpha1", "k8ssandraclusters");
     public static final LabResourceKind CASSANDRA_DATACENTER =
@@ -31,6 +38,15 @@ public record LabResourceKind(String group, String plural) {
 
     private static LabResourceKind core(String plural) {
         return new LabResourceKind("api/v1", plural);
+    }
+
+    /** Returns the name of the API group, which is empty for the core group. */
+    String apiGroup() {
+        return group.startsWith("apis/") ? group.split("/", -1)[1] : "";
+    }
+
+    String version() {
+        return group.substring(group.lastIndexOf('/') + 1);
     }
 
     /** Returns the path of all objects of this kind, across namespaces or cluster-scoped. */
@@ -45,6 +61,10 @@ public record LabResourceKind(String group, String plural) {
     /** Returns the path of one namespaced object. */
     public String objectPath(String namespace, String name) {
         return namespacePath(namespace) + "/" + name;
+    }
+
+    public String pathOf(KubernetesObject object) {
+        return objectPath(object.namespace(), object.name());
     }
 
     /** Returns the path of one cluster-scoped object. */

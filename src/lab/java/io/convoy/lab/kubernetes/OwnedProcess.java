@@ -16,7 +16,7 @@ import java.util.function.BooleanSupplier;
  * A child process that cannot outlive this JVM. A watchdog shell reads from a pipe that the JVM holds, and kills the
  * process when the pipe closes.
  */
-final class OwnedProcess implements AutoCloseable {
+public final class OwnedProcess implements AutoCloseable {
 
     /**
      * Runs its arguments as the server and exits with the server's status. A background job reads the JVM's pipe, which
@@ -41,7 +41,7 @@ final class OwnedProcess implements AutoCloseable {
         this.shell = shell;
     }
 
-    static OwnedProcess start(Path log, List<String> command) {
+    public static OwnedProcess start(Path log, List<String> command) {
         List<String> shellCommand = new ArrayList<>(List.of("/bin/sh", "-c", WATCHDOG_SCRIPT, "sh"));
         shellCommand.addAll(command);
         try {
@@ -56,7 +56,7 @@ final class OwnedProcess implements AutoCloseable {
         }
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return shell.isAlive();
     }
 

@@ -21,11 +21,11 @@ public final class RbacRoleInstaller {
     private RbacRoleInstaller() {}
 
     /**
-     * Applies the role file that is named after the cluster's context, and then deletes the binding that initially
+     * Applies a role file, and then deletes the binding that initially
      * makes Convoy's user a cluster administrator.
      */
-    public static void installRoles(LabKubernetesCluster cluster, String namespace) {
-        Path file = Installation.resolve("k8s", "rbac", cluster.context() + ".yaml");
+    public static void installRoles(LabKubernetesCluster cluster, String fileName, String namespace) {
+        Path file = Installation.resolve("k8s", "rbac", fileName + ".yaml");
         try (MappingIterator<JsonNode> documents = new YAMLMapper()
                 .readerFor(JsonNode.class)
                 .readValues(

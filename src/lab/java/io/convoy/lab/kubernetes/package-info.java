@@ -1,6 +1,6 @@
 /**
- * Runs two real Kubernetes API servers with K8ssandra's resource definitions, as the old and the new cluster. The entry
- * point is {@link KubernetesLab}.
+ * Runs real Kubernetes API servers and controller managers, with a stand-in for the kubelet. The entry points are
+ * {@link KubernetesLab} and {@link Kubelet}.
  */
 @NullMarked
 package io.convoy.lab.kubernetes;

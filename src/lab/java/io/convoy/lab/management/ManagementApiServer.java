@@ -20,12 +20,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Serves the parts of the K8ssandra Management API that the operators use, over plain HTTP on the node's address and
+ * Serves the parts of the K8ssandra Management API that Convoy and the simulated operators use, over plain HTTP on the node's address and
  * the standard port.
  */
-public final class ManagementApiServer implements AutoCloseable {
-
-    static final int PORT = 8080;
+public final class ManagementApiServer implements ManagementApi {
 
     private static final String TEXT = "text/plain";
     private static final String JSON = "application/json";
@@ -37,6 +35,7 @@ public final class ManagementApiServer implements AutoCloseable {
     private final NodeJobs jobs = new NodeJobs();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final HttpServer server;
+    private volatile boolean isStartRequested;
 
     private ManagementApiServer(String address, BooleanSupplier shouldRebuildFail, HttpServer server) {
         this.address = address;
@@ -54,6 +53,7 @@ public final class ManagementApiServer implements AutoCloseable {
             HttpServer server = HttpServer.create(new InetSocketAddress(address, PORT), 0);
             ManagementApiServer api = new ManagementApiServer(address, shouldRebuildFail, server);
             server.setExecutor(api.threads);
+            api.addRoute("POST", "/api/v0/lifecycle/start", query -> api.requestStart());
             api.addRoute("GET", "/api/v0/probes/readiness", query -> api.checkReadiness());
             api.addRoute("GET", "/api/v0/metadata/versions/release", query -> api.readReleaseVersion());
             api.addRoute(
@@ -101,6 +101,26 @@ public final class ManagementApiServer implements AutoCloseable {
         exchange.getResponseHeaders().add("Content-Type", reply.type());
         exchange.sendResponseHeaders(reply.status(), body.length == 0 ? -1 : body.length);
         exchange.getResponseBody().write(body);
+    }
+
+    @Override
+    public boolean isListening() {
+        return true;
+    }
+
+    @Override
+    public boolean isStartRequested() {
+        return isStartRequested;
+    }
+
+    @Override
+    public Map<String, String> nodeSettings() {
+        return Map.of();
+    }
+
+    private HttpReply requestStart() {
+        isStartRequested = true;
+        return new HttpReply(201, TEXT, "OK");
     }
 
     private HttpReply checkReadiness() {

@@ -17,14 +17,24 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The client with which the simulated operators call a pod's Management API. It throws {@link LabException} if the pod
+ * The client with which the kubelet and the simulated operators call a pod's Management API. It throws {@link LabException} if the pod
  * does not respond.
  */
 public record ManagementClient(String address) {
 
-    private static final HttpClient HTTP =
-            HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
+    private static final HttpClient HTTP = HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(Duration.ofSeconds(5))
+            .build();
     private static final JsonMapper JSON = new JsonMapper();
+
+    public boolean isReady() {
+        return send(newRequest("/api/v0/probes/readiness")).statusCode() == 200;
+    }
+
+    public void startCassandra() {
+        post("/api/v0/lifecycle/start", 201);
+    }
 
     /** Starts a rebuild and returns the job's id. An empty source lets the node stream from any datacenter. */
     public String startRebuild(String source) {
@@ -51,15 +61,19 @@ public record ManagementClient(String address) {
     }
 
     private String submitJob(String path) {
+        return post(path, 202);
+    }
+
+    private String post(String path, int expectedStatus) {
         HttpResponse<String> response = send(newRequest(path).POST(BodyPublishers.noBody()));
-        if (response.statusCode() != 202) {
+        if (response.statusCode() != expectedStatus) {
             throw new LabException(address + path + " answered " + response.statusCode());
         }
         return response.body();
     }
 
     private HttpRequest.Builder newRequest(String path) {
-        return HttpRequest.newBuilder(URI.create("http://" + address + ":" + ManagementApiServer.PORT + path))
+        return HttpRequest.newBuilder(URI.create("http://" + address + ":" + ManagementApi.PORT + path))
                 .timeout(Duration.ofSeconds(20));
     }
 

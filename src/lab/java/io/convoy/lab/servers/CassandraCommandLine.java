@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Builds the command line of one Cassandra node in the lab. */
@@ -81,6 +82,8 @@ final class CassandraCommandLine {
         List<String> arguments = new ArrayList<>(archiveOptions);
         arguments.addAll(lowMemoryOptions(files.directory()));
         arguments.addAll(agentOptions(software));
+        Optional.ofNullable(node.settings().get(CassandraServerKind.AGENT_SETTING))
+                .ifPresent(jar -> arguments.add("-javaagent:" + jar));
         EXPORTS.forEach(name -> arguments.add("--add-exports=" + name + "=ALL-UNNAMED"));
         OPENS.forEach(name -> arguments.add("--add-opens=" + name + "=ALL-UNNAMED"));
         systemProperties(node, files).forEach(property -> arguments.add("-D" + property));

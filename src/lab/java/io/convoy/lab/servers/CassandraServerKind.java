@@ -19,6 +19,9 @@ public record CassandraServerKind() implements ServerKind {
     public static final int NATIVE_PORT = 9042;
     static final int STORAGE_PORT = 7000;
 
+    /** The node setting that names the jar of a Java agent. */
+    public static final String AGENT_SETTING = "-Dlab.agent";
+
     @Override
     public String software() {
         return "cassandra";

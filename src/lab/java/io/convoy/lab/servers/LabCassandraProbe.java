@@ -97,7 +97,8 @@ public final class LabCassandraProbe implements ServerProbe {
     static JMXConnector connectJmx(String address) throws IOException, NotBoundException {
         RMIServer server = (RMIServer)
                 LocateRegistry.getRegistry(address, LoopbackDaemon.JMX_PORT).lookup("jmxrmi");
-        JMXConnector connector = new RMIConnector(server, Map.of());
+        JMXConnector connector =
+                new RMIConnector(server, Map.of(JMXConnector.CREDENTIALS, LoopbackDaemon.PROBE_LOGIN.split(":", 2)));
         connector.connect();
         return connector;
     }

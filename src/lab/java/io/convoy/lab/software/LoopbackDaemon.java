@@ -41,6 +41,12 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
     /** The system property that holds the secured JMX server's login as {@code user:password}. */
     public static final String SECURED_LOGIN_PROPERTY = "lab.jmx.secured.login";
 
+    /** If this system property is true, the ordinary JMX port asks for the login of a CQL role. */
+    public static final String ROLE_LOGIN_PROPERTY = "lab.jmx.roles";
+
+    /** The login with which the lab's own probes pass that check, because they must work before any role exists. */
+    public static final String PROBE_LOGIN = "lab-probe:laboratory";
+
     private final InetAddress address;
     private final ServerSocketFactory sockets;
 
@@ -54,7 +60,13 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
         String address = arguments[0];
         int port = Integer.parseInt(arguments[1]);
         System.setProperty("java.rmi.server.hostname", address);
-        openJmx(port, null, new LoopbackDaemon(address, ServerSocketFactory.getDefault()), Map.of());
+        openJmx(
+                port,
+                null,
+                new LoopbackDaemon(address, ServerSocketFactory.getDefault()),
+                Boolean.getBoolean(ROLE_LOGIN_PROPERTY)
+                        ? Map.of(JMXConnectorServer.AUTHENTICATOR, (JMXAuthenticator) LoopbackDaemon::authenticateRole)
+                        : Map.of());
         String securedPort = System.getProperty(SECURED_PORT_PROPERTY);
         if (securedPort != null) {
             openJmx(
@@ -95,6 +107,28 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
             return new Subject();
         }
         throw new SecurityException("Authentication failed! Invalid username or password");
+    }
+
+    /** Checks a login against {@code system_auth} with the call that Cassandra's own JMX login module makes. */
+    private static @Nullable Subject authenticateRole(Object credentials) {
+        if (!(credentials instanceof String[] login) || login.length != 2) {
+            throw new SecurityException("Authentication error");
+        }
+        try {
+            if (!String.join(":", login).equals(PROBE_LOGIN)) {
+                Object authenticator = Class.forName("org.apache.cassandra.config.DatabaseDescriptor")
+                        .getMethod("getAuthenticator")
+                        .invoke(null);
+                Class.forName("org.apache.cassandra.auth.IAuthenticator")
+                        .getMethod("legacyAuthenticate", Map.class)
+                        .invoke(authenticator, Map.of("username", login[0], "password", login[1]));
+            }
+            // Threads that inherit a subject can fail under Cassandra's security manager, and nothing here needs one.
+            return null;
+        } catch (ReflectiveOperationException e) {
+            // The client does not have Cassandra's exception classes, so the cause is left out.
+            throw new SecurityException("Authentication error");
+        }
     }
 
     @Override

@@ -1,4 +1,4 @@
-# Minimal definitions of the three K8ssandra resources that the lab uses. They check a few fields and keep all others.
+# Minimal definitions of the K8ssandra resources that the lab uses. They check a few fields and keep all others.
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: k8ssandraclusters.k8ssandra.io}
@@ -73,3 +73,20 @@ spec:
           properties:
             spec: {type: object, x-kubernetes-preserve-unknown-fields: true}
             status: {type: object, x-kubernetes-preserve-unknown-fields: true}
+---
+apiVersion: apiextensions.k8s.io/v1
+kind: CustomResourceDefinition
+metadata: {name: clientconfigs.config.k8ssandra.io}
+spec:
+  group: config.k8ssandra.io
+  scope: Namespaced
+  names: {kind: ClientConfig, plural: clientconfigs}
+  versions:
+    - name: v1beta1
+      served: true
+      storage: true
+      schema:
+        openAPIV3Schema:
+          type: object
+          properties:
+            spec: {type: object, x-kubernetes-preserve-unknown-fields: true}

@@ -1,8 +1,20 @@
 package io.convoy.cli.demo;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.lab.cassandraclients.ClusterAdministrator;
+import io.convoy.lab.cassandraclients.CqlClientConfig;
+import io.convoy.lab.k8ssandra.K8ssandraLab;
+import io.convoy.lab.k8ssandra.KubernetesSide;
+import io.convoy.lab.kubernetes.KubernetesObject;
+import io.convoy.lab.kubernetes.LabKubernetesClient;
+import io.convoy.lab.kubernetes.LabResourceKind;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -15,18 +27,26 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A K8ssandra cluster of real Cassandra nodes moves from one real Kubernetes API server to another: into each phase and back
- * ({@code -Pnightly}), then for good.
+ * A K8ssandra cluster with two datacenters in separate data planes moves to a new control plane and new data planes under
+ * client load: there and back ({@code -Pnightly}: from each phase), and then for good. The operators are simulated, or real
+ * with {@code -Dconvoy.operators=DIR}.
  */
 @Timeout(1800)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class K8ssandraMoveIT {
 
+    private static final List<String> TOOL_SECRETS = List.of("shop-reaper", "shop-reaper-ui");
+
     private static ShopRig rig;
 
     @BeforeAll
     static void startEverything() throws IOException {
-        rig = ShopRig.start(List.of("dc-old"), ShopRig.inventory());
+        // With this Reaper, JMX asks for a CQL role, which a new node does not have until system_auth is repaired.
+        String reaper = "{reaper: {httpManagement: {enabled: false}}}";
+        rig = ShopRig.start(
+                new K8ssandraDemoCluster.Layout(List.of("dc-old", "dc-east"), List.of("west", "east"), reaper),
+                ShopRig.inventoryWithTwoDatacenters()
+                        .replaceAll("context: (old|new),", "context: $1, contexts: {west: $1-west, east: $1-east},"));
     }
 
     @AfterAll
@@ -54,7 +74,6 @@ class K8ssandraMoveIT {
                     .asText()
                     .contains("nodes have started"));
         }
-
         rig.convoy().rollBack(run);
 
         rig.rollBackAndAssertRestored(plan);
@@ -62,14 +81,78 @@ class K8ssandraMoveIT {
 
     @Test
     @Order(2)
-    void itMovesForGoodThoughConvoyIsKilled() {
+    void itIsRolledBackOnceBothNewDatacentersRun() {
+        itIsRolledBackFromEachPhase("send-roles");
+    }
+
+    @Test
+    @Order(3)
+    void itMovesForGoodThoughConvoyIsKilledAndAnOldPodIsLost() {
+        K8ssandraLab kubernetes = rig.shop().kubernetes();
+        Map<String, String> toolPasswords = readToolPasswords(kubernetes.oldSide());
         String run = rig.startRun(rig.awaitUnblockedPlan());
         TestConvoy convoy = rig.convoy();
 
-        convoy.killAndRestartAt(run, "apply-cluster");
+        convoy.awaitBegun(run, "gate");
+        assertThat(rig.readOldReplicas())
+                .containsKeys("old-west/shop-dc-old-reaper", "old-east/shop-dc-east-reaper")
+                .allSatisfy((name, replicas) ->
+                        assertThat(replicas).as(name).isEqualTo(name.equals("old/k8ssandra-operator") ? 0 : 1));
+        deletePodAndAwaitReturn(kubernetes.oldSide().apiOf("east"), "shop-dc-east-r2-sts-0");
+        // No client uses dc-east, whose cutover comes first.
+        convoy.confirmCurrentStep(run, convoy.awaitStep(run, "gate", step -> true));
+        convoy.awaitBegun(run, "cutover-2");
         convoy.cutOver(run, rig.workload());
         convoy.killAndRestartAt(run, "decommission-node");
 
         rig.finishAndAssertMigrated();
+        assertThat(listDatacenters(kubernetes.newSide().apiOf("west"))).containsExactly("dc-new");
+        assertThat(listDatacenters(kubernetes.newSide().apiOf("east"))).containsExactly("dc-east2");
+        assertThat(readToolPasswords(kubernetes.newSide())).isEqualTo(toolPasswords);
+        assertNewOperatorHasTakenOver(kubernetes, toolPasswords.getOrDefault("shop-reaper", ""));
+    }
+
+    private static Map<String, String> readToolPasswords(KubernetesSide side) {
+        return TOOL_SECRETS.stream()
+                .collect(Collectors.toMap(name -> name, name -> read(side.apiOf("west"), LabResourceKind.SECRET, name)
+                        .secretValue("password")));
+    }
+
+    private static void deletePodAndAwaitReturn(LabKubernetesClient api, String name) {
+        KubernetesObject lost = read(api, LabResourceKind.POD, name);
+        api.delete(LabResourceKind.POD.pathOf(lost));
+        await().atMost(ShopRig.RUN_TIMEOUT).until(() -> api.get(LabResourceKind.POD.pathOf(lost))
+                .map(KubernetesObject::new)
+                .filter(pod -> !pod.uid().equals(lost.uid()) && pod.hasCondition("Ready"))
+                .isPresent());
+    }
+
+    private static void assertNewOperatorHasTakenOver(K8ssandraLab kubernetes, String reaperPassword) {
+        KubernetesObject cluster = read(kubernetes.newSide().apiOf(""), LabResourceKind.K8SSANDRA_CLUSTER, "shop");
+        assertThat(cluster.status().path("error").asText()).isEqualTo("None");
+        assertThat(cluster.status().path("observedGeneration").asLong()).isEqualTo(cluster.generation());
+        assertThat(kubernetes.newSide().list(LabResourceKind.CASSANDRA_DATACENTER, K8ssandraLab.NAMESPACE))
+                .as("the datacenter that manages the roles")
+                .filteredOn(datacenter -> datacenter
+                        .annotation("cassandra.datastax.com/skip-user-creation")
+                        .isEmpty())
+                .hasSize(1);
+        try (ClusterAdministrator reaper = ClusterAdministrator.login(
+                new CqlClientConfig(kubernetes.findNodeAddresses("dc-new"), "dc-new", "shop-reaper", reaperPassword))) {
+            assertThat(reaper.readReplication())
+                    .containsEntry("system_auth", Map.of("dc-new", 2, "dc-east2", 1))
+                    .containsEntry("reaper_db", Map.of("dc-new", 2, "dc-east2", 1));
+        }
+    }
+
+    private static List<String> listDatacenters(LabKubernetesClient api) {
+        return api.list(LabResourceKind.CASSANDRA_DATACENTER.collectionPath()).stream()
+                .map(datacenter -> new KubernetesObject(datacenter).name())
+                .toList();
+    }
+
+    private static KubernetesObject read(LabKubernetesClient api, LabResourceKind kind, String name) {
+        return new KubernetesObject(
+                api.get(kind.objectPath(K8ssandraLab.NAMESPACE, name)).orElseThrow());
     }
 }

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
 import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabKubernetesCluster;
-import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.kubernetes.TestKubelet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -32,21 +30,13 @@ import org.junit.jupiter.api.Timeout;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class K8ssandraTroubleIT {
 
-    private static final String EAST = "      - {name: dc-east, racks: [{name: r1, nodes: 1}, {name: r2, nodes: 1}]}\n";
-    private static final String NEW_EAST =
-            "        - {name: dc-east2, replaces: dc-east, racks: [{name: r1, nodes: 1}]}\n";
-
     private static ShopRig rig;
 
     @BeforeAll
     static void startEverything() throws IOException {
-        rig = ShopRig.start(List.of("dc-old", "dc-east"), inventory());
-    }
-
-    private static String inventory() throws IOException {
-        return ShopRig.inventory()
-                .replace("      - {name: dc-old", EAST + "      - {name: dc-old")
-                .replace("        - {name: dc-new", NEW_EAST + "        - {name: dc-new");
+        rig = ShopRig.start(
+                new K8ssandraDemoCluster.Layout(List.of("dc-old", "dc-east"), List.of(), "{reaper: {}}"),
+                ShopRig.inventoryWithTwoDatacenters());
     }
 
     @AfterAll
@@ -58,7 +48,8 @@ class K8ssandraTroubleIT {
     @Order(1)
     void itMovesBackFromTheCutoverWithJmxThroughTheApiServers() throws IOException {
         KubernetesLab servers = rig.shop().kubernetes().servers();
-        String forwarded = inventory().replaceFirst("access:\n", "access:\n      jmx: {command: port-forward}\n");
+        String forwarded = ShopRig.inventoryWithTwoDatacenters()
+                .replaceFirst("access:\n", "access:\n      jmx: {command: port-forward}\n");
         rig.convoy().importInventory(rig.shop().completeInventory(forwarded).getBytes(StandardCharsets.UTF_8));
         try (TestKubelet old = new TestKubelet(servers.oldCluster());
                 TestKubelet fresh = new TestKubelet(servers.newCluster())) {
@@ -75,7 +66,8 @@ class K8ssandraTroubleIT {
     void itArrivesThoughConvoyIsKilledInEachPhaseAndPodsFailAndKubernetesIsAway() throws IOException {
         TestConvoy convoy = rig.convoy();
         K8ssandraLab kubernetes = rig.shop().kubernetes();
-        String standard = inventory().replace("context: new,", "context: new, rebuild: standard,");
+        String standard =
+                ShopRig.inventoryWithTwoDatacenters().replace("context: new,", "context: new, rebuild: standard,");
         convoy.importInventory(rig.shop().completeInventory(standard).getBytes(StandardCharsets.UTF_8));
         String run = rig.startRun(rig.awaitUnblockedPlan());
 
@@ -83,15 +75,15 @@ class K8ssandraTroubleIT {
         convoy.killAndRestartAt(run, "apply-cluster");
         isAwayForTwoMinutes(kubernetes.servers().newCluster(), run);
         convoy.awaitBegun(run, "join-datacenter");
-        kubernetes.operators().failNextRebuildOf("shop-dc-east2-r1-sts-0");
-        kubernetes.operators().failNextRebuildOf("shop-dc-new-r2-sts-0");
+        kubernetes.failNextRebuildOf("shop-dc-east2-r1-sts-0");
+        kubernetes.failNextRebuildOf("shop-dc-new-r2-sts-0");
         // Killed before it has noted the job that fails, Convoy would ask for another one and never hear of the first.
         convoy.awaitFailure(run, "rebuild-pods");
         convoy.killAndRestartAt(run, "rebuild-pods");
         convoy.killAndRestartAt(run, "replicate-shop-2");
         convoy.killAndRestartAt(run, "rebuild-by-operator");
         convoy.awaitBegun(run, "gate");
-        somebodyScalesAnOperatorUp(kubernetes.oldApi(), run);
+        resumeOperatorFromOutside(kubernetes.oldApi(), run);
         rig.workload().cutOver();
         assertThat(convoy.finishKilledInEachPhase(run, Map.of())).contains("cutover", "retirement");
 
@@ -116,15 +108,13 @@ class K8ssandraTroubleIT {
     }
 
     /** Whichever looks first tells of it: the monitor in the log, or the run, which then asks for a person. */
-    private static void somebodyScalesAnOperatorUp(LabKubernetesClient old, String run) {
-        ObjectNode change = JsonNodeFactory.instance.objectNode();
-        change.putObject("spec").put("replicas", 1);
-        old.mergePatch(
-                LabResourceKind.DEPLOYMENT.objectPath("k8ssandra-operator", "k8ssandra-operator-cass-operator"),
-                change);
-
+    private static void resumeOperatorFromOutside(LabKubernetesClient old, String run) {
+        ObjectNode operator = old.get(ShopRig.OPERATOR_PATH).orElseThrow();
+        operator.withObject("/spec").put("replicas", 1);
+        operator.withObject("/spec/template/spec/containers/0/env/0").put("value", "true");
+        old.replace(ShopRig.OPERATOR_PATH, operator);
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> {
-            assertThat(rig.readOldOperatorReplicas()).containsOnly(0);
+            assertThat(rig.isOldControlPlaneActive()).isFalse();
             assertThat(ShopRig.DEMO_DIRECTORY.serverLog()).content().contains("is moving, and is paused again");
         });
         if (TestConvoy.isStopped(rig.convoy().client().get("/runs/" + run))) {

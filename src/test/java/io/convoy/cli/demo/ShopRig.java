@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.api.runs.RunDetail;
 import io.convoy.base.ByteSize;
 import io.convoy.cli.output.RunView;
 import io.convoy.lab.cassandraclients.DataLoadSpec;
 import io.convoy.lab.cassandraclients.DataLoader;
 import io.convoy.lab.cassandraclients.KeyspaceLayout;
+import io.convoy.lab.kubernetes.KubernetesObject;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestKafka;
@@ -23,6 +22,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
@@ -33,26 +34,28 @@ import java.util.stream.Collectors;
 record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload workload) implements AutoCloseable {
 
     static final DemoDirectory DEMO_DIRECTORY = new DemoDirectory(TestLab.DIRECTORY);
+    static final String OPERATOR_PATH =
+            LabResourceKind.DEPLOYMENT.objectPath("k8ssandra-operator", "k8ssandra-operator");
     static final Duration RUN_TIMEOUT = Duration.ofMinutes(15);
 
     /** Starts the rig. If the API server is not installed, it fails with instructions for installing it. */
-    static ShopRig start(List<String> datacenters, String inventory) throws IOException {
+    static ShopRig start(K8ssandraDemoCluster.Layout layout, String inventory) throws IOException {
         TestLab.stopSource();
         TestKafka.deleteNodes();
         DEMO_DIRECTORY.deleteServerData();
-        K8ssandraDemoCluster shop = new K8ssandraDemoCluster(TestLab.lab(), DEMO_DIRECTORY, datacenters);
+        K8ssandraDemoCluster shop = new K8ssandraDemoCluster(TestLab.lab(), DEMO_DIRECTORY, layout);
         CompletableFuture<TestConvoy> convoyStartup = CompletableFuture.supplyAsync(
                 () -> new TestConvoy(DEMO_DIRECTORY, K8ssandraDemoCluster.CLUSTER, shop.secrets()));
         shop.start();
         shop.loadData(ByteSize.parse("8MiB"));
-        addReaper(shop, datacenters);
+        loadReaperData(shop, layout.datacenters());
         TestConvoy convoy = convoyStartup.join();
         convoy.importInventory(shop.completeInventory(inventory).getBytes(StandardCharsets.UTF_8));
         return new ShopRig(shop, convoy, shop.startWorkload(convoy.client()));
     }
 
-    /** Adds Reaper, whose keyspace is one more for which the Kubernetes operators manage the replication. */
-    private static void addReaper(K8ssandraDemoCluster shop, List<String> datacenters) {
+    /** Fills Reaper's keyspace, which the operator has created and whose replication it manages. */
+    private static void loadReaperData(K8ssandraDemoCluster shop, List<String> datacenters) {
         Map<String, Integer> replicationFactors =
                 datacenters.stream().collect(Collectors.toMap(name -> name, name -> 2));
         KeyspaceLayout keyspace = new KeyspaceLayout.NetworkTopology("reaper_db", replicationFactors);
@@ -60,13 +63,21 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload worklo
                 shop.operatorClientConfig(),
                 new DataLoadSpec(List.of(keyspace), ByteSize.parse("1MiB")),
                 progress -> {});
-        ObjectNode patch = JsonNodeFactory.instance.objectNode();
-        patch.withObject("/spec/reaper");
-        shop.kubernetes().oldApi().mergePatch(LabResourceKind.K8SSANDRA_CLUSTER.objectPath("shop", "shop"), patch);
     }
 
     static String inventory() throws IOException {
         return Files.readString(Path.of("inventory", "demo-k8ssandra.yaml"));
+    }
+
+    /** Returns the inventory with a second datacenter, {@code dc-east}, which a datacenter of one node replaces. */
+    static String inventoryWithTwoDatacenters() throws IOException {
+        return inventory()
+                .replace(
+                        "      - {name: dc-old",
+                        "      - {name: dc-east, racks: [{name: r1, nodes: 1}, {name: r2, nodes: 1}]}\n      - {name: dc-old")
+                .replace(
+                        "        - {name: dc-new",
+                        "        - {name: dc-east2, replaces: dc-east, racks: [{name: r1, nodes: 1}]}\n        - {name: dc-new");
     }
 
     /**
@@ -95,7 +106,7 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload worklo
      */
     void rollBackAndAssertRestored(JsonNode plan) {
         driveRunToEnd(true, "ROLLED_BACK");
-        assertThat(readOldOperatorReplicas()).containsOnly(1);
+        assertOldOperatorsRun();
         assertThat(shop.kubernetes().listNewSideResources()).isEmpty();
         // The old Kubernetes operators restore the replication of Cassandra's system keyspaces.
         await().atMost(Duration.ofMinutes(3))
@@ -105,7 +116,7 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload worklo
     void finishAndAssertMigrated() {
         driveRunToEnd(false, "SUCCEEDED");
         assertThat(shop.verifyIndependently(false)).isEmpty();
-        assertThat(readOldOperatorReplicas()).containsOnly(1);
+        assertOldOperatorsRun();
         assertThat(workload.verifyAndReport(false).fault()).isEmpty();
         assertThat(convoy.isAuditIntact()).isTrue();
     }
@@ -124,11 +135,29 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload worklo
                 .isEqualTo(expectedState);
     }
 
-    /** Returns the replica count of each operator deployment in the old Kubernetes cluster. */
-    List<Integer> readOldOperatorReplicas() {
-        return shop.kubernetes().oldApi().list(LabResourceKind.DEPLOYMENT.collectionPath()).stream()
-                .map(operator -> operator.at("/spec/replicas").asInt())
-                .toList();
+    /** Returns the replica count of each Deployment on the old side, by its context and name. */
+    Map<String, Integer> readOldReplicas() {
+        Map<String, Integer> replicas = new TreeMap<>();
+        shop.kubernetes().oldSide().clusters().forEach(cluster -> cluster.api()
+                .list(LabResourceKind.DEPLOYMENT.collectionPath())
+                .forEach(deployment -> replicas.put(
+                        cluster.context() + "/"
+                                + deployment.at("/metadata/name").asText(),
+                        deployment.at("/spec/replicas").asInt())));
+        return replicas;
+    }
+
+    /** Returns whether the k8ssandra-operator of the old control plane is set to reconcile clusters. */
+    boolean isOldControlPlaneActive() {
+        KubernetesObject operator = new KubernetesObject(
+                shop.kubernetes().oldApi().get(OPERATOR_PATH).orElseThrow());
+        return operator.spec().path("replicas").asInt() > 0
+                && operator.environmentVariable("K8SSANDRA_CONTROL_PLANE").equals(Optional.of("true"));
+    }
+
+    private void assertOldOperatorsRun() {
+        assertThat(readOldReplicas()).doesNotContainValue(0);
+        assertThat(isOldControlPlaneActive()).isTrue();
     }
 
     @Override

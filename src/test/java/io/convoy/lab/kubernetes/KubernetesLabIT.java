@@ -76,7 +76,7 @@ class KubernetesLabIT {
 
     @Test
     void withoutItsWebhookAResourceCannotBeChanged() {
-        ValidatingWebhookServer webhook = cluster.openWebhook(
+        AdmissionWebhookServer webhook = cluster.openWebhook(
                 "judge",
                 LabResourceKind.CASSANDRA_TASK,
                 request -> request.at("/object/metadata/name").asText().equals("bad")

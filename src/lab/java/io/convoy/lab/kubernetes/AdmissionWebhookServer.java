@@ -2,6 +2,7 @@ package io.convoy.lab.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
@@ -18,32 +19,49 @@ import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 
 /**
- * The HTTPS server of a validating admission webhook. While it is down, the API server rejects every request that the
+ * The HTTPS server of an admission webhook. While it is down, the API server rejects every request that the
  * webhook should validate.
  */
-public final class ValidatingWebhookServer implements AutoCloseable {
+public final class AdmissionWebhookServer implements AutoCloseable {
 
     private static final JsonMapper JSON = new JsonMapper();
 
     private final HttpsServer server;
     private final ExecutorService threads;
 
-    private ValidatingWebhookServer(HttpsServer server, ExecutorService threads) {
+    private AdmissionWebhookServer(HttpsServer server, ExecutorService threads) {
         this.server = server;
         this.threads = threads;
     }
 
-    /** Starts the server. An admission request is rejected if the validator returns a reason. */
-    static ValidatingWebhookServer open(
-            String address, SSLContext sslContext, Function<JsonNode, Optional<String>> validator) {
+    /** Returns a handler that rejects an admission request if the validator returns a reason. */
+    public static Function<JsonNode, ObjectNode> validateWith(Function<JsonNode, Optional<String>> validator) {
+        return request -> {
+            Optional<String> reason = validator.apply(request);
+            ObjectNode response = JsonNodeFactory.instance.objectNode().put("allowed", reason.isEmpty());
+            reason.ifPresent(message -> response.putObject("status").put("message", message));
+            return response;
+        };
+    }
+
+    /** Returns a handler that allows every request, and changes the object with the JSON patch that the mutator returns. */
+    public static Function<JsonNode, ObjectNode> mutateWith(Function<JsonNode, ArrayNode> mutator) {
+        return request -> JsonNodeFactory.instance
+                .objectNode()
+                .put("allowed", true)
+                .put("patchType", "JSONPatch")
+                .put("patch", mutator.apply(request.path("object")).toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    static AdmissionWebhookServer open(String address, SSLContext sslContext, Function<JsonNode, ObjectNode> handler) {
         try {
             HttpsServer server = HttpsServer.create(new InetSocketAddress(address, 0), 0);
             ExecutorService threads = Executors.newCachedThreadPool();
             server.setExecutor(threads);
             server.setHttpsConfigurator(new HttpsConfigurator(sslContext));
-            server.createContext("/", exchange -> handleReview(exchange, validator));
+            server.createContext("/", exchange -> handleReview(exchange, handler));
             server.start();
-            return new ValidatingWebhookServer(server, threads);
+            return new AdmissionWebhookServer(server, threads);
         } catch (IOException e) {
             throw new UncheckedIOException("No webhook can be opened on " + address, e);
         }
@@ -53,11 +71,10 @@ public final class ValidatingWebhookServer implements AutoCloseable {
         return server.getAddress().getPort();
     }
 
-    private static void handleReview(HttpExchange exchange, Function<JsonNode, Optional<String>> validator)
-            throws IOException {
+    private static void handleReview(HttpExchange exchange, Function<JsonNode, ObjectNode> handler) throws IOException {
         try (exchange) {
             JsonNode review = JSON.readTree(exchange.getRequestBody());
-            byte[] body = buildReviewResponse(review, validator.apply(review.path("request")))
+            byte[] body = buildReviewResponse(review, handler.apply(review.path("request")))
                     .toString()
                     .getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().add("Content-Type", "application/json");
@@ -66,13 +83,13 @@ public final class ValidatingWebhookServer implements AutoCloseable {
         }
     }
 
-    private static ObjectNode buildReviewResponse(JsonNode review, Optional<String> rejectionReason) {
+    private static ObjectNode buildReviewResponse(JsonNode review, ObjectNode response) {
         ObjectNode reviewResponse = JsonNodeFactory.instance.objectNode();
         reviewResponse.set("apiVersion", review.path("apiVersion"));
         reviewResponse.set("kind", review.path("kind"));
-        ObjectNode response = reviewResponse.putObject("response").put("allowed", rejectionReason.isEmpty());
+        reviewResponse.set("response", response);
         response.set("uid", review.at("/request/uid"));
-        rejectionReason.ifPresent(reason -> response.putObject("status").put("message", reason));
+
         return reviewResponse;
     }
 
