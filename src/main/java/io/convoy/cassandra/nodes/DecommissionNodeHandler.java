@@ -75,7 +75,8 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
     }
 
     /**
-     * Returns the step with the address that its node has now, if the step knows the node by its host id. The result is empty if the node has left and a node of another datacenter has taken over its address.
+     * Returns the step with the address that its node has now, if the step knows the node by its host id. The result is
+     * empty if the node has left and a node of another datacenter has taken over its address.
      */
     static Optional<DecommissionNode> withCurrentAddress(DecommissionNode step, Ring ring) {
         if (step.hostId().isEmpty()) {

@@ -12,7 +12,10 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Adds the new nodes to Reaper's seeds before the old ones leave, because Reaper accepts new seeds only while an old one answers. */
+/**
+ * Adds the new nodes to Reaper's seeds before the old ones leave, because Reaper accepts new seeds only while an old
+ * one answers.
+ */
 @Singleton
 final class AddReaperSeedsHandler implements StatelessHandler<AddReaperSeeds> {
 

@@ -31,7 +31,10 @@ class ReaperPauseLeases extends LeaseRestorer {
      */
     private static final String LEASE_LOCATION = "reaper";
 
-    /** Separates the job from the run in a lease's {@code setting}, which is unique. Earlier releases stored only the job. */
+    /**
+     * Separates the job from the run in a lease's {@code setting}, which is unique. Earlier releases stored only the
+     * job.
+     */
     private static final String RUN_SEPARATOR = " for run ";
 
     private final CassandraConnections connections;

@@ -16,7 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Points Reaper at the nodes of a datacenter, and checks the result. Reaper accepts a new seed but ignores it if its dynamic seed list is off, as it is on K8ssandra.
+ * Points Reaper at the nodes of a datacenter, and checks the result. Reaper accepts a new seed but ignores it if its
+ * dynamic seed list is off, as it is on K8ssandra.
  *
  * @param clusterName Reaper's name for the cluster
  * @param newSide where the cluster has moved to on Kubernetes; empty in a rollback, and for other clusters
@@ -47,7 +48,8 @@ record ReaperSeeds(ReaperClient reaper, String clusterName, Optional<KubernetesA
     }
 
     /**
-     * Makes sure that Reaper has a seed that still leads to the cluster. The outcome is done if it has, or if Convoy cannot tell, and otherwise asks the operator to replace the seeds.
+     * Makes sure that Reaper has a seed that still leads to the cluster. The outcome is done if it has, or if Convoy
+     * cannot tell, and otherwise asks the operator to replace the seeds.
      *
      * @param liveNodes the datacenter's nodes that are up; at least one
      */

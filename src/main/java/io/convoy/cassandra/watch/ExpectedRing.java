@@ -117,7 +117,10 @@ final class ExpectedRing {
         }
     }
 
-    /** Returns the address under which the plan knows this node, or its host id if it has the former address of a pod in another rack. */
+    /**
+     * Returns the address under which the plan knows this node, or its host id if it has the former address of a pod in
+     * another rack.
+     */
     private String plannedAddressOf(Peer peer) {
         boolean hasReusedAddress = plannedAddresses.containsValue(peer.address())
                 && !locationOf(peer).equals(originalLocations.get(peer.address()));

@@ -13,7 +13,8 @@ public final class OperatorNames {
     private OperatorNames() {}
 
     /**
-     * Returns the prefix of the resources that are named after a cluster. Underscores become hyphens, and only the pieces that begin with a letter are kept.
+     * Returns the prefix of the resources that are named after a cluster. Underscores become hyphens, and only the
+     * pieces that begin with a letter are kept.
      */
     public static String toResourceName(String name) {
         return joinMatches(DNS_LABEL, name.toLowerCase(Locale.ROOT).replace('_', '-'));

@@ -103,7 +103,10 @@ final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
                         .map(node -> new Pod(found.side(), datacenter, node))));
     }
 
-    /** Reads the old and then the new cluster. The old one comes first, because it is authoritative until the migration is complete. */
+    /**
+     * Reads the old and then the new cluster. The old one comes first, because it is authoritative until the migration
+     * is complete.
+     */
     private Stream<FoundCluster> readClusters(Cluster cluster) {
         return Stream.concat(cluster.access().stream(), cluster.target().flatMap(target -> target.access()).stream())
                 .flatMap(access -> access.kubernetes().stream())

@@ -139,7 +139,8 @@ public record KubernetesSide(KubernetesAccess location, KubernetesClients client
     }
 
     /**
-     * Describes a datacenter of this cluster whose resource name another cluster has taken. k8ssandra-operator finds a CassandraDatacenter by name alone, and would delete the other cluster's together with this one.
+     * Describes a datacenter of this cluster whose resource name another cluster has taken. k8ssandra-operator finds a
+     * CassandraDatacenter by name alone, and would delete the other cluster's together with this one.
      */
     public Optional<String> findNameConflict(K8ssandraCluster cluster) {
         return cluster.datacenters().stream()
@@ -165,7 +166,8 @@ public record KubernetesSide(KubernetesAccess location, KubernetesClients client
     }
 
     /**
-     * Lists the datacenter's pods that currently have an address. If Convoy sees no pod, it uses the addresses in cass-operator's status, which can be outdated.
+     * Lists the datacenter's pods that currently have an address. If Convoy sees no pod, it uses the addresses in
+     * cass-operator's status, which can be outdated.
      */
     public List<PodNode> listPods(K8ssandraDatacenter datacenter) {
         DatacenterLocation where = locate(datacenter);

@@ -20,7 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Waits until the old side's operators have removed the cluster's datacenters, and then deletes the volume claims that an earlier step had protected. A claim must have the labels of both the cluster and the datacenter.
+ * Waits until the old side's operators have removed the cluster's datacenters, and then deletes the volume claims that
+ * an earlier step had protected. A claim must have the labels of both the cluster and the datacenter.
  */
 @Singleton
 final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
@@ -94,7 +95,8 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
     }
 
     /**
-     * Locates the datacenters of a plan of an earlier release, which has only the names of resources. Claims whose labels hold other names are left in place.
+     * Locates the datacenters of a plan of an earlier release, which has only the names of resources. Claims whose
+     * labels hold other names are left in place.
      */
     private static List<DatacenterLocation> guessLocations(ClearCluster step, KubernetesSide side) {
         return step.datacenters().stream()

@@ -84,7 +84,8 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
     }
 
     /**
-     * Waits for the pods and deletes the volume claims. Both outlive a datacenter whose finalizer k8ssandra-operator has just dropped in an update, and a later attempt must not start with the old data.
+     * Waits for the pods and deletes the volume claims. Both outlive a datacenter whose finalizer k8ssandra-operator
+     * has just dropped in an update, and a later attempt must not start with the old data.
      */
     private static Outcome removeLeftovers(DeleteCluster step, KubernetesSide side) {
         List<DatacenterLocation> locations = step.locations().orElse(List.of());

@@ -23,7 +23,9 @@ import java.util.stream.Stream;
 /**
  * Removes the old datacenters and their seeds from the new K8ssandraCluster.
  *
- * <p>It does not wait for {@code status.observedGeneration}, which k8ssandra-operator sets only after a pass without an error. From now on every pass tries to remove the old datacenters from {@code system_auth}, and Cassandra 4.1 and later refuse that until their nodes have left.
+ * <p>It does not wait for {@code status.observedGeneration}, which k8ssandra-operator sets only after a pass without an
+ * error. From now on every pass tries to remove the old datacenters from {@code system_auth}, and Cassandra 4.1 and
+ * later refuse that until their nodes have left.
  */
 @Singleton
 final class DetachClusterHandler implements StatelessHandler<DetachCluster> {

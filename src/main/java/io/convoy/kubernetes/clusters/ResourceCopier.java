@@ -20,9 +20,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Copies Secrets and other resources from the old side to the new one, and deletes the copies in a rollback. Their contents are never stored or logged.
+ * Copies Secrets and other resources from the old side to the new one, and deletes the copies in a rollback. Their
+ * contents are never stored or logged.
  *
- * <p>Several clusters can share a copy, such as the key of a backup bucket. Each of them adds a label to it, and the last one to roll back deletes it. A resource that Convoy did not create is never changed.
+ * <p>Several clusters can share a copy, such as the key of a backup bucket. Each of them adds a label to it, and the
+ * last one to roll back deletes it. A resource that Convoy did not create is never changed.
  */
 record ResourceCopier(KubernetesSides sides) {
 
@@ -113,7 +115,10 @@ record ResourceCopier(KubernetesSides sides) {
         return users;
     }
 
-    /** Lists the other K8ssandraClusters of the new namespace that refer to the copy, including those that Convoy did not create. */
+    /**
+     * Lists the other K8ssandraClusters of the new namespace that refer to the copy, including those that Convoy did
+     * not create.
+     */
     private List<String> listReferringClusters(ResourceKind kind, ResourceCopy copy) {
         KubernetesSide side = sides.target();
         return side

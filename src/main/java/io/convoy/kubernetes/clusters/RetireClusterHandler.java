@@ -17,9 +17,11 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Requests the deletion of the old K8ssandraCluster and its datacenters, provided that all its nodes have left the ring. Their operators are paused. When these run again, they see the deletion first and do not restart the nodes.
+ * Requests the deletion of the old K8ssandraCluster and its datacenters, provided that all its nodes have left the
+ * ring. Their operators are paused. When these run again, they see the deletion first and do not restart the nodes.
  *
- * <p>The datacenters are marked as well, because cass-operator resumes at once, whereas other migrations may keep k8ssandra-operator paused for days.
+ * <p>The datacenters are marked as well, because cass-operator resumes at once, whereas other migrations may keep
+ * k8ssandra-operator paused for days.
  */
 @Singleton
 final class RetireClusterHandler implements StatelessHandler<RetireCluster> {

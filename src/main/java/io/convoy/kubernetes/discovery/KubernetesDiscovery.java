@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Discovers the clusters that K8ssandra, cass-operator and Strimzi run in one Kubernetes cluster. The inventory entry of each
+ * Discovers the clusters that K8ssandra, cass-operator and Strimzi run in one Kubernetes cluster. The inventory entry
+ * of each
  * K8ssandra cluster records the kubeconfig, context and namespace with which it was found.
  */
 @Singleton

@@ -122,7 +122,8 @@ public record ClusterManifestBuilder(
     }
 
     /**
-     * Returns the form of a manifest from which a plan's binding digest is computed. It has the annotation and the limit of three seeds of earlier releases, so that the plans that they approved stay valid.
+     * Returns the form of a manifest from which a plan's binding digest is computed. It has the annotation and the
+     * limit of three seeds of earlier releases, so that the plans that they approved stay valid.
      */
     public static Resource toDigestForm(Resource manifest) {
         Resource cassandra = manifest.childAt("spec", "cassandra");

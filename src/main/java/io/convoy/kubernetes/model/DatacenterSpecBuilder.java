@@ -68,7 +68,8 @@ public record DatacenterSpecBuilder(K8ssandraDatacenter replaced, Datacenter pla
     }
 
     /**
-     * Returns the datacenter's entry without the annotation that stops cass-operator from setting the passwords of the superuser, Reaper and Medusa. k8ssandra-operator adds it by itself for as long as there are external datacenters.
+     * Returns the datacenter's entry without the annotation that stops cass-operator from setting the passwords of the
+     * superuser, Reaper and Medusa. k8ssandra-operator adds it by itself for as long as there are external datacenters.
      */
     public static Map<String, Object> withUserCreation(Resource datacenter) {
         Map<String, Object> annotations = new LinkedHashMap<>(

@@ -85,7 +85,10 @@ public record InstalledOperator(Resource deployment, Optional<String> context, S
         return matcher.matches() && Integer.parseInt(matcher.group(1)) < minor;
     }
 
-    /** Returns whether the operator reconciles resources in this namespace. A value that Convoy cannot resolve counts as all. */
+    /**
+     * Returns whether the operator reconciles resources in this namespace. A value that Convoy cannot resolve counts as
+     * all.
+     */
     public boolean watches(String namespace) {
         Resource variable = findVariable(deployment, "WATCH_NAMESPACE").orElse(Resource.EMPTY);
         if (variable.textAt("valueFrom", "fieldRef", "fieldPath").equals(Optional.of("metadata.namespace"))) {
@@ -113,7 +116,8 @@ public record InstalledOperator(Resource deployment, Optional<String> context, S
     }
 
     /**
-     * Returns the merge patch that sets {@code K8SSANDRA_CONTROL_PLANE}. It replaces the whole list of containers, so it is valid only for this version of the Deployment.
+     * Returns the merge patch that sets {@code K8SSANDRA_CONTROL_PLANE}. It replaces the whole list of containers, so
+     * it is valid only for this version of the Deployment.
      */
     public static Map<String, Object> buildControlPlanePatch(Resource deployment, boolean isControlPlane) {
         Map<String, Object> variable = Map.of("name", CONTROL_PLANE_VARIABLE, "value", String.valueOf(isControlPlane));

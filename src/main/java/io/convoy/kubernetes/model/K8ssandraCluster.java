@@ -48,7 +48,8 @@ public record K8ssandraCluster(Resource resource) {
     }
 
     /**
-     * Returns the secrets with the logins of the superuser, Reaper and Medusa, which k8ssandra-operator generates unless they exist. It reads them in the control plane and replicates them to the data planes.
+     * Returns the secrets with the logins of the superuser, Reaper and Medusa, which k8ssandra-operator generates
+     * unless they exist. It reads them in the control plane and replicates them to the data planes.
      */
     public List<String> loginSecrets() {
         if (usesExternalSecrets()) {

@@ -112,7 +112,8 @@ public class OperatorPauseManager {
     }
 
     /**
-     * Records that this run no longer needs the Kubernetes operator paused. If no other run needs that either, restores its original state.
+     * Records that this run no longer needs the Kubernetes operator paused. If no other run needs that either, restores
+     * its original state.
      */
     public ScalingStatus resumeOperator(KubernetesApi api, Operator operator, RunId run) {
         Optional<Resource> deployment = findDeployment(api, operator);
@@ -153,7 +154,10 @@ public class OperatorPauseManager {
                                 : " has " + originalReplicas + " replicas again"));
     }
 
-    /** Lists the clusters for whose migration an operator of this Kubernetes cluster that watches the namespace is paused. */
+    /**
+     * Lists the clusters for whose migration an operator of this Kubernetes cluster that watches the namespace is
+     * paused.
+     */
     public List<String> listClustersThatPause(KubernetesApi api, String software, String namespace) {
         return ledger.listAllPauses().stream()
                 .filter(pause -> api.isAllowed(new RbacPermission(

@@ -36,7 +36,8 @@ enum PauseMethod {
     },
 
     /**
-     * In data-plane mode, k8ssandra-operator reconciles no K8ssandraCluster. It still serves its pod webhook, without which the Kubernetes cluster cannot replace a lost pod.
+     * In data-plane mode, k8ssandra-operator reconciles no K8ssandraCluster. It still serves its pod webhook, without
+     * which the Kubernetes cluster cannot replace a lost pod.
      */
     DATA_PLANE_MODE {
         @Override

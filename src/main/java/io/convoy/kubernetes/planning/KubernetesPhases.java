@@ -43,7 +43,9 @@ import java.util.stream.Stream;
  * Builds the Kubernetes steps of a K8ssandra migration plan, without I/O. Three constraints determine their order:
  *
  * <ol>
- * <li>The old control plane's k8ssandra-operator is paused before any change that it would revert, and each old cass-operator only before its datacenter's first decommission. They resume after a complete rollback, or once the old cluster is marked for deletion.
+ * <li>The old control plane's k8ssandra-operator is paused before any change that it would revert, and each old
+ * cass-operator only before its datacenter's first decommission. They resume after a complete rollback, or once the old
+ * cluster is marked for deletion.
  * <li>The new K8ssandraCluster joins the same ring. Its operator never rebuilds the first datacenter of a
  * K8ssandraCluster, so Convoy does that.
  * <li>The source datacenters are removed from the new K8ssandraCluster's {@code externalDatacenters} before they are
@@ -157,7 +159,10 @@ final class KubernetesPhases {
                 .orElse(List.of());
     }
 
-    /** Returns the step that pauses the cass-operators of each old datacenter, unless an earlier datacenter has the same ones. */
+    /**
+     * Returns the step that pauses the cass-operators of each old datacenter, unless an earlier datacenter has the same
+     * ones.
+     */
     private Map<String, List<StepDraft>> cassOperatorPauses() {
         Map<String, List<StepDraft>> steps = new HashMap<>();
         Set<Operator> paused = new HashSet<>();
@@ -235,7 +240,10 @@ final class KubernetesPhases {
         return steps;
     }
 
-    /** Returns the steps that copy the superuser's and other secrets between the control planes, and all remaining resources. */
+    /**
+     * Returns the steps that copy the superuser's and other secrets between the control planes, and all remaining
+     * resources.
+     */
     private List<StepDraft> copySteps() {
         List<ResourceCopy> copies = migration
                 .snapshot()

@@ -40,7 +40,10 @@ record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, Prerequisite
         static final SideSnapshot UNREAD =
                 new SideSnapshot("", Optional.empty(), List.of(), List.of(), List.of(), List.of());
 
-        /** Returns the control plane's operators. Where Cassandra pods depend on their webhook, they keep running if they can. */
+        /**
+         * Returns the control plane's operators. Where Cassandra pods depend on their webhook, they keep running if
+         * they can.
+         */
         List<Operator> listOperatorsToPause() {
             return operators.stream()
                     .map(installed -> {

@@ -31,7 +31,8 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Reads the control planes and data planes of both sides without changing anything, and checks the permissions that the plan needs there. The roles in {@code k8s/rbac} grant them. Resources that Convoy may not read are omitted.
+ * Reads the control planes and data planes of both sides without changing anything, and checks the permissions that the
+ * plan needs there. The roles in {@code k8s/rbac} grant them. Resources that Convoy may not read are omitted.
  */
 @Singleton
 final class KubernetesStateReader {

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Asks one side's API servers which permissions Convoy has, each only once, and collects the required ones that it lacks. */
+/**
+ * Asks one side's API servers which permissions Convoy has, each only once, and collects the required ones that it
+ * lacks.
+ */
 final class PermissionCheck {
 
     private record Request(Optional<String> context, RbacPermission permission) {}

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds out what the new cluster needs besides its own resource, where each thing is on the old side, and whether the new side accepts the manifest. An instance is used once.
+ * Finds out what the new cluster needs besides its own resource, where each thing is on the old side, and whether the
+ * new side accepts the manifest. An instance is used once.
  *
  * <p>Logins and the MedusaConfiguration go to the control plane. What the pods mount goes to each data plane.
  */

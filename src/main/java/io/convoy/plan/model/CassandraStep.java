@@ -31,7 +31,8 @@ public sealed interface CassandraStep extends Step {
     /**
      * Runs a full repair of a keyspace on every node of the given datacenters, so that its replicas agree.
      *
-     * @param coordinator the only datacenter whose nodes Convoy asks to repair, because the others admit no login yet. The step then waits until the keyspace has replicas in all the datacenters.
+     * @param coordinator the only datacenter whose nodes Convoy asks to repair, because the others admit no login yet.
+     *     The step then waits until the keyspace has replicas in all the datacenters.
      */
     record RepairKeyspace(String keyspace, List<String> datacenters, Optional<String> coordinator)
             implements CassandraStep {

@@ -66,7 +66,8 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * Pauses these Kubernetes operators, so that they do not revert the plan's changes. Their replica counts are stored until they are restored.
+     * Pauses these Kubernetes operators, so that they do not revert the plan's changes. Their replica counts are stored
+     * until they are restored.
      */
     record PauseOperators(List<Operator> operators) implements KubernetesStep {
         public PauseOperators {
@@ -85,7 +86,8 @@ public sealed interface KubernetesStep extends Step {
      * Identifies the Deployment of a Kubernetes operator on the old side.
      *
      * @param context the kubeconfig context of a data plane; empty for the control plane
-     * @param dataPlaneMode true if a pause switches this k8ssandra-operator to data-plane mode instead of scaling it to zero, so that it keeps serving the webhook without which no pod can be created
+     * @param dataPlaneMode true if a pause switches this k8ssandra-operator to data-plane mode instead of scaling it to
+     *     zero, so that it keeps serving the webhook without which no pod can be created
      */
     record Operator(String namespace, String deployment, Optional<String> context, Optional<Boolean> dataPlaneMode) {
         public Operator(String namespace, String deployment) {
@@ -124,7 +126,8 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * Copies further resources that the new cluster needs. A resource that exists on the new side and is no copy is left unchanged.
+     * Copies further resources that the new cluster needs. A resource that exists on the new side and is no copy is
+     * left unchanged.
      */
     record CopyResources(List<ResourceCopy> resources) implements KubernetesStep {
         public CopyResources {
