@@ -1,5 +1,6 @@
 package io.convoy.nodestatus;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -11,21 +12,31 @@ import java.util.Optional;
  * @param asOf when the probe started, or empty if the cluster was never probed
  * @param failure why the probe failed, if it did
  * @param nodes the observed nodes, or the previously known ones after a failure
+ * @param simulated present if the nodes are simulated. It is omitted otherwise, so that older releases can read the rest.
  */
-record ClusterObservation(Optional<Instant> asOf, Optional<String> failure, List<NodeStatus> nodes) {
+record ClusterObservation(
+        Optional<Instant> asOf,
+        Optional<String> failure,
+        List<NodeStatus> nodes,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<Boolean> simulated) {
 
-    static final ClusterObservation NONE = new ClusterObservation(Optional.empty(), Optional.empty(), List.of());
+    static final ClusterObservation NONE =
+            new ClusterObservation(Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
     ClusterObservation {
         nodes = List.copyOf(nodes);
     }
 
     static ClusterObservation of(Instant asOf, List<NodeStatus> nodes) {
-        return new ClusterObservation(Optional.of(asOf), Optional.empty(), nodes);
+        return new ClusterObservation(Optional.of(asOf), Optional.empty(), nodes, Optional.empty());
     }
 
     static ClusterObservation ofFailure(Instant asOf, String reason, List<NodeStatus> nodes) {
-        return new ClusterObservation(Optional.of(asOf), Optional.of(reason), nodes);
+        return new ClusterObservation(Optional.of(asOf), Optional.of(reason), nodes, Optional.empty());
+    }
+
+    ClusterObservation asSimulated() {
+        return new ClusterObservation(asOf, failure, nodes, Optional.of(true));
     }
 
     boolean isFresh(Instant now, Duration timeToLive) {

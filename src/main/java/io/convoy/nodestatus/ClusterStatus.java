@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param fullyAvailable whether a recent probe found every member node up, normal, in schema agreement and not
  *     streaming
  * @param schemaChanges whether tables may be dropped, truncated or altered now
+ * @param simulated whether the nodes are simulated
  */
 public record ClusterStatus(
         ClusterName cluster,
@@ -25,7 +26,8 @@ public record ClusterStatus(
         Duration timeToLive,
         boolean fullyAvailable,
         SchemaPermission schemaChanges,
-        List<NodeStatus> nodes) {
+        List<NodeStatus> nodes,
+        boolean simulated) {
 
     public ClusterStatus {
         nodes = List.copyOf(nodes);

@@ -2,15 +2,17 @@ package io.convoy.nodestatus;
 
 import io.convoy.base.ClusterName;
 import io.convoy.hooks.permits.PermissionChanged;
-import io.convoy.inventory.store.InventoryStore;
 import io.quarkus.runtime.StartupEvent;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.enterprise.event.TransactionPhase;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -45,16 +47,17 @@ class ClusterStatusCache {
     private static final long MAX_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
     private final ClusterStatusEvaluator evaluator;
-    private final InventoryStore inventory;
+    private final StatusChangeFeed feed;
     private final NodeStatusConfig config;
     private final Map<ClusterName, StatusCacheEntry> entries = new ConcurrentHashMap<>();
     private long nextPollAt = System.nanoTime();
+    private long lastFullReadAt = System.nanoTime();
     private long lastQueryNanos;
     private long inventoryVersion = -1;
 
-    ClusterStatusCache(ClusterStatusEvaluator evaluator, InventoryStore inventory, NodeStatusConfig config) {
+    ClusterStatusCache(ClusterStatusEvaluator evaluator, StatusChangeFeed feed, NodeStatusConfig config) {
         this.evaluator = evaluator;
-        this.inventory = inventory;
+        this.feed = feed;
         this.config = config;
     }
 
@@ -66,19 +69,32 @@ class ClusterStatusCache {
     }
 
     void invalidate(@Observes(during = TransactionPhase.AFTER_COMPLETION) PermissionChanged event) {
-        Optional.ofNullable(entries.get(event.cluster())).ifPresent(StatusCacheEntry::invalidate);
+        findEntry(event.cluster()).ifPresent(StatusCacheEntry::invalidate);
     }
 
-    /** Reads a cluster's status from the database and caches it. */
-    ClusterStatus readThrough(ClusterName cluster) {
-        return readIntoEntry(cluster, touchEntry(cluster));
+    /** Reads the clusters' statuses from the database and caches them. */
+    List<ClusterStatus> readThrough(Set<ClusterName> clusters) {
+        clusters.forEach(this::touchEntry);
+        return readIntoEntries(clusters);
     }
 
-    private ClusterStatus readIntoEntry(ClusterName cluster, StatusCacheEntry entry) {
+    private List<ClusterStatus> readIntoEntries(Set<ClusterName> clusters) {
         long readAt = System.nanoTime();
-        ClusterStatus status = evaluator.readStatus(cluster);
-        entry.publish(status, readAt);
-        return status;
+        List<ClusterStatus> statuses = clusters.isEmpty() ? List.of() : evaluator.readStatuses(clusters);
+        statuses.forEach(status -> findEntry(status.cluster()).ifPresent(entry -> entry.publish(status, readAt)));
+        return statuses;
+    }
+
+    /** Stores the results of probes, and updates the statuses that are cached, which saves reading them again. */
+    void writeThrough(List<ProbeResult> results) {
+        long readAt = System.nanoTime();
+        evaluator.recordResults(results).forEach(status -> findEntry(status.cluster())
+                .filter(StatusCacheEntry::needsRefreshing)
+                .ifPresent(entry -> entry.publish(status, readAt)));
+    }
+
+    private Optional<StatusCacheEntry> findEntry(ClusterName cluster) {
+        return Optional.ofNullable(entries.get(cluster));
     }
 
     /**
@@ -95,9 +111,7 @@ class ClusterStatusCache {
 
     /** Returns the cached status, or empty if the database must be queried. */
     Optional<ClusterStatus> findCached(ClusterName cluster) {
-        return Optional.ofNullable(entries.get(cluster))
-                .flatMap(StatusCacheEntry::findIfValid)
-                .filter(evaluator::isFresh);
+        return findEntry(cluster).flatMap(StatusCacheEntry::findIfValid).filter(evaluator::isFresh);
     }
 
     /**
@@ -119,16 +133,15 @@ class ClusterStatusCache {
             return;
         }
         try {
-            clearIfInventoryChanged();
-            Map<ClusterName, String> changeTokens = evaluator.readChangeTokens(entries.keySet());
+            StatusChangeFeed.Snapshot stored = feed.poll();
             long finishedAt = System.nanoTime();
             // Base the pause before the next query on the shorter of the last two query durations, because a single
             // slow query may only reflect a pause of this JVM.
             long queryNanos = Math.min(finishedAt - startedAt, lastQueryNanos);
             lastQueryNanos = finishedAt - startedAt;
             nextPollAt = finishedAt + Math.min(MAX_PAUSE_NANOS, queryNanos * PAUSE_FACTOR);
-            entries.forEach((cluster, entry) ->
-                    maintainEntry(cluster, entry, changeTokens.getOrDefault(cluster, ""), startedAt));
+            clearIfInventoryChanged(stored.inventoryVersion());
+            refreshEntries(stored, startedAt);
         } catch (RuntimeException e) {
             // A debug log suffices: while this check fails, the cached statuses expire, so new requests query the
             // database themselves and report its error.
@@ -138,37 +151,42 @@ class ClusterStatusCache {
     }
 
     /** Drops the cached statuses when the inventory changes, because clusters may have been removed. */
-    private void clearIfInventoryChanged() {
-        long version = inventory.version();
+    private void clearIfInventoryChanged(long version) {
         if (version != inventoryVersion) {
             entries.values().forEach(StatusCacheEntry::clearUnlessAwaited);
             inventoryVersion = version;
         }
     }
 
-    private void maintainEntry(ClusterName cluster, StatusCacheEntry entry, String changeToken, long startedAt) {
+    /**
+     * Evicts idle entries, reads the statuses that may be outdated again, and marks the others as confirmed. All are read
+     * twice within their time to live, which also renews the stored time of their last request.
+     */
+    private void refreshEntries(StatusChangeFeed.Snapshot stored, long startedAt) {
         Duration idleTime = config.timeToLive();
-        if (entry.isIdleFor(idleTime)) {
-            entries.computeIfPresent(cluster, (name, existing) -> existing.isIdleFor(idleTime) ? null : existing);
-        } else if (entry.needsRefreshing()) {
-            refreshEntry(cluster, entry, changeToken, startedAt);
-            entry.completeExpiredWaiters();
-        }
+        boolean readsAll = startedAt - lastFullReadAt > idleTime.toNanos() / 2;
+        Set<ClusterName> outdated = new HashSet<>();
+        entries.forEach((cluster, entry) -> {
+            if (entry.isIdleFor(idleTime)) {
+                entries.computeIfPresent(cluster, (name, existing) -> existing.isIdleFor(idleTime) ? null : existing);
+            } else if (entry.needsRefreshing() && (readsAll || isOutdated(cluster, entry, stored))) {
+                outdated.add(cluster);
+            } else if (entry.needsRefreshing()) {
+                entry.confirmUnchangedAt(startedAt);
+            }
+        });
+        readIntoEntries(outdated);
+        outdated.forEach(
+                cluster -> findEntry(cluster).ifPresent(entry -> entry.setChangeToken(stored.tokenOf(cluster))));
+        lastFullReadAt = readsAll ? startedAt : lastFullReadAt;
+        entries.values().stream()
+                .filter(StatusCacheEntry::hasWaiters)
+                .forEach(StatusCacheEntry::completeExpiredWaiters);
     }
 
-    /**
-     * Reads the status again if it may be outdated, and otherwise marks it as confirmed.
-     *
-     * @param changeToken a value from the database that changes whenever the cluster's status may have changed
-     */
-    private void refreshEntry(ClusterName cluster, StatusCacheEntry entry, String changeToken, long startedAt) {
-        if (!entry.hasChangeToken(changeToken)
-                || entry.isOlderThan(config.timeToLive().dividedBy(2))
-                || entry.hasStaleAvailability(evaluator::isFresh)) {
-            readIntoEntry(cluster, entry);
-            entry.setChangeToken(changeToken);
-        } else {
-            entry.confirmUnchangedAt(startedAt);
-        }
+    private boolean isOutdated(ClusterName cluster, StatusCacheEntry entry, StatusChangeFeed.Snapshot stored) {
+        return !entry.hasChangeToken(stored.tokenOf(cluster))
+                || entry.isMissingOr(stored::hasNewerProbe)
+                || entry.hasStaleAvailability(evaluator::isFresh);
     }
 }

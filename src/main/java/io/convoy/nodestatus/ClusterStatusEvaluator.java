@@ -2,10 +2,10 @@ package io.convoy.nodestatus;
 
 import io.convoy.base.ClusterName;
 import io.convoy.database.WallTime;
+import io.convoy.hooks.permits.SchemaPermission;
 import io.convoy.hooks.permits.SchemaPermissions;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Datacenter;
-import io.convoy.inventory.store.MigratedClusterStore;
+import io.convoy.nodestatus.StatusStore.StoredStatus;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -13,9 +13,14 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -35,68 +40,110 @@ class ClusterStatusEvaluator {
     private final StatusStore store;
     private final SchemaPermissions permissions;
     private final NodeStatusConfig config;
-    private final MigratedClusterStore migratedClusters;
+    private final ProbedInventory inventory;
     private final Clock clock;
 
     ClusterStatusEvaluator(
             StatusStore store,
             SchemaPermissions permissions,
             NodeStatusConfig config,
-            MigratedClusterStore migratedClusters,
+            ProbedInventory inventory,
             @WallTime Clock clock) {
         this.store = store;
         this.permissions = permissions;
         this.config = config;
-        this.migratedClusters = migratedClusters;
+        this.inventory = inventory;
         this.clock = clock;
     }
 
-    /** Returns a cluster's status and records the request, which keeps the cluster monitored for a few minutes. */
+    /** A stored status with its current verdict. {@code stored} has the version under which that verdict is reported. */
+    private record Evaluation(StoredStatus stored, Verdict verdict) {}
+
+    /** Returns the clusters' statuses and records the request, which keeps the clusters monitored for a few minutes. */
     @Transactional(TxType.REQUIRES_NEW)
-    ClusterStatus readStatus(ClusterName cluster) {
-        StatusStore.StoredStatus stored = store.findOrCreate(cluster);
+    List<ClusterStatus> readStatuses(Set<ClusterName> clusters) {
         Instant now = now();
-        if (stored.requestedAt()
+        List<StoredStatus> stored = store.findAll(clusters);
+        Function<ClusterName, SchemaPermission> permissionOf = permissions.readPermissions(clusters);
+        List<ClusterStatus> statuses = new ArrayList<>();
+        Set<ClusterName> toWrite = new HashSet<>(clusters);
+        for (StoredStatus status : stored) {
+            Evaluation evaluation = evaluate(status, permissionOf, now);
+            if (evaluation.stored().version() == status.version() && isRequestRecorded(status, now)) {
+                statuses.add(toClusterStatus(evaluation));
+                toWrite.remove(status.cluster());
+            }
+        }
+        if (!toWrite.isEmpty()) {
+            statuses.addAll(update(toWrite, status -> status.withRequestAt(now)));
+        }
+        return statuses;
+    }
+
+    private static boolean isRequestRecorded(StoredStatus status, Instant now) {
+        return status.requestedAt()
                 .filter(requestedAt -> requestedAt.plus(REQUEST_TIME_RESOLUTION).isAfter(now))
-                .isEmpty()) {
-            store.recordRequest(cluster, now);
-        }
-        return evaluateAndVersion(cluster, stored, now);
+                .isPresent();
     }
 
-    /**
-     * Assesses the cluster's availability and whether its schema may change. If the digest of this verdict differs from
-     * the stored one, it increments the status's stored version. If another writer increments the version first, the
-     * status is read and assessed again.
-     */
-    private ClusterStatus evaluateAndVersion(ClusterName cluster, StatusStore.StoredStatus stored, Instant now) {
+    /** Stores the results of probes of different clusters, and returns the new statuses. */
+    @Transactional(TxType.REQUIRES_NEW)
+    List<ClusterStatus> recordResults(List<ProbeResult> results) {
+        ProbedInventory.Snapshot snapshot = inventory.current();
+        Map<ClusterName, ProbeResult> resultsByCluster = results.stream()
+                .collect(Collectors.toMap(result -> result.cluster().name(), result -> result));
+        return update(resultsByCluster.keySet(), status -> {
+            ProbeResult result = Objects.requireNonNull(resultsByCluster.get(status.cluster()));
+            return status.withObservation(
+                    result.mergeInto(status.observation(), snapshot.listFormerDatacenters(result.cluster())));
+        });
+    }
+
+    /** Changes the stored statuses under a lock, so that each version stands for one verdict on every instance. */
+    private List<ClusterStatus> update(Set<ClusterName> clusters, UnaryOperator<StoredStatus> change) {
+        List<StoredStatus> locked = store.lockAll(clusters);
+        Function<ClusterName, SchemaPermission> permissionOf = permissions.readPermissions(clusters);
+        Instant now = now();
+        List<Evaluation> evaluations = locked.stream()
+                .map(change)
+                .map(status -> evaluate(status, permissionOf, now))
+                .toList();
+        store.saveAll(evaluations.stream().map(Evaluation::stored).toList());
+        return evaluations.stream().map(this::toClusterStatus).toList();
+    }
+
+    private Evaluation evaluate(
+            StoredStatus stored, Function<ClusterName, SchemaPermission> permissionOf, Instant now) {
         Verdict verdict =
-                Verdict.of(stored.observation(), permissions.permissionFor(cluster), now, config.timeToLive());
-        String fingerprint = verdict.fingerprint();
-        if (stored.fingerprint().equals(fingerprint)) {
-            return toClusterStatus(cluster, stored.version(), stored, verdict);
-        }
-        return store.tryIncrementVersion(cluster, stored.version(), fingerprint)
-                ? toClusterStatus(cluster, stored.version() + 1, stored, verdict)
-                : evaluateAndVersion(cluster, store.findOrCreate(cluster), now);
+                Verdict.of(stored.observation(), permissionOf.apply(stored.cluster()), now, config.timeToLive());
+        return new Evaluation(stored.withFingerprint(verdict.fingerprint()), verdict);
     }
 
-    private ClusterStatus toClusterStatus(
-            ClusterName cluster, long version, StatusStore.StoredStatus stored, Verdict verdict) {
+    private ClusterStatus toClusterStatus(Evaluation evaluation) {
+        StoredStatus stored = evaluation.stored();
         return new ClusterStatus(
-                cluster,
-                version,
+                stored.cluster(),
+                stored.version(),
                 stored.observation().asOf(),
                 config.timeToLive(),
-                verdict.fullyAvailable(),
-                verdict.schemaChanges(),
-                verdict.nodes());
+                evaluation.verdict().fullyAvailable(),
+                evaluation.verdict().schemaChanges(),
+                evaluation.verdict().nodes(),
+                stored.observation().simulated().orElse(false));
     }
 
-    /** Returns whether the cluster's last observation is within its time to live. */
-    @Transactional(TxType.REQUIRES_NEW)
-    boolean isFresh(ClusterName cluster) {
-        return store.findOrCreate(cluster).observation().isFresh(now(), config.timeToLive());
+    /** Lists the clusters whose last observation is missing or older than its time to live. */
+    List<Cluster> listStale(List<Cluster> clusters) {
+        Instant now = now();
+        Set<ClusterName> fresh = store
+                .findAll(clusters.stream().map(Cluster::name).toList())
+                .stream()
+                .filter(status -> status.observation().isFresh(now, config.timeToLive()))
+                .map(StoredStatus::cluster)
+                .collect(Collectors.toSet());
+        return clusters.stream()
+                .filter(cluster -> !fresh.contains(cluster.name()))
+                .toList();
     }
 
     boolean isFresh(ClusterStatus status) {
@@ -105,53 +152,6 @@ class ClusterStatusEvaluator {
                 .isPresent();
     }
 
-    /**
-     * Returns a token per cluster that changes whenever the result of {@link #readStatus} may have changed. Clusters
-     * without a stored status are omitted.
-     */
-    @Transactional(TxType.REQUIRES_NEW)
-    Map<ClusterName, String> readChangeTokens(Collection<ClusterName> clusters) {
-        Map<ClusterName, String> permissionTokens = permissions.readChangeTokens();
-        return store.findVersions(clusters).entrySet().stream()
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey,
-                        entry -> entry.getValue() + " " + permissionTokens.getOrDefault(entry.getKey(), "")));
-    }
-
-    /** Stores the nodes found by a probe that started at {@code asOf}. */
-    @Transactional(TxType.REQUIRES_NEW)
-    void recordObservation(Cluster cluster, Instant asOf, List<ObservedNode> nodes) {
-        StatusStore.StoredStatus stored = store.findOrCreate(cluster.name());
-        NodeStatusMerger merger = new NodeStatusMerger(
-                cluster, formerDatacenters(cluster), stored.observation().nodes(), asOf);
-        storeObservation(cluster.name(), ClusterObservation.of(asOf, merger.mergeObservation(nodes)));
-    }
-
-    /** Stores the failure of a probe that started at {@code asOf}. */
-    @Transactional(TxType.REQUIRES_NEW)
-    void recordProbeFailure(Cluster cluster, Instant asOf, String reason) {
-        StatusStore.StoredStatus stored = store.findOrCreate(cluster.name());
-        NodeStatusMerger merger = new NodeStatusMerger(
-                cluster, formerDatacenters(cluster), stored.observation().nodes(), asOf);
-        storeObservation(cluster.name(), ClusterObservation.ofFailure(asOf, reason, merger.mergeFailure(reason)));
-    }
-
-    /**
-     * Returns the datacenters that the cluster had before its last migration, or its current ones if it was never
-     * migrated; empty while the inventory names a migration target for it.
-     */
-    private List<Datacenter> formerDatacenters(Cluster cluster) {
-        return cluster.target().isPresent()
-                ? List.of()
-                : migratedClusters.asPlanned(List.of(cluster)).get(0).datacenters();
-    }
-
-    private void storeObservation(ClusterName cluster, ClusterObservation observation) {
-        store.saveObservation(cluster, observation);
-        evaluateAndVersion(cluster, store.findOrCreate(cluster), now());
-    }
-
-    @Transactional(TxType.REQUIRES_NEW)
     List<ClusterName> findRecentlyRequested() {
         return store.findRequestedSince(now().minus(config.watchedAfterAsking()));
     }

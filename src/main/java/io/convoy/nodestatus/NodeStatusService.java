@@ -6,12 +6,17 @@ import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
 /** Provides the status of a cluster's nodes, either immediately or as soon as it changes. */
@@ -41,27 +46,44 @@ public class NodeStatusService {
      * few seconds that {@code config.firstLook()} specifies.
      */
     public ClusterStatus readCurrent(Cluster cluster) {
-        if (!evaluator.isFresh(cluster.name())) {
-            probeAndWait(cluster, config.firstLook());
+        evaluator.listStale(List.of(cluster)).forEach(stale -> awaitProbes(probeRunner.probeNow(stale)));
+        return cache.readThrough(Set.of(cluster.name())).get(0);
+    }
+
+    /**
+     * Returns the current statuses of several clusters, in their order. The database is not queried if all are cached, and the
+     * probes of all stale ones are awaited together.
+     */
+    public List<ClusterStatus> readCurrent(List<Cluster> clusters) {
+        List<ClusterStatus> cached = clusters.stream()
+                .flatMap(cluster -> cache.findCached(cluster.name()).stream())
+                .toList();
+        if (cached.size() == clusters.size()) {
+            return cached;
         }
-        return cache.readThrough(cluster.name());
+        awaitProbes(probeRunner.probeInTurn(evaluator.listStale(clusters)));
+        Map<ClusterName, ClusterStatus> statuses =
+                cache.readThrough(clusters.stream().map(Cluster::name).collect(Collectors.toSet())).stream()
+                        .collect(Collectors.toMap(ClusterStatus::cluster, status -> status));
+        return clusters.stream()
+                .map(cluster -> Objects.requireNonNull(statuses.get(cluster.name())))
+                .toList();
     }
 
     /** Returns the last known status without waiting. If it is stale, a probe starts in the background. */
     public ClusterStatus readLastKnown(Cluster cluster) {
-        if (!evaluator.isFresh(cluster.name())) {
-            CompletableFuture<Void> unused = probeRunner.probeAsync(cluster);
+        ClusterStatus status = cache.readThrough(Set.of(cluster.name())).get(0);
+        if (!evaluator.isFresh(status)) {
+            CompletableFuture<Void> unused = probeRunner.probeNow(cluster);
         }
-        return cache.readThrough(cluster.name());
+        return status;
     }
 
-    private void probeAndWait(Cluster cluster, Duration timeout) {
+    private void awaitProbes(CompletableFuture<Void> probes) {
         try {
-            probeRunner.probeAsync(cluster).get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            probes.get(config.firstLook().toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            LOG.debugf(
-                    "Cluster %s did not answer within %s; Convoy reports the last known state",
-                    cluster.name(), timeout);
+            LOG.debugf("A cluster did not answer within %s; Convoy reports its last known state", config.firstLook());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException e) {

@@ -18,7 +18,8 @@ public class ObservedMembers {
     /** Returns the addresses of the nodes that were running, or an empty list if the cluster was never observed. */
     @Transactional
     public List<String> findAddresses(ClusterName cluster) {
-        return store.findObservation(cluster).nodes().stream()
+        return store.findAll(List.of(cluster)).stream()
+                .flatMap(stored -> stored.observation().nodes().stream())
                 .filter(node -> node.lifecycle() == NodeLifecycle.RUNNING
                         && !node.address().isEmpty())
                 .map(NodeStatus::address)

@@ -190,9 +190,9 @@ final class StatusCacheEntry {
         return latest != null && latest.status().fullyAvailable() && !isFresh.test(latest.status());
     }
 
-    boolean isOlderThan(Duration age) {
+    boolean isMissingOr(Predicate<ClusterStatus> condition) {
         CachedStatus latest = cached;
-        return latest == null || System.nanoTime() - latest.readAt() > age.toNanos();
+        return latest == null || condition.test(latest.status());
     }
 
     /**

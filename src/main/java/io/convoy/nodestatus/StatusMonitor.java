@@ -1,18 +1,18 @@
 package io.convoy.nodestatus;
 
 import io.convoy.base.ClusterName;
-import io.convoy.inventory.store.InventoryStore;
+import io.convoy.inventory.model.Cluster;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
-import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Periodically starts a probe of every cluster that is being migrated or whose status was recently requested. It does
- * not wait for the probes, so that one slow cluster does not delay the other clusters.
- *
- * <p>{@code config.looksAtOnce()} is the maximum number of clusters that are probed at the same time.
+ * Periodically queues a probe of the clusters that are being migrated or whose status was recently requested. It does not
+ * wait for the probes, so that one slow cluster does not delay the others.
  */
 @ApplicationScoped
 class StatusMonitor {
@@ -20,14 +20,14 @@ class StatusMonitor {
     private final WatchedClusters watchedClusters;
     private final ClusterStatusEvaluator evaluator;
     private final StatusProbeRunner probeRunner;
-    private final InventoryStore inventory;
+    private final ProbedInventory inventory;
     private final NodeStatusConfig config;
 
     StatusMonitor(
             WatchedClusters watchedClusters,
             ClusterStatusEvaluator evaluator,
             StatusProbeRunner probeRunner,
-            InventoryStore inventory,
+            ProbedInventory inventory,
             NodeStatusConfig config) {
         this.watchedClusters = watchedClusters;
         this.evaluator = evaluator;
@@ -41,10 +41,27 @@ class StatusMonitor {
             every = "{convoy.node-status.every:2s}",
             concurrentExecution = ConcurrentExecution.SKIP)
     void startDueProbes() {
-        Set<ClusterName> dueClusters = new LinkedHashSet<>(watchedClusters.clusters());
-        dueClusters.addAll(evaluator.findRecentlyRequested());
-        dueClusters.stream()
-                .limit(Math.max(0, config.looksAtOnce() - probeRunner.countRunningProbes()))
-                .forEach(name -> inventory.find(name).ifPresent(probeRunner::startProbe));
+        Set<ClusterName> migrating = watchedClusters.clusters();
+        List<ClusterName> requested = evaluator.findRecentlyRequested();
+        if (!migrating.isEmpty() || !requested.isEmpty()) {
+            var unused = probeRunner.probeInTurn(
+                    selectDue(migrating, requested, inventory.current().clusters(), config.looksAtOnce()));
+        }
+    }
+
+    /**
+     * Selects every migrating cluster, and the least recently probed half of the others. Up to {@code minimum} of the
+     * others are all selected, because probing them in every round costs little.
+     *
+     * @param requested the recently requested clusters, least recently probed first
+     */
+    static List<Cluster> selectDue(
+            Set<ClusterName> migrating, List<ClusterName> requested, Map<ClusterName, Cluster> inventory, int minimum) {
+        List<ClusterName> others = requested.stream()
+                .filter(name -> !migrating.contains(name) && inventory.containsKey(name))
+                .toList();
+        return Stream.concat(migrating.stream(), others.stream().limit(Math.max(minimum, (others.size() + 1) / 2)))
+                .flatMap(name -> Stream.ofNullable(inventory.get(name)))
+                .toList();
     }
 }

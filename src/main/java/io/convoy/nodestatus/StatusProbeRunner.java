@@ -5,9 +5,13 @@ import io.convoy.database.KeyedTasks;
 import io.convoy.database.KeyedTasksFactory;
 import io.convoy.inventory.model.Cluster;
 import io.quarkus.arc.All;
+import io.quarkus.runtime.ShutdownEvent;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.enterprise.event.Observes;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jboss.logging.Logger;
@@ -21,56 +25,98 @@ class StatusProbeRunner {
 
     private static final Logger LOG = Logger.getLogger(StatusProbeRunner.class);
 
+    private record QueuedProbe(Cluster cluster, CompletableFuture<Void> completion) {}
+
     private final List<StatusProbe> probes;
     private final ClusterStatusEvaluator evaluator;
+    private final ProbeResultWriter writer;
+    private final NodeStatusConfig config;
     private final KeyedTasks<ClusterName> tasks;
 
-    StatusProbeRunner(@All List<StatusProbe> probes, ClusterStatusEvaluator evaluator, KeyedTasksFactory tasksFactory) {
+    /** The probes that wait for one of the {@code config.looksAtOnce()} slots, in order. Guarded by {@code this}. */
+    private final Map<ClusterName, QueuedProbe> queue = new LinkedHashMap<>();
+
+    private volatile boolean isStopping;
+
+    StatusProbeRunner(
+            @All List<StatusProbe> probes,
+            ClusterStatusEvaluator evaluator,
+            ProbeResultWriter writer,
+            NodeStatusConfig config,
+            KeyedTasksFactory tasksFactory) {
         this.probes = probes;
         this.evaluator = evaluator;
+        this.writer = writer;
+        this.config = config;
         this.tasks = tasksFactory.create("Checking the nodes of cluster");
     }
 
-    int countRunningProbes() {
-        return tasks.runningKeys().size();
+    /** Starts a probe of the cluster at once, or joins the running one. The future completes when the result is stored. */
+    CompletableFuture<Void> probeNow(Cluster cluster) {
+        CompletableFuture<Void> completion = tasks.submitOrJoin(cluster.name(), () -> probeAndStore(cluster));
+        // A probe that has ended or was rejected already is not chained, which would recurse through the whole queue.
+        return completion.isDone() ? completion : completion.thenRun(this::startQueuedProbes);
     }
 
-    /** Starts a probe of the cluster or joins the running one. The future completes when the result is stored. */
-    CompletableFuture<Void> probeAsync(Cluster cluster) {
-        return tasks.submitOrJoin(cluster.name(), () -> selectAndRunProbe(cluster));
+    /** Probes the clusters in order as slots become free. The future completes when all results are stored. */
+    CompletableFuture<Void> probeInTurn(List<Cluster> clusters) {
+        CompletableFuture<?>[] completions =
+                clusters.stream().map(this::enqueue).toArray(CompletableFuture<?>[]::new);
+        startQueuedProbes();
+        return CompletableFuture.allOf(completions);
     }
 
-    /** Starts a probe of the cluster unless one is running, without waiting for it. */
-    void startProbe(Cluster cluster) {
-        tasks.submitIfIdle(cluster.name(), () -> selectAndRunProbe(cluster));
+    private synchronized CompletableFuture<Void> enqueue(Cluster cluster) {
+        return queue.merge(
+                        cluster.name(),
+                        new QueuedProbe(cluster, new CompletableFuture<>()),
+                        (queued, added) -> new QueuedProbe(cluster, queued.completion()))
+                .completion();
     }
 
-    private void selectAndRunProbe(Cluster cluster) {
-        Instant startedAt = evaluator.now();
-        Optional<StatusProbe> probe =
-                probes.stream().filter(candidate -> candidate.supports(cluster)).findFirst();
-        if (probe.isEmpty()) {
-            evaluator.recordProbeFailure(
-                    cluster,
-                    startedAt,
-                    "this Convoy cannot check it, because "
-                            + (cluster.access().isPresent()
-                                    ? "it has no probe for this kind of cluster"
-                                    : "the inventory does not say how to access it"));
-            return;
+    private synchronized void startQueuedProbes() {
+        while (!isStopping && !queue.isEmpty() && tasks.runningKeys().size() < config.looksAtOnce()) {
+            QueuedProbe next = queue.values().iterator().next();
+            queue.remove(next.cluster().name());
+            var unused =
+                    probeNow(next.cluster()).thenRun(() -> next.completion().complete(null));
         }
-        runProbe(cluster, startedAt, probe.orElseThrow());
     }
 
-    private void runProbe(Cluster cluster, Instant startedAt, StatusProbe probe) {
-        List<ObservedNode> nodes;
+    /** Starts no further probe and drops the results of running ones, because the database is about to close. */
+    void stop(@Observes ShutdownEvent event) {
+        isStopping = true;
+    }
+
+    private void probeAndStore(Cluster cluster) {
+        ProbeResult result = probe(cluster);
+        if (!isStopping) {
+            writer.write(result);
+        }
+    }
+
+    private ProbeResult probe(Cluster cluster) {
+        Instant startedAt = evaluator.now();
+        return probes.stream()
+                .filter(candidate -> candidate.supports(cluster))
+                .findFirst()
+                .map(probe -> runProbe(cluster, startedAt, probe))
+                .orElseGet(() -> ProbeResult.failed(
+                        cluster,
+                        startedAt,
+                        "this Convoy cannot check it, because "
+                                + (cluster.access().isPresent()
+                                        ? "it has no probe for this kind of cluster"
+                                        : "the inventory does not say how to access it")));
+    }
+
+    private static ProbeResult runProbe(Cluster cluster, Instant startedAt, StatusProbe probe) {
         try {
-            nodes = probe.observeNodes(cluster);
+            return new ProbeResult(
+                    cluster, startedAt, probe.observeNodes(cluster), Optional.empty(), probe.isSimulation());
         } catch (RuntimeException e) {
             LOG.debugf(e, "Convoy could not check cluster %s", cluster.name());
-            evaluator.recordProbeFailure(cluster, startedAt, String.valueOf(e.getMessage()));
-            return;
+            return ProbeResult.failed(cluster, startedAt, String.valueOf(e.getMessage()));
         }
-        evaluator.recordObservation(cluster, startedAt, nodes);
     }
 }

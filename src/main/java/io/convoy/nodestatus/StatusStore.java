@@ -3,34 +3,57 @@ package io.convoy.nodestatus;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.convoy.base.ClusterName;
-import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
+import io.convoy.database.Sql;
+import io.convoy.hooks.permits.SchemaPermissions;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import javax.sql.DataSource;
 
 /**
- * Stores in PostgreSQL each cluster's observation, which is the result of the last probe of its nodes, and the version
- * of the status that clients see. The column {@code shown} holds the digest (fingerprint) of that status, and {@code
- * askedAt} the time when a client last requested it. Every method joins the caller's transaction.
+ * Stores each cluster's last observation and the version of the status that clients see, so that all instances report
+ * the same. Every statement serves many clusters, and joins the caller's transaction if there is one.
  */
 @ApplicationScoped
-class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
+class StatusStore {
 
-    private static final String INSERT = """
+    private static final String SELECT =
+            "select cluster, version, observation, shown, asked_at from cluster_status where cluster = any (?)";
+
+    /** Rows are inserted and locked in one order, so that two writers of several rows cannot deadlock. */
+    private static final String INSERT_MISSING = """
             insert into cluster_status (cluster, version, observation, shown)
-            values (:cluster, 0, :observation, '')
+            select name, 0, ?, '' from unnest(?::text[]) name order by name
             on conflict do nothing
             """;
 
-    private static final String VERSIONS = "select cluster, version from StatusRow where cluster in ?1";
+    private static final String SELECT_FOR_UPDATE = SELECT + " order by cluster for no key update";
 
+    private static final String UPDATE = """
+            update cluster_status
+            set version = new.version, as_of = new.as_of, observation = new.observation, shown = new.shown, asked_at = new.asked_at
+            from unnest(?::text[], ?::bigint[], ?::timestamptz[], ?::text[], ?::text[], ?::timestamptz[])
+                as new (cluster, version, as_of, observation, shown, asked_at)
+            where cluster_status.cluster = new.cluster
+            """;
+
+    private static final String CHANGE_TOKEN =
+            "select concat_ws(' ', (select sum(version) from cluster_status), (select version from inventory_version), ("
+                    + SchemaPermissions.CHANGE_TOKEN_SQL + "))";
+
+    private final Sql sql;
     private final ObjectMapper json;
 
-    StatusStore(ObjectMapper json) {
+    StatusStore(DataSource database, ObjectMapper json) {
+        this.sql = new Sql(database);
         this.json = json;
     }
 
@@ -39,80 +62,105 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
      *
      * @param version the status version, which is 0 before a status is first reported to clients
      * @param fingerprint a digest of the status that was reported under that version, which is used to detect changes
+     * @param requestedAt roughly when a client last requested the status
      */
     record StoredStatus(
-            long version, ClusterObservation observation, String fingerprint, Optional<Instant> requestedAt) {}
+            ClusterName cluster,
+            long version,
+            ClusterObservation observation,
+            String fingerprint,
+            Optional<Instant> requestedAt) {
 
-    StoredStatus findOrCreate(ClusterName cluster) {
-        return find("cluster", cluster.value())
-                .firstResultOptional()
-                .map(this::toStoredStatus)
-                .orElseGet(() -> insertEmptyRow(cluster));
+        StoredStatus withObservation(ClusterObservation newObservation) {
+            return new StoredStatus(cluster, version, newObservation, fingerprint, requestedAt);
+        }
+
+        StoredStatus withRequestAt(Instant now) {
+            return new StoredStatus(cluster, version, observation, fingerprint, Optional.of(now));
+        }
+
+        /** Returns the status with the next version if the fingerprint is a new one. */
+        StoredStatus withFingerprint(String current) {
+            return current.equals(fingerprint)
+                    ? this
+                    : new StoredStatus(cluster, version + 1, observation, current, requestedAt);
+        }
     }
 
-    Map<ClusterName, Long> findVersions(Collection<ClusterName> clusters) {
-        return getEntityManager()
-                .createQuery(VERSIONS, Object[].class)
-                .setParameter(1, clusters.stream().map(ClusterName::value).toList())
-                .getResultStream()
-                .collect(Collectors.toMap(row -> new ClusterName((String) row[0]), row -> (Long) row[1]));
+    /** The columns that show whether a cached status is outdated. */
+    record StatusHeader(long version, Optional<Instant> asOf) {}
+
+    /** Returns the stored statuses of those clusters that have one. */
+    List<StoredStatus> findAll(Collection<ClusterName> clusters) {
+        return sql.query(SELECT, this::toStoredStatus, (Object) toNames(clusters));
     }
 
-    /** Returns the last observation. Unlike {@link #findOrCreate}, this never inserts a row. */
-    ClusterObservation findObservation(ClusterName cluster) {
-        return find("cluster", cluster.value())
-                .firstResultOptional()
-                .map(row -> toStoredStatus(row).observation())
-                .orElse(ClusterObservation.NONE);
+    /** Returns the clusters' statuses, which are created if necessary, and locks them until the transaction ends. */
+    List<StoredStatus> lockAll(Set<ClusterName> clusters) {
+        if (sql.query("select from cluster_status where cluster = any (?)", row -> true, (Object) toNames(clusters))
+                        .size()
+                < clusters.size()) {
+            sql.execute(INSERT_MISSING, toJson(ClusterObservation.NONE), toNames(clusters));
+        }
+        return sql.query(SELECT_FOR_UPDATE, this::toStoredStatus, (Object) toNames(clusters));
     }
 
-    private StoredStatus insertEmptyRow(ClusterName cluster) {
-        getEntityManager()
-                .createNativeQuery(INSERT)
-                .setParameter("cluster", cluster.value())
-                .setParameter("observation", toJson(ClusterObservation.NONE))
-                .executeUpdate();
-        return new StoredStatus(0, ClusterObservation.NONE, "", Optional.empty());
+    /** Overwrites statuses that the transaction has locked. */
+    void saveAll(List<StoredStatus> statuses) {
+        sql.execute(
+                UPDATE,
+                toColumn(statuses, status -> Optional.of(status.cluster())),
+                toColumn(statuses, status -> Optional.of(status.version())),
+                toColumn(statuses, status -> status.observation().asOf()),
+                toColumn(statuses, status -> Optional.of(toJson(status.observation()))),
+                toColumn(statuses, status -> Optional.of(status.fingerprint())),
+                toColumn(statuses, StoredStatus::requestedAt));
     }
 
-    private StoredStatus toStoredStatus(StatusRow row) {
-        // Detach the row, because this class changes rows with update queries that bypass Hibernate's session, so an
-        // attached row would become stale.
-        getEntityManager().detach(row);
-        return new StoredStatus(
-                row.version, parseObservation(row.observation), row.shown, Optional.ofNullable(row.askedAt));
+    /** Returns a token that changes with any status version, any schema freeze and the inventory. */
+    String readChangeToken() {
+        return sql.findFirst(CHANGE_TOKEN, row -> row.getString(1)).orElseThrow();
     }
 
-    /** Stores an observation unless a later one is already stored. */
-    void saveObservation(ClusterName cluster, ClusterObservation observation) {
-        Instant asOf = observation.asOf().orElseThrow();
-        update(
-                "asOf = ?1, observation = ?2 where cluster = ?3 and (asOf is null or asOf < ?1)",
-                asOf,
-                toJson(observation),
-                cluster.value());
-    }
-
-    /** Increments the version, and returns false if another writer has changed it since it was read. */
-    boolean tryIncrementVersion(ClusterName cluster, long expectedVersion, String fingerprint) {
-        return update(
-                        "version = ?1, shown = ?2 where cluster = ?3 and version = ?4",
-                        expectedVersion + 1,
-                        fingerprint,
-                        cluster.value(),
-                        expectedVersion)
-                == 1;
-    }
-
-    void recordRequest(ClusterName cluster, Instant now) {
-        update("askedAt = ?1 where cluster = ?2", now, cluster.value());
+    Map<ClusterName, StatusHeader> readHeaders() {
+        return sql
+                .query(
+                        "select cluster, version, as_of from cluster_status",
+                        row -> Map.entry(
+                                toName(row), new StatusHeader(row.getLong("version"), Sql.readInstant(row, "as_of"))))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
     }
 
     /** Returns the clusters whose status was requested after the given time, least recently probed first. */
     List<ClusterName> findRequestedSince(Instant earliest) {
-        return list("askedAt > ?1 order by asOf nulls first", earliest).stream()
-                .map(row -> new ClusterName(row.cluster))
-                .toList();
+        return sql.query(
+                "select cluster from cluster_status where asked_at > ? order by as_of nulls first",
+                StatusStore::toName,
+                earliest);
+    }
+
+    private static String[] toNames(Collection<ClusterName> clusters) {
+        return clusters.stream().map(ClusterName::value).toArray(String[]::new);
+    }
+
+    private static String[] toColumn(List<StoredStatus> statuses, Function<StoredStatus, Optional<?>> value) {
+        return statuses.stream()
+                .map(status -> value.apply(status).map(Object::toString).orElse(null))
+                .toArray(String[]::new);
+    }
+
+    private static ClusterName toName(ResultSet row) throws SQLException {
+        return new ClusterName(row.getString("cluster"));
+    }
+
+    private StoredStatus toStoredStatus(ResultSet row) throws SQLException {
+        return new StoredStatus(
+                toName(row),
+                row.getLong("version"),
+                parseObservation(row.getString("observation")),
+                row.getString("shown"),
+                Sql.readInstant(row, "asked_at"));
     }
 
     private String toJson(ClusterObservation observation) {
@@ -127,8 +175,7 @@ class StatusStore implements PanacheRepositoryBase<StatusRow, String> {
         try {
             return json.readValue(text, ClusterObservation.class);
         } catch (JsonProcessingException e) {
-            // Treat unreadable JSON as no observation. Another version of Convoy wrote it, and the next probe replaces
-            // it.
+            // Another version of Convoy wrote it, and the next probe replaces it.
             return ClusterObservation.NONE;
         }
     }

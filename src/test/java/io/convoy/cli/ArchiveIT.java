@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.restassured.RestAssured;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +49,7 @@ class ArchiveIT {
 
     @Test
     void theServerStartsAndImportsASampleInventory() throws Exception {
-        int port = findFreePort();
+        int port = RunningSandbox.findFreePort();
         String url = "http://127.0.0.1:" + port;
         Path log = archive.link().resolveSibling("server.log");
         ProcessBuilder up = archive.command("up").redirectOutput(log.toFile());
@@ -85,11 +83,5 @@ class ArchiveIT {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor()).as(output).isZero();
         return output;
-    }
-
-    private static int findFreePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -133,6 +133,7 @@ class ShownStatusTest {
                 Duration.ofSeconds(15),
                 true,
                 SchemaPermission.ALLOWED,
-                List.of());
+                List.of(),
+                false);
     }
 }

@@ -1,12 +1,14 @@
 package io.convoy.api.inventory;
 
 import io.convoy.api.http.CallerPermissions;
+import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.wave.state.FleetStatus;
 import io.convoy.wave.state.MigrationStatusService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Lists the clusters that the caller may see, each with its wave and run state. */
 @ApplicationScoped
@@ -42,6 +44,24 @@ public class VisibleClusters {
                 .map(cluster -> ClusterSummary.of(cluster, fleet.statusOf(cluster.name())))
                 .filter(summaryFilter)
                 .sorted(order)
+                .toList();
+    }
+
+    /** Returns the inventory entries that a selector matches and for which the caller has a permission, by name. */
+    public List<Cluster> selectClusters(@Nullable String select, Permission permission) {
+        ClusterFilter filter = ClusterFilter.selecting(select);
+        var summaryFilter = filter.toSummaryPredicate();
+        List<Cluster> permitted = loadClusters().stream()
+                .filter(filter.toSelectorPredicate())
+                .filter(cluster -> permissions.hasPermission(permission, cluster.name()))
+                .toList();
+        // Only a selector that names a wave needs the clusters' summaries, which cost several queries.
+        if (select == null || !select.contains("wave")) {
+            return permitted;
+        }
+        FleetStatus fleet = statuses.readAll();
+        return permitted.stream()
+                .filter(cluster -> summaryFilter.test(ClusterSummary.of(cluster, fleet.statusOf(cluster.name()))))
                 .toList();
     }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param version increases whenever anything other than {@code asOf} and time estimates changes
  * @param asOf when the cluster was last observed, or null if it never was
  * @param ttlSeconds how long after {@code asOf} the status is valid
+ * @param simulated whether the nodes are simulated, in a sandbox or for the strategy {@code pretend}
  */
 public record ClusterStatusBody(
         String cluster,
@@ -20,7 +21,8 @@ public record ClusterStatusBody(
         long ttlSeconds,
         boolean fullyAvailable,
         SchemaChanges schemaChanges,
-        List<NodeStatusBody> nodes) {
+        List<NodeStatusBody> nodes,
+        boolean simulated) {
 
     public ClusterStatusBody {
         nodes = List.copyOf(nodes);
@@ -50,6 +52,12 @@ public record ClusterStatusBody(
                 status.timeToLive().toSeconds(),
                 status.fullyAvailable(),
                 SchemaChanges.of(status.schemaChanges()),
-                status.nodes().stream().map(NodeStatusBody::of).toList());
+                status.nodes().stream().map(NodeStatusBody::of).toList(),
+                status.simulated());
+    }
+
+    ClusterStatusBody withoutNodes() {
+        return new ClusterStatusBody(
+                cluster, version, asOf, ttlSeconds, fullyAvailable, schemaChanges, List.of(), simulated);
     }
 }

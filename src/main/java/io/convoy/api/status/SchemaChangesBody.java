@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param asOf when the cluster was last observed
  * @param ttlSeconds how long after {@code asOf} the response is valid
+ * @param simulated whether the nodes are simulated
  */
 record SchemaChangesBody(
         String cluster,
@@ -15,4 +16,5 @@ record SchemaChangesBody(
         String reason,
         long version,
         @Nullable Instant asOf,
-        long ttlSeconds) {}
+        long ttlSeconds,
+        boolean simulated) {}

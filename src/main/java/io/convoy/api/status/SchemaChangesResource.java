@@ -51,6 +51,7 @@ class SchemaChangesResource {
                 permission.reason(),
                 status.version(),
                 status.asOf().orElse(null),
-                status.timeToLive().toSeconds());
+                status.timeToLive().toSeconds(),
+                status.simulated());
     }
 }

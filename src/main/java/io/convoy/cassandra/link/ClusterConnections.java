@@ -59,25 +59,33 @@ public final class ClusterConnections implements AutoCloseable {
      * contact points, the nodes in the inventory, and the nodes that the cluster's platform (such as Kubernetes) lists.
      */
     public CqlNode connectToAnyNode() {
+        return readFromAnyNode(node -> {
+            node.queryRows("SELECT key FROM system.local");
+            return node;
+        });
+    }
+
+    /** Returns the result of a read from the first node that responds to it, in the order of {@link #connectToAnyNode}. */
+    public <T> T readFromAnyNode(Function<CqlNode, T> read) {
         Map<Endpoint, String> failures = new LinkedHashMap<>();
-        return findResponsiveNode(contactPoints.listCandidates(), failures)
-                .or(() -> findResponsiveNode(platformEndpoints.get(), failures))
+        return readFromFirstResponsive(contactPoints.listCandidates(), read, failures)
+                .or(() -> readFromFirstResponsive(platformEndpoints.get(), read, failures))
                 .orElseThrow(() -> new UnreachableClusterException("No node of " + cluster.name() + " answers CQL: "
                         + (failures.isEmpty()
                                 ? "the inventory names no contact point"
                                 : String.join("; ", failures.values()))));
     }
 
-    private Optional<CqlNode> findResponsiveNode(Collection<Endpoint> endpoints, Map<Endpoint, String> failures) {
+    private <T> Optional<T> readFromFirstResponsive(
+            Collection<Endpoint> endpoints, Function<CqlNode, T> read, Map<Endpoint, String> failures) {
         for (Endpoint endpoint : endpoints) {
             if (failures.containsKey(endpoint)) {
                 continue;
             }
             try {
-                CqlNode node = cqlNode(endpoint);
-                node.queryRows("SELECT key FROM system.local");
+                T result = read.apply(cqlNode(endpoint));
                 contactPoints.recordResponsive(endpoint);
-                return Optional.of(node);
+                return Optional.of(result);
             } catch (UnreachableException e) {
                 failures.put(endpoint, String.valueOf(e.getMessage()));
             }

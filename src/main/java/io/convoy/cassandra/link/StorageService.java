@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.management.MalformedObjectNameException;
@@ -72,11 +74,34 @@ public final class StorageService {
 
     /** Returns the nodes that are joining, leaving or moving, as this node sees them. */
     public Set<String> listNodesInTransition() {
-        Set<String> addresses = new TreeSet<>();
-        for (String attribute : List.of("JoiningNodes", "LeavingNodes", "MovingNodes")) {
-            addresses.addAll(toStringList(readAttribute(attribute)));
-        }
-        return addresses;
+        return readNodeState().nodesInTransition();
+    }
+
+    /**
+     * What a node says about itself and its peers.
+     *
+     * @param mode see {@link #operationMode()}
+     * @param nodesInTransition the nodes that are joining, leaving or moving
+     */
+    public record NodeState(String mode, String schemaVersion, Set<String> liveNodes, Set<String> nodesInTransition) {}
+
+    /** Reads the node's state with one request. */
+    public NodeState readNodeState() {
+        List<String> names =
+                List.of("OperationMode", "SchemaVersion", "LiveNodes", "JoiningNodes", "LeavingNodes", "MovingNodes");
+        Map<String, Object> values = new HashMap<>();
+        node.call(beans -> beans.getAttributes(STORAGE_SERVICE, names.toArray(String[]::new)))
+                .asList()
+                .forEach(attribute -> values.put(attribute.getName(), attribute.getValue()));
+        // JMX silently omits an attribute that it cannot read. Reading that one alone reports the reason.
+        Function<String, Object> valueOf = name -> values.computeIfAbsent(name, this::readAttribute);
+        return new NodeState(
+                (String) valueOf.apply("OperationMode"),
+                (String) valueOf.apply("SchemaVersion"),
+                Set.copyOf(toStringList(valueOf.apply("LiveNodes"))),
+                Stream.of("JoiningNodes", "LeavingNodes", "MovingNodes")
+                        .flatMap(name -> toStringList(valueOf.apply(name)).stream())
+                        .collect(Collectors.toCollection(TreeSet::new)));
     }
 
     /** Returns the owner's address for each token. The values are all members of the ring, as this node sees it. */

@@ -18,6 +18,7 @@ import javax.management.ObjectName;
  * @param streams the running streams, both incoming and outgoing
  * @param streamsFailure the reason why the streams could not be read
  * @param nodesInTransition the addresses of the nodes that this node sees joining, leaving or moving
+ * @param liveNodes the addresses of the nodes that this node sees up
  * @param jmxFailure the reason why JMX does not answer; empty if it does
  */
 public record NodeStatusSample(
@@ -26,6 +27,7 @@ public record NodeStatusSample(
         List<StreamPlan> streams,
         Optional<String> streamsFailure,
         Set<String> nodesInTransition,
+        Set<String> liveNodes,
         String jmxFailure) {
 
     private static final ObjectName STREAM_MANAGER =
@@ -34,15 +36,16 @@ public record NodeStatusSample(
     public NodeStatusSample {
         streams = List.copyOf(streams);
         nodesInTransition = Set.copyOf(nodesInTransition);
+        liveNodes = Set.copyOf(liveNodes);
     }
 
     public static NodeStatusSample unreachable(String reason) {
-        return new NodeStatusSample("", "", List.of(), Optional.empty(), Set.of(), reason);
+        return new NodeStatusSample("", "", List.of(), Optional.empty(), Set.of(), Set.of(), reason);
     }
 
     public static NodeStatusSample read(String address, ClusterConnections clusterConnections) {
-        StorageService jmx = clusterConnections.storageService(address);
-        String mode = jmx.operationMode();
+        StorageService.NodeState state =
+                clusterConnections.storageService(address).readNodeState();
         List<StreamPlan> streams = List.of();
         Optional<String> failure = Optional.empty();
         try {
@@ -57,7 +60,14 @@ public record NodeStatusSample(
             // if JMX shows that the node has no streams.
             failure = isIdleByJmx(address, clusterConnections) ? Optional.empty() : Optional.of(e.nodeMessage());
         }
-        return new NodeStatusSample(mode, jmx.schemaVersion(), streams, failure, jmx.listNodesInTransition(), "");
+        return new NodeStatusSample(
+                state.mode(),
+                state.schemaVersion(),
+                streams,
+                failure,
+                state.nodesInTransition(),
+                state.liveNodes(),
+                "");
     }
 
     public boolean isUnreachable() {

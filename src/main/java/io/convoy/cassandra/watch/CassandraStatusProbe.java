@@ -42,13 +42,13 @@ public final class CassandraStatusProbe implements StatusProbe {
     @Override
     public List<ObservedNode> observeNodes(Cluster cluster) {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
-        Ring ring = Ring.of(clusterConnections);
+        Ring ring = clusterConnections.readFromAnyNode(node -> Ring.of(clusterConnections, node));
         InventoryNodeIndex inventoryNodes = InventoryNodeIndex.of(cluster);
         Set<String> addresses = new HashSet<>(ring.addresses());
         addresses.addAll(inventoryNodes.addresses());
         NodeResponses<NodeStatusSample> samples = NodeResponses.queryAll(
                 addresses, address -> NodeStatusSample.read(address, clusterConnections), connections.executor());
-        GossipView gossip = GossipView.readFromFirstReachable(listNormalNodes(samples), clusterConnections);
+        GossipView gossip = findGossipView(samples);
         String schemaVersion = findMostCommonSchemaVersion(samples);
         // Nodes whose JMX fails are checked over CQL before they are reported as stopped, because a running node also
         // refuses the connection if its JMX listens only on loopback.
@@ -93,12 +93,14 @@ public final class CassandraStatusProbe implements StatusProbe {
                 .orElseGet(() -> NodeStatusSample.unreachable(samples.failures().getOrDefault(address, "")));
     }
 
-    private static List<String> listNormalNodes(NodeResponses<NodeStatusSample> samples) {
-        return samples.results().entrySet().stream()
+    /** Returns which nodes are up according to the first node in normal mode. The view is unknown if there is none. */
+    private static GossipView findGossipView(NodeResponses<NodeStatusSample> samples) {
+        Set<String> liveNodes = samples.results().entrySet().stream()
                 .filter(entry -> entry.getValue().mode().equals("NORMAL"))
-                .map(Map.Entry::getKey)
-                .sorted()
-                .toList();
+                .min(Map.Entry.comparingByKey())
+                .map(entry -> entry.getValue().liveNodes())
+                .orElse(Set.of());
+        return new GossipView(liveNodes, Map.of());
     }
 
     /** Returns the schema version that most nodes have, or an empty string if none is known. */

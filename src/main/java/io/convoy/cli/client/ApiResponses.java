@@ -26,21 +26,24 @@ import java.util.Map;
  */
 public final class ApiResponses {
 
-    private static final JsonSetter.Value EMPTY_IF_MISSING = JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY);
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .addModules(new Jdk8Module(), new JavaTimeModule())
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
-            .withConfigOverride(List.class, lists -> lists.setSetterInfo(EMPTY_IF_MISSING))
-            .withConfigOverride(Map.class, maps -> maps.setSetterInfo(EMPTY_IF_MISSING))
-            .addHandler(new RawValueReader())
-            .build();
+    /** Holds a mapper that is created only when there is something to read. */
+    private static final class Mapper {
+        private static final JsonSetter.Value EMPTY_IF_MISSING = JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY);
+        static final ObjectMapper JSON = JsonMapper.builder()
+                .addModules(new Jdk8Module(), new JavaTimeModule())
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                .enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL)
+                .withConfigOverride(List.class, lists -> lists.setSetterInfo(EMPTY_IF_MISSING))
+                .withConfigOverride(Map.class, maps -> maps.setSetterInfo(EMPTY_IF_MISSING))
+                .addHandler(new RawValueReader())
+                .build();
+    }
 
     private ApiResponses() {}
 
     public static <T> T read(JsonNode response, Class<T> type) {
         try {
-            return JSON.treeToValue(response, type);
+            return Mapper.JSON.treeToValue(response, type);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException(
                     "The server's answer is not a valid " + type.getSimpleName() + ": " + e.getOriginalMessage()

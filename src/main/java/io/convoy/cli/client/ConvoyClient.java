@@ -2,16 +2,15 @@ package io.convoy.cli.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.convoy.api.status.SandboxHeaderFilter;
+import io.convoy.cli.client.HttpCall.Response;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,18 +21,22 @@ import java.util.Optional;
  */
 public final class ConvoyClient {
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    private static final String JSON = "application/json";
+    private static final Duration READINESS_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
 
-    private final HttpClient http =
-            HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).build();
-    private final ObjectMapper mapper = new ObjectMapper();
     private final URI baseUrl;
     private final Optional<String> token;
+    private final Runnable sandboxListener;
 
     public ConvoyClient(URI baseUrl, Optional<String> token) {
+        this(baseUrl, token, () -> {});
+    }
+
+    private ConvoyClient(URI baseUrl, Optional<String> token, Runnable sandboxListener) {
         this.baseUrl = baseUrl;
         this.token = token;
+        this.sandboxListener = sandboxListener;
     }
 
     public static ConvoyClient fromEnvironment(Map<String, String> environment) {
@@ -43,13 +46,18 @@ public final class ConvoyClient {
                 Optional.ofNullable(environment.get("CONVOY_TOKEN")));
     }
 
+    /** Returns a client that calls the listener for each response that comes from a sandbox. */
+    public ConvoyClient withSandboxListener(Runnable listener) {
+        return new ConvoyClient(baseUrl, token, listener);
+    }
+
     /** Returns the absolute URL of a page of the web console. */
     public URI resolveUrl(String path) {
         return baseUrl.resolve(path);
     }
 
     public JsonNode get(String path) {
-        return parseJson(send("GET", path, BodyPublishers.noBody(), "application/json"));
+        return parseJson(send(newCall("GET", path, JSON)));
     }
 
     public <T> T get(String path, Class<T> type) {
@@ -63,47 +71,38 @@ public final class ConvoyClient {
 
     /** Returns a resource as text in the given media type, for example {@code text/markdown}. */
     public String getAs(String path, String mediaType) {
-        return TerminalSanitizer.sanitize(
-                send("GET", path, BodyPublishers.noBody(), mediaType).body());
+        return readText(send(newCall("GET", path, mediaType)));
     }
 
     public JsonNode post(String path, Object body) {
-        return parseJson(send("POST", path, toJsonBody(body), "application/json"));
+        return postBytes(path, toJson(body));
     }
 
     /** Posts a JSON body and returns the response as text in the given media type. */
     public String postAs(String path, Object body, String mediaType) {
-        return TerminalSanitizer.sanitize(
-                send("POST", path, toJsonBody(body), mediaType).body());
+        return readText(send(newCall("POST", path, mediaType).body(toJson(body), JSON)));
     }
 
     public JsonNode postBytes(String path, byte[] body) {
-        return parseJson(send("POST", path, BodyPublishers.ofByteArray(body), "application/json"));
+        return postText(path, body, path.startsWith("/inventory/imports") ? "application/octet-stream" : JSON);
     }
 
     /** Uploads files as a multipart form and returns the JSON response. */
     public JsonNode postForm(String path, MultipartForm form) {
-        return parseJson(send(newFormRequest(path, form, "application/json")));
+        return postText(path, form.content(), form.mediaType());
     }
 
     /** Uploads files as a multipart form and returns the response as text in the given media type. */
     public String postFormAs(String path, MultipartForm form, String mediaType) {
-        return TerminalSanitizer.sanitize(
-                send(newFormRequest(path, form, mediaType)).body());
-    }
-
-    private HttpRequest.Builder newFormRequest(String path, MultipartForm form, String accept) {
-        return newRequest("POST", path, BodyPublishers.ofByteArray(form.content()), accept)
-                .header("Content-Type", form.mediaType());
+        return readText(send(newCall("POST", path, mediaType).body(form.content(), form.mediaType())));
     }
 
     public JsonNode postText(String path, byte[] body, String mediaType) {
-        return parseJson(send(newRequest("POST", path, BodyPublishers.ofByteArray(body), "application/json")
-                .header("Content-Type", mediaType)));
+        return parseJson(send(newCall("POST", path, JSON).body(body, mediaType)));
     }
 
     public JsonNode put(String path, Object body) {
-        return put(path, toJsonBody(body), "application/json");
+        return putText(path, toJson(body), JSON);
     }
 
     public JsonNode putYaml(String path, byte[] body) {
@@ -111,100 +110,98 @@ public final class ConvoyClient {
     }
 
     public JsonNode putText(String path, byte[] body, String mediaType) {
-        return put(path, BodyPublishers.ofByteArray(body), mediaType);
-    }
-
-    private JsonNode put(String path, BodyPublisher body, String mediaType) {
-        HttpRequest.Builder request =
-                newRequest("PUT", path, body, "application/json").header("Content-Type", mediaType);
-        return parseJson(send(path.startsWith("/program") ? withProgramPrecondition(request) : request));
+        HttpCall call = newCall("PUT", path, JSON).body(body, mediaType);
+        return parseJson(send(path.startsWith("/program") ? withProgramPrecondition(call) : call));
     }
 
     /**
-     * Makes an update of the program (the fleet's migration schedule) conditional, so that it cannot overwrite a
-     * concurrent change. It sends the current ETag in {@code If-Match}, or {@code If-None-Match: *} if there is no
-     * program yet.
+     * Makes an update of the program conditional, so that it cannot overwrite a concurrent change. It sends the current
+     * ETag in {@code If-Match}, or {@code If-None-Match: *} if there is no program yet.
      */
-    private HttpRequest.Builder withProgramPrecondition(HttpRequest.Builder request) {
-        return send("GET", "/program", BodyPublishers.noBody(), "application/json")
-                .headers()
-                .firstValue("ETag")
-                .map(etag -> request.header("If-Match", etag))
-                .orElseGet(() -> request.header("If-None-Match", "*"));
+    private HttpCall withProgramPrecondition(HttpCall call) {
+        return send(newCall("GET", "/program", JSON))
+                .findHeader("ETag")
+                .map(etag -> call.header("If-Match", etag))
+                .orElseGet(() -> call.header("If-None-Match", "*"));
     }
 
     public void delete(String path) {
-        send("DELETE", path, BodyPublishers.noBody(), "application/json");
+        send(newCall("DELETE", path, JSON));
     }
 
     /** Returns whether the server's readiness check succeeds. */
     public boolean isReady() {
         try {
-            HttpRequest request = HttpRequest.newBuilder(baseUrl.resolve("/q/health/ready"))
-                    .timeout(CONNECT_TIMEOUT)
-                    .build();
-            return http.send(request, BodyHandlers.discarding()).statusCode() == 200;
+            return new HttpCall("GET", baseUrl.resolve("/q/health/ready"))
+                            .header("Accept", JSON)
+                            .send(READINESS_TIMEOUT)
+                            .status()
+                    == 200;
         } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    private HttpResponse<String> send(String method, String path, BodyPublisher body, String accept) {
-        return send(newRequest(method, path, body, accept)
-                .header(
-                        "Content-Type",
-                        path.startsWith("/inventory/imports") ? "application/octet-stream" : "application/json"));
+    /** Returns the time from which a duration such as {@code 8h} counts: a sandbox's own time, or else this machine's. */
+    public Instant readNow() {
+        Response response = send(newCall("GET", "/me", JSON));
+        return response.findHeader(SandboxHeaderFilter.HEADER).isPresent()
+                ? Instant.parse(get("/sandbox").path("now").asText())
+                : Clock.systemUTC().instant();
     }
 
-    private HttpRequest.Builder newRequest(String method, String path, BodyPublisher body, String accept) {
-        return HttpRequest.newBuilder(baseUrl.resolve("/api/v1" + path))
-                .timeout(RESPONSE_TIMEOUT)
+    private HttpCall newCall(String method, String path, String accept) {
+        HttpCall call = new HttpCall(method, baseUrl.resolve("/api/v1" + path))
                 .header("Accept", accept)
-                .method(method, body);
+                .header("Content-Type", JSON);
+        token.ifPresent(value -> call.header("Authorization", "Bearer " + value));
+        return call;
     }
 
-    private HttpResponse<String> send(HttpRequest.Builder request) {
-        token.ifPresent(value -> request.header("Authorization", "Bearer " + value));
+    private Response send(HttpCall call) {
         try {
-            HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
-            if (response.statusCode() >= 400) {
-                throw toException(response);
+            Response response = call.send(RESPONSE_TIMEOUT);
+            response.findHeader(SandboxHeaderFilter.HEADER).ifPresent(value -> sandboxListener.run());
+            if (response.status() >= 400) {
+                throw ApiErrorException.of(response.status(), parseProblem(response));
             }
             return response;
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "No Convoy answers at " + baseUrl + ": start one with ./convoy up, or set CONVOY_URL", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while waiting for a response from " + baseUrl, e);
         }
     }
 
-    private ApiErrorException toException(HttpResponse<String> response) {
+    private static JsonNode parseProblem(Response response) {
         try {
-            return ApiErrorException.of(
-                    response.statusCode(), mapper.readTree(TerminalSanitizer.sanitizeJson(response.body())));
+            return JsonTrees.parse(TerminalSanitizer.sanitizeJson(response.body()));
         } catch (IOException e) {
-            return ApiErrorException.of(response.statusCode(), mapper.createObjectNode());
+            return JsonNodeFactory.instance.objectNode();
         }
     }
 
-    private BodyPublisher toJsonBody(Object body) {
+    private static String readText(Response response) {
+        return TerminalSanitizer.sanitize(response.body());
+    }
+
+    private JsonNode parseJson(Response response) {
         try {
-            return BodyPublishers.ofByteArray(mapper.writeValueAsBytes(body));
+            return JsonTrees.parse(TerminalSanitizer.sanitizeJson(response.body()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(baseUrl + " answered something other than JSON", e);
+        }
+    }
+
+    private static byte[] toJson(Object body) {
+        try {
+            return RequestMapper.INSTANCE.writeValueAsBytes(body);
         } catch (IOException e) {
             throw new UncheckedIOException("The request cannot be written as JSON", e);
         }
     }
 
-    private JsonNode parseJson(HttpResponse<String> response) {
-        try {
-            return mapper.readTree(TerminalSanitizer.sanitizeJson(response.body()));
-        } catch (IOException e) {
-            throw new UncheckedIOException(baseUrl + " answered something other than JSON", e);
-        }
+    /** Holds a mapper that is created only when a command sends a body. */
+    private static final class RequestMapper {
+        static final ObjectMapper INSTANCE = new ObjectMapper();
     }
 }

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 /** Fetches all pages of a paginated API list and returns their items as one array. */
 public final class PagedListReader {
 
-    private static final int PAGE_SIZE = 200;
+    private static final int PAGE_SIZE = 500;
 
     private PagedListReader() {}
 

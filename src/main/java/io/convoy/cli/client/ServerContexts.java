@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 /** Stores the named servers (contexts) that a user of the command line works with, and which of them is the default. */
 public final class ServerContexts {
 
-    private static final ObjectMapper JSON = new ObjectMapper();
-
     private final Path file;
 
     public ServerContexts(Path file) {
@@ -97,7 +95,7 @@ public final class ServerContexts {
     public ContextsFile load() {
         try {
             return Files.exists(file)
-                    ? JSON.readValue(file.toFile(), ContextsFile.class)
+                    ? new ObjectMapper().readValue(file.toFile(), ContextsFile.class)
                     : new ContextsFile(null, Map.of());
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be read; correct or delete it", e);
@@ -130,7 +128,7 @@ public final class ServerContexts {
             Files.createDirectories(directory);
             // The file is replaced atomically, so that a concurrent reader never sees partial content.
             Path temporaryFile = Files.createTempFile(directory, "contexts", ".json");
-            JSON.writerWithDefaultPrettyPrinter().writeValue(temporaryFile.toFile(), contexts);
+            new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(temporaryFile.toFile(), contexts);
             Files.move(temporaryFile, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException(file + " cannot be written", e);

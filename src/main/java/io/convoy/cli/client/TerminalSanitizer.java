@@ -25,10 +25,24 @@ final class TerminalSanitizer {
 
     /** Returns the JSON with escaped control characters in its strings replaced by spaces. */
     static String sanitizeJson(String json) {
+        if (isPlain(json)) {
+            return json;
+        }
         return JSON_ESCAPES
                 .matcher(sanitize(json))
                 .replaceAll(escape -> ESCAPED_CONTROLS.matcher(escape.group()).matches()
                         ? " "
                         : Matcher.quoteReplacement(escape.group()));
+    }
+
+    /** Returns whether a text has no control character and no escape. The patterns take far longer to find that out. */
+    private static boolean isPlain(String json) {
+        for (int index = 0; index < json.length(); index++) {
+            char character = json.charAt(index);
+            if (character == '\\' || Character.isISOControl(character)) {
+                return false;
+            }
+        }
+        return true;
     }
 }

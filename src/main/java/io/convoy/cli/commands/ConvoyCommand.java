@@ -15,6 +15,7 @@ import io.convoy.cli.steering.SteeringCommands;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * The root command {@code convoy} with all of its subcommands. The exit code is 0 for success, 1 for a failure, and 2
@@ -61,13 +62,33 @@ import picocli.CommandLine.Command;
 final class ConvoyCommand implements Runnable {
 
     @picocli.CommandLine.Spec
-    picocli.CommandLine.Model.CommandSpec spec;
+    CommandSpec spec;
 
     static CommandLine createCommandLine() {
         CommandLine convoy = new CommandLine(new ConvoyCommand());
         ServiceLoader.load(OptionalCommand.class).forEach(convoy::addSubcommand);
         SteeringCommands.addTo(convoy);
         convoy.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, new GroupedCommandListRenderer());
+        return configure(convoy);
+    }
+
+    /**
+     * Creates a command line that can execute these arguments. If they name one of the commands above, only that one is set
+     * up, because picocli takes half a second to inspect all of them.
+     */
+    static CommandLine createCommandLineFor(String... arguments) {
+        for (Class<?> type : ConvoyCommand.class.getAnnotation(Command.class).subcommands()) {
+            if (arguments.length > 0
+                    && type != CompletionCommand.class
+                    && type.getAnnotation(Command.class).name().equals(arguments[0])) {
+                CommandSpec root = CommandSpec.create().name("convoy");
+                return configure(new CommandLine(root).addSubcommand(type));
+            }
+        }
+        return createCommandLine();
+    }
+
+    private static CommandLine configure(CommandLine convoy) {
         return convoy.setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler(ConvoyCommand::reportFailure);
     }

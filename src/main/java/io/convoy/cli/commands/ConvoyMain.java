@@ -9,6 +9,6 @@ public final class ConvoyMain {
     private ConvoyMain() {}
 
     public static void main(String... arguments) {
-        System.exit(ConvoyCommand.createCommandLine().execute(arguments));
+        System.exit(ConvoyCommand.createCommandLineFor(arguments).execute(arguments));
     }
 }

@@ -1,5 +1,6 @@
 package io.convoy.cli.commands;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.api.status.ClusterStatusBody;
 import io.convoy.api.status.NodeStatusBody;
 import io.convoy.cli.client.ApiResponses;
@@ -9,6 +10,7 @@ import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.ClusterOverview;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
+import io.convoy.cli.output.FleetSummary;
 import io.convoy.cli.output.HookStatusFormatter;
 import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.WatchOption;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +31,8 @@ import picocli.CommandLine.Parameters;
 /** The {@code status} command, which shows the state of the whole fleet or of one cluster. */
 @Command(
         name = "status",
-        description = "Show every cluster with its run; or one cluster: its wave, plan, run, window, holds and nodes.",
+        description =
+                "Sum up the fleet and show every cluster; or one cluster: its wave, plan, run, window, holds and nodes.",
         mixinStandardHelpOptions = true)
 final class StatusCommand implements Callable<Integer> {
 
@@ -69,15 +73,30 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     private void showFleet(ConvoyClient client) {
+        Supplier<JsonNode> fetchClusters = () -> PagedListReader.fetchAll(client, Listing.CLUSTERS.path());
+        JsonNode clusters = fetchClusters.get();
         if (session.isHumanReadable()) {
+            session.printMessages(List.of(FleetSummary.describe(clusters)));
             session.printMessages(describeUnreadableRows(client.getItems("/unreadable", Unreadable.class))
                     .toList());
             session.printMessages(HookStatusFormatter.describeFailingSubscribers(ApiResponses.readAll(
                             PagedListReader.fetchAll(client, "/subscribers"), SubscriberReport.class))
                     .toList());
+            session.printMessages(List.of(""));
         }
         watchOption.printList(
-                session, () -> PagedListReader.fetchAll(client, Listing.CLUSTERS.path()), Listing.CLUSTERS.columns());
+                session,
+                clusters,
+                fetchClusters,
+                session.isHumanReadable() ? withStateLabels(Listing.CLUSTERS.columns()) : Listing.CLUSTERS.columns());
+    }
+
+    /** Shows the states that the summary counts. Output for programs keeps the state of the latest run. */
+    private static List<Column> withStateLabels(List<Column> columns) {
+        return columns.stream()
+                .map(column ->
+                        column.title().equals("state") ? Column.computed("state", FleetSummary::describeState) : column)
+                .toList();
     }
 
     private void showCluster(ConvoyClient client) {
@@ -125,8 +144,10 @@ final class StatusCommand implements Callable<Integer> {
     private static String describeSchemaChanges(ClusterStatusBody status) {
         ClusterStatusBody.SchemaChanges changes = status.schemaChanges();
         return String.format(
-                "Schema changes: %s (as of %s)",
-                changes.allowed() ? "allowed" : "not allowed: " + changes.reason(), status.asOf());
+                "Schema changes: %s (%sas of %s)",
+                changes.allowed() ? "allowed" : "not allowed: " + changes.reason(),
+                status.simulated() ? "simulated, " : "",
+                status.asOf());
     }
 
     private static String describeOperation(NodeStatusBody.@Nullable Operation operation) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -42,6 +43,8 @@ public final class CommandSession {
     @Spec(Spec.Target.MIXEE)
     CommandSpec command;
 
+    private final AtomicBoolean hasWarnedOfSimulation = new AtomicBoolean();
+
     public ConvoyClient client() {
         Map<String, String> environment = new HashMap<>(System.getenv());
         if (url != null) {
@@ -50,7 +53,16 @@ public final class CommandSession {
         ServerContexts contexts = ServerContexts.fromEnvironment(environment);
         return contexts.resolveContextName(Optional.ofNullable(context), environment)
                 .map(name -> contexts.createClient(name, environment))
-                .orElseGet(() -> ConvoyClient.fromEnvironment(environment));
+                .orElseGet(() -> ConvoyClient.fromEnvironment(environment))
+                .withSandboxListener(this::warnOfSimulation);
+    }
+
+    /** Says once that the server is a sandbox. The line goes to standard error, so that output for programs stays clean. */
+    private void warnOfSimulation() {
+        if (!hasWarnedOfSimulation.getAndSet(true)) {
+            err().println("Simulation: this server is a sandbox, and none of its clusters is real.");
+            err().flush();
+        }
     }
 
     public PrintWriter out() {

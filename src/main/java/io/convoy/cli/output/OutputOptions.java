@@ -5,10 +5,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.convoy.base.CsvText;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.StreamSupport;
+import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
 /** The option {@code -o table|wide|json|yaml|csv|name}, and the printing of results in the chosen format. */
@@ -35,17 +36,15 @@ public final class OutputOptions {
             defaultValue = "table")
     public OutputFormat form = OutputFormat.TABLE;
 
-    private final ObjectMapper json = new ObjectMapper();
-    private final YAMLMapper yaml = YAMLMapper.builder()
-            .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
-            .build();
+    /** Matches what could break a line of a table or reverse its text: tabs, line breaks and bidirectional controls. */
+    private static final Pattern LAYOUT_CHARACTER = Pattern.compile("[\\p{Cc}\\u2028-\\u202E\\u2066-\\u2069]");
 
     /** Prints the items of a list response in the chosen format. The first column must hold each item's name. */
     public void printItems(PrintWriter out, JsonNode items, List<Column> columns) {
         switch (form) {
             case JSON -> out.println(toPrettyJson(items));
             case YAML -> out.print(toYaml(items));
-            case NAME -> items.forEach(item -> out.println(columns.get(0).valueOf(item)));
+            case NAME -> items.forEach(item -> out.println(toPlainCell(columns.get(0), item)));
             case CSV -> printCsv(out, items, columns);
             case TABLE ->
                 printTable(
@@ -60,37 +59,36 @@ public final class OutputOptions {
     private static void printTable(PrintWriter out, JsonNode items, List<Column> columns) {
         TextTable table = new TextTable(columns.stream().map(Column::title).toList());
         items.forEach(item -> table.addRow(
-                columns.stream().map(column -> column.valueOf(item)).toList()));
+                columns.stream().map(column -> toPlainCell(column, item)).toList()));
         out.print(table.render(Terminal.width()));
         if (items.isEmpty()) {
             out.println("(none)");
         }
     }
 
+    private static String toPlainCell(Column column, JsonNode item) {
+        return LAYOUT_CHARACTER.matcher(column.valueOf(item)).replaceAll(" ");
+    }
+
     private static void printCsv(PrintWriter out, JsonNode items, List<Column> columns) {
-        out.println(String.join(",", columns.stream().map(Column::title).toList()));
-        StreamSupport.stream(items.spliterator(), false)
-                .map(item -> columns.stream()
-                        .map(column -> quoteCsvCell(column.valueOf(item)))
-                        .toList())
-                .forEach(cells -> out.println(String.join(",", cells)));
+        out.println(CsvText.formatRecord(columns.stream().map(Column::title)));
+        items.forEach(item -> out.println(CsvText.formatRecord(columns.stream().map(column -> column.valueOf(item)))));
     }
 
-    private static String quoteCsvCell(String cell) {
-        return cell.matches("[^\",\n]*") ? cell : '"' + cell.replace("\"", "\"\"") + '"';
-    }
-
-    private String toPrettyJson(JsonNode node) {
+    private static String toPrettyJson(JsonNode node) {
         try {
-            return json.writerWithDefaultPrettyPrinter().writeValueAsString(node);
+            return new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(node);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("A JSON tree can always be written", e);
         }
     }
 
-    private String toYaml(JsonNode node) {
+    private static String toYaml(JsonNode node) {
         try {
-            return yaml.writeValueAsString(node);
+            return YAMLMapper.builder()
+                    .disable(YAMLGenerator.Feature.WRITE_DOC_START_MARKER)
+                    .build()
+                    .writeValueAsString(node);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("A JSON tree can always be written as YAML", e);
         }

@@ -24,7 +24,13 @@ public final class WatchOption {
     boolean watch;
 
     public void printList(CommandSession session, Supplier<? extends JsonNode> items, List<Column> columns) {
-        JsonNode previous = items.get();
+        printList(session, items.get(), items, columns);
+    }
+
+    /** Prints a list that the caller has already fetched once. */
+    public void printList(
+            CommandSession session, JsonNode initialItems, Supplier<? extends JsonNode> items, List<Column> columns) {
+        JsonNode previous = initialItems;
         session.printList(previous, columns);
         while (watch) {
             Sleeper.sleep(POLL_INTERVAL);

@@ -10,7 +10,6 @@ import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.TimestampFormatter;
-import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +50,7 @@ final class FreezeCommands {
                                     "When it ends: a time with its zone (2027-01-31T06:00Z), or a duration from now (30m, 8h, 2d).")
                     String until,
             @Mixin CommandSession session) {
-        Instant end = EndTimeParser.parse(until, Clock.systemUTC().instant());
+        Instant end = EndTimeParser.parse(until, session.client().readNow());
         JsonNode response = session.client()
                 .put(clusterPath(cluster) + "/schema-freeze", Map.of("reason", reason, "until", end.toString()));
         SchemaFreezeBody freeze = ApiResponses.read(response, SchemaFreezeBody.class);

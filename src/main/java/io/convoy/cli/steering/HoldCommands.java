@@ -9,7 +9,6 @@ import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.Listing;
 import io.convoy.cli.output.TimestampFormatter;
-import java.time.Clock;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +49,7 @@ final class HoldCommands {
         if (until != null) {
             request.put(
                     "until",
-                    EndTimeParser.parse(until, Clock.systemUTC().instant()).toString());
+                    EndTimeParser.parse(until, session.client().readNow()).toString());
         }
         JsonNode hold = session.client().put(holdPath(scope) + (allowEmpty ? "?allowEmpty=true" : ""), request);
         session.printResult(

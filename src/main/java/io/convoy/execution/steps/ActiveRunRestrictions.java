@@ -9,6 +9,7 @@ import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.RunStore;
 import io.convoy.hooks.permits.RunRestrictions;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -57,5 +58,10 @@ class ActiveRunRestrictions implements RunRestrictions {
     private boolean hasBegun(Run run, Position position) {
         StepId step = position.plan().steps().get(position.step()).id();
         return !store.listAttempts(run.id(), step, position.direction()).isEmpty();
+    }
+
+    @Override
+    public List<ClusterName> listClustersWithRuns() {
+        return store.listClustersWithActiveRun();
     }
 }

@@ -120,6 +120,14 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
         return PartialReadResult.readRows("run", rows.stream(), row -> row.cluster + "/" + row.id, RunRow::toRun);
     }
 
+    /** Lists the clusters with an active run, without reading the runs. */
+    public List<ClusterName> listClustersWithActiveRun() {
+        return sql.query("select cluster from run where " + ACTIVE_CONDITION, row -> row.getString(1)).stream()
+                .filter(ClusterName::isValid)
+                .map(ClusterName::new)
+                .toList();
+    }
+
     public Optional<Run> findActiveRun(ClusterName cluster) {
         return find("cluster = ?1 and " + ACTIVE_CONDITION, cluster.value())
                 .firstResultOptional()

@@ -24,7 +24,7 @@ public class FreezeStore implements PanacheRepositoryBase<FreezeRow, String>, Un
      * Selects, for each schema freeze of a run or an operator, a string that changes whenever the freeze does. One
      * query covers both tables, because it runs up to fifty times a second.
      */
-    private static final String CHANGE_TOKENS_SQL = """
+    static final String CHANGE_TOKENS_SQL = """
             select cluster, concat(run, '/', state, '/', version) from schema_freeze
             union all
             select cluster, concat(set_at, '/', ends_at) from operator_freeze

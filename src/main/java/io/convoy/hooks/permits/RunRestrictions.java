@@ -1,6 +1,7 @@
 package io.convoy.hooks.permits;
 
 import io.convoy.base.ClusterName;
+import java.util.List;
 import java.util.Optional;
 
 /** Determines whether the current step of a cluster's run rules out schema changes. */
@@ -11,4 +12,7 @@ public interface RunRestrictions {
      * step. Joins the caller's transaction.
      */
     Optional<String> findReason(ClusterName cluster);
+
+    /** Lists the clusters with an active run, even if that run cannot be read. No other cluster has a reason. */
+    List<ClusterName> listClustersWithRuns();
 }

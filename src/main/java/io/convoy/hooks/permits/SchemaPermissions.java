@@ -5,8 +5,11 @@ import io.convoy.base.DurationText;
 import io.convoy.hooks.delivery.HooksConfig;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +19,10 @@ import java.util.stream.Stream;
  */
 @ApplicationScoped
 public class SchemaPermissions {
+
+    /** A query for one string that changes whenever any result of {@link #readChangeTokens} does. */
+    public static final String CHANGE_TOKEN_SQL =
+            "select string_agg(freezes::text, ' ') from (" + FreezeStore.CHANGE_TOKENS_SQL + ") freezes";
 
     private final FreezeStore freezes;
     private final OperatorFreezeStore operatorFreezes;
@@ -42,6 +49,20 @@ public class SchemaPermissions {
         String reasons =
                 Stream.concat(runReason.stream(), operatorReason.stream()).collect(Collectors.joining(". "));
         return reasons.isEmpty() ? SchemaPermission.ALLOWED : SchemaPermission.refused(reasons, config.retryAfter());
+    }
+
+    /**
+     * Returns {@link #permissionFor} for each of the clusters. Only those with a freeze or a run are read
+     * one by one.
+     */
+    @Transactional
+    public Function<ClusterName, SchemaPermission> readPermissions(Set<ClusterName> clusters) {
+        Set<ClusterName> candidates = new HashSet<>(freezes.readChangeTokens().keySet());
+        candidates.addAll(runRestrictions.listClustersWithRuns());
+        candidates.retainAll(clusters);
+        Map<ClusterName, SchemaPermission> permissions =
+                candidates.stream().collect(Collectors.toMap(cluster -> cluster, this::permissionFor));
+        return cluster -> permissions.getOrDefault(cluster, SchemaPermission.ALLOWED);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.convoy.ui.fleet;
 
 import static java.util.stream.Collectors.joining;
 
+import io.convoy.base.CsvText;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -26,18 +27,10 @@ final class FleetCsv {
         if (column == FleetColumn.SIZE) {
             return Objects.toString(row.cluster().dataSize(), "");
         }
-        return column.isNumber() ? row.text(column) : escapeCell(row.text(column));
+        return column.isNumber() ? row.text(column) : CsvText.escapeCell(row.text(column));
     }
 
     private static String formatLine(Stream<String> cells) {
         return cells.collect(joining(",", "", "\r\n"));
-    }
-
-    /**
-     * Quotes a cell if necessary. Text that a spreadsheet would execute as a formula is prefixed with an apostrophe.
-     */
-    static String escapeCell(String text) {
-        String neutralized = text.matches("(?s)[=+\\-@\\t\\r].*") ? "'" + text : text;
-        return neutralized.matches("[^\",\r\n]*") ? neutralized : '"' + neutralized.replace("\"", "\"\"") + '"';
     }
 }

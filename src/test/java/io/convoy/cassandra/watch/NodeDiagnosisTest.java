@@ -78,7 +78,9 @@ class NodeDiagnosisTest {
     @Test
     void aNodeWhoseStreamsCannotBeReadIsNotAvailable() {
         ObservedNode node = observe(
-                new NodeStatusSample("NORMAL", "v1", List.of(), Optional.of("CQL gave no answer"), Set.of(), ""), true);
+                new NodeStatusSample(
+                        "NORMAL", "v1", List.of(), Optional.of("CQL gave no answer"), Set.of(), Set.of(), ""),
+                true);
 
         assertThat(node.fullyAvailable()).isFalse();
         assertThat(node.reason()).contains("streams cannot be read", "CQL gave no answer");
@@ -97,7 +99,7 @@ class NodeDiagnosisTest {
     }
 
     private static NodeStatusSample pulse(String mode, String schemaVersion, List<StreamPlan> streams) {
-        return new NodeStatusSample(mode, schemaVersion, streams, Optional.empty(), Set.of(), "");
+        return new NodeStatusSample(mode, schemaVersion, streams, Optional.empty(), Set.of(), Set.of(), "");
     }
 
     private static StreamPlan stream(boolean follower, long received, long toReceive) {

@@ -24,7 +24,7 @@ public final class CliRunner {
     static CommandOutput runWithoutServer(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
-        int exitCode = ConvoyCommand.createCommandLine()
+        int exitCode = ConvoyCommand.createCommandLineFor(arguments)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

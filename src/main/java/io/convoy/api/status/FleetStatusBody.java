@@ -1,0 +1,47 @@
+package io.convoy.api.status;
+
+import io.convoy.base.Digest;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statuses of the selected clusters. The two summaries are false unless they are known to hold for all of them.
+ *
+ * @param fullyAvailable whether every selected cluster is fully available
+ * @param schemaChangesAllowed whether every selected cluster allows schema changes
+ * @param next the value to pass as {@code after} to get the next page, or null on the last page
+ */
+public record FleetStatusBody(
+        boolean fullyAvailable,
+        boolean schemaChangesAllowed,
+        List<ClusterStatusBody> items,
+        @Nullable String next) {
+
+    public FleetStatusBody {
+        items = List.copyOf(items);
+    }
+
+    /**
+     * Summarises the items.
+     *
+     * @param isComplete whether the items are known to be all the selected clusters
+     */
+    static FleetStatusBody of(List<ClusterStatusBody> items, @Nullable String next, boolean isComplete) {
+        boolean isKnown = isComplete && !items.isEmpty();
+        return new FleetStatusBody(
+                isKnown && items.stream().allMatch(ClusterStatusBody::fullyAvailable),
+                isKnown && items.stream().allMatch(item -> item.schemaChanges().allowed()),
+                items,
+                next);
+    }
+
+    /** Returns a value that changes whenever anything but {@code asOf} and time estimates changes. */
+    String computeTag() {
+        return Digest.of(items.stream()
+                        .map(item -> item.cluster() + ":" + item.version())
+                        .collect(Collectors.joining(
+                                " ", fullyAvailable + " " + schemaChangesAllowed + " " + next + " ", "")))
+                .brief();
+    }
+}
