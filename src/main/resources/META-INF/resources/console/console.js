@@ -111,10 +111,11 @@
     act.querySelector('summary').focus();
   });
 
-  // On a phone the navigation scrolls sideways.
-  const nav = document.querySelector('.bar nav');
-  const current = nav?.querySelector('[aria-current]');
-  if (current) nav.scrollLeft = current.offsetLeft - (nav.clientWidth - current.offsetWidth) / 2;
+  // On a phone the navigation and the phases of a run scroll sideways.
+  for (const strip of document.querySelectorAll('.bar nav, .rail')) {
+    const current = strip.querySelector('[aria-current]');
+    if (current) strip.scrollLeft = current.offsetLeft - (strip.clientWidth - current.offsetWidth) / 2;
+  }
 
   // Keys: / searches, g and a letter open a page, ? lists them.
   const keys = document.getElementById('keys');

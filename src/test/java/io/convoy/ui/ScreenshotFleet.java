@@ -18,12 +18,15 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** A sandbox with the sample fleet of 212 clusters, some weeks into its program, on a clock at its normal speed. */
 final class ScreenshotFleet implements AutoCloseable {
 
     private static final Path JAR = Path.of("target", "quarkus-app", "quarkus-run.jar");
     private static final Path LOG = Path.of("target", "console-sandbox.log");
+
+    private static final Set<String> COPY_PHASES = Set.of("rebuild", "partitions");
 
     private final Process process;
     private final ConvoyClient client;
@@ -92,7 +95,7 @@ final class ScreenshotFleet implements AutoCloseable {
         return client.getItems("/runs", RunSummary.class).stream()
                 .filter(run -> run.migrationState() == state)
                 .max(Comparator.comparing(run -> run.position()
-                        .filter(position -> position.phase().equals("copy"))
+                        .filter(position -> COPY_PHASES.contains(position.phase()))
                         .isPresent()))
                 .orElseThrow(() -> new AssertionError("No run is " + state));
     }

@@ -9,6 +9,7 @@ import io.convoy.ui.page.ConsoleUrl;
 import io.convoy.ui.page.StateStyle;
 import io.convoy.wave.state.MigrationState;
 import io.convoy.wave.state.PlanState;
+import io.convoy.wave.today.ActionItem;
 import io.convoy.wave.today.Remedy;
 import java.time.Instant;
 import java.util.List;
@@ -21,8 +22,12 @@ record ActionItemRow(AgendaBody.Item item) {
     private static final Set<Remedy> ROUTINE_REMEDIES =
             Set.of(Remedy.CREATE_PLAN, Remedy.UNBLOCK_PLAN, Remedy.REVIEW_PLAN, Remedy.START_WAVE);
 
-    boolean isRoutine() {
-        return ROUTINE_REMEDIES.contains(item.remedy());
+    /** Returns 0 for what has gone wrong or is held, 2 for routine work on plans and waves, and 1 for the rest. */
+    int urgency() {
+        if (ROUTINE_REMEDIES.contains(item.remedy())) {
+            return 2;
+        }
+        return item.remedy().kind() == ActionItem.Kind.REPAIR || item.remedy() == Remedy.RELEASE_HOLD ? 0 : 1;
     }
 
     /**

@@ -42,7 +42,7 @@ record BurnUpChart(
     private static final double LABEL_MARGIN = 0.06;
 
     private static final DateTimeFormatter DAY_FORMAT = DateTimeFormatter.ofPattern("d MMM", Locale.UK);
-    private static final DateTimeFormatter MONTH_FORMAT = DateTimeFormatter.ofPattern("MMM uu", Locale.UK);
+    private static final DateTimeFormatter MONTH_FORMAT = DateTimeFormatter.ofPattern("MMM ’uu", Locale.UK);
 
     /** A label on an axis. */
     record Tick(String position, String label) {}

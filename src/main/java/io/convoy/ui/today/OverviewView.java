@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * The content of the start page.
  *
  * @param clusters the scheduled clusters that the user may see
- * @param items the action items: first those of runs and holds, then the routine work on plans and waves
+ * @param items the action items, the most urgent first
  * @param burnUp null if no cluster has a date
  */
 record OverviewView(
@@ -46,7 +46,7 @@ record OverviewView(
                 overview.clusters(),
                 overview.agenda().items().stream()
                         .map(ActionItemRow::new)
-                        .sorted(Comparator.comparing(ActionItemRow::isRoutine))
+                        .sorted(Comparator.comparingInt(ActionItemRow::urgency))
                         .toList(),
                 schedule,
                 BurnUpChart.of(BurnUp.of(schedule)).orElse(null));

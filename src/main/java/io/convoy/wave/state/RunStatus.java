@@ -1,11 +1,13 @@
 package io.convoy.wave.state;
 
+import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Run;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.RunReport.StepReport;
 import io.convoy.plan.model.Step;
 import io.convoy.program.decide.WithholdReason;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -17,17 +19,19 @@ import java.util.function.Function;
  * @param isAtGate whether the current step asks an operator for an answer
  * @param request what the current step needs an operator to do
  * @param withholdReason the hold or closed window that stops the current step
+ * @param attemptStartedAt when the open attempt at the current step began
  */
 public record RunStatus(
         Run run,
         Optional<RunPosition> position,
         boolean isAtGate,
         Optional<OperatorRequest> request,
-        Optional<WithholdReason> withholdReason) {
+        Optional<WithholdReason> withholdReason,
+        Optional<Instant> attemptStartedAt) {
 
     /** Creates the status of a run that is not at a step. */
     public static RunStatus withoutStep(Run run) {
-        return new RunStatus(run, Optional.empty(), false, Optional.empty(), Optional.empty());
+        return new RunStatus(run, Optional.empty(), false, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**
@@ -48,7 +52,11 @@ public record RunStatus(
                         .filter(Step::waitsForOperator)
                         .isPresent(),
                 current.findRequest(state),
-                state.isDriven() ? admission.apply(current) : Optional.empty());
+                state.isDriven() ? admission.apply(current) : Optional.empty(),
+                current.attempts().stream()
+                        .filter(Attempt::isOpen)
+                        .map(Attempt::startedAt)
+                        .max(Instant::compareTo));
     }
 
     public MigrationState state() {

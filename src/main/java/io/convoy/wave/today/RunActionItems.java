@@ -5,6 +5,7 @@ import io.convoy.execution.run.OperatorRequest;
 import io.convoy.execution.run.Run;
 import io.convoy.wave.state.FleetStatus;
 import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.RunPosition;
 import io.convoy.wave.state.RunStatus;
 import java.util.List;
 import java.util.Optional;
@@ -76,6 +77,11 @@ final class RunActionItems {
                 switch (remedy) {
                     case RETRY_OR_SKIP -> "It was rolled back, and does not start again by itself";
                     case CHANGE_PROGRAM -> status.reason();
+                    case ANSWER_GATE ->
+                        status.position()
+                                .filter(position -> status.withholdReason().isPresent())
+                                .map(RunPosition::title)
+                                .orElse(run.state().reason());
                     default -> run.state().reason();
                 };
         return Optional.of(new ActionItem(
@@ -91,7 +97,10 @@ final class RunActionItems {
                         .map(OperatorRequest::instructions)
                         .orElse(List.of()),
                 "./convoy " + command + " " + run.cluster(),
-                Optional.of(run.changedAt()),
+                // Every poll changes a run, so a wait for a person is measured from the start of its step.
+                Optional.of(status.attemptStartedAt()
+                        .filter(start -> remedy == Remedy.ANSWER_GATE || remedy == Remedy.WORK_ON_NODES)
+                        .orElse(run.changedAt())),
                 fleet.roster()
                         .findMember(run.cluster())
                         .map(member -> dependencyGraph.computeBlockedWork(List.of(member)))

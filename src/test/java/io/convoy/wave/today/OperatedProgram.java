@@ -275,7 +275,8 @@ final class OperatedProgram {
                                 .or(() -> Optional.<WithholdReason>of(
                                                 new WithholdReason.Closed(Duration.ofDays(9), Optional.empty()))
                                         .filter(closed -> activity == Activity.NO_WINDOW))
-                                .filter(reason -> known.isDriven())));
+                                .filter(reason -> known.isDriven()),
+                        Optional.empty()));
     }
 
     private Optional<WithholdReason> findHold(ProgramMember member) {
