@@ -72,6 +72,7 @@ class ArchitectureTest {
                     Set.of("base", "database", "audit", "inventory", "plan", "hooks", "execution", "program", "wave")),
             Map.entry("cost", Set.of("base", "database", "audit", "inventory", "program", "wave")),
             Map.entry("readiness", Set.of("base", "database", "audit", "inventory", "execution", "program", "wave")),
+            Map.entry("customer", Set.of("base", "inventory", "plan", "execution", "wave", "notify")),
             Map.entry("chart", Set.of("base", "program", "simulation", "wave")),
             Map.entry("provision", Set.of("base", "inventory", "plan", "execution")),
             Map.entry(
@@ -117,6 +118,7 @@ class ArchitectureTest {
                     "api",
                     Set.of(
                             "base",
+                            "customer",
                             "readiness",
                             "notify",
                             "cost",
@@ -138,6 +140,7 @@ class ArchitectureTest {
                     "ui",
                     Set.of(
                             "base",
+                            "customer",
                             "readiness",
                             "notify",
                             "cost",
@@ -160,6 +163,7 @@ class ArchitectureTest {
                     "cli",
                     Set.of(
                             "base",
+                            "customer",
                             "cost",
                             "database",
                             "chart",

@@ -137,12 +137,14 @@ final class PackageRules {
             api.notifications         http
             api.cost                  http inventory
             api.readiness             http
+            api.customer              http
             api.description
             api.metrics               inventory
             api.audit                 http
             api.identity              http
             ui.page
             ui.session
+            ui.customer               page
             ui.notifications          page
             ui.live                   page
             ui.today                  page

@@ -24,7 +24,8 @@ public final class SteeringCommands {
                         new ApprovalCommand(),
                         new CommentCommand(),
                         new CalendarCommand(),
-                        new NotifyCommand())
+                        new NotifyCommand(),
+                        new MyClustersCommand())
                 .forEach(rootCommand::addSubcommand);
         Stream.of(
                         new RunControlCommands(),

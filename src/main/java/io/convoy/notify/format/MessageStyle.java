@@ -23,6 +23,13 @@ public record MessageStyle(URI consoleUrl, Optional<String> label) {
 
     private static final int MAX_TITLE_LENGTH = 200;
 
+    public MessageStyle {
+        if (!consoleUrl.toString().matches("https?://[^/?#@]+(/[^?#]*)?")) {
+            throw new IllegalArgumentException(
+                    "convoy.notifications.console-url is not an address such as https://convoy.example.com");
+        }
+    }
+
     String formatTitle(Message message) {
         return Notice.toLine(label.map(text -> "[" + text + "] ").orElse("") + summarize(message), MAX_TITLE_LENGTH);
     }

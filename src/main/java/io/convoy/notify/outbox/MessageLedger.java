@@ -1,5 +1,6 @@
 package io.convoy.notify.outbox;
 
+import io.convoy.hooks.delivery.HooksConfig;
 import io.convoy.hooks.delivery.WebhookAnswer;
 import io.convoy.hooks.subscriptions.RedeliveryPolicy;
 import io.convoy.notify.model.BatchWindow;
@@ -12,10 +13,12 @@ import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import org.eclipse.microprofile.config.Config;
 
 /**
  * Combines waiting notices into messages and tracks their delivery. One transaction claims a message: it stores the
@@ -25,9 +28,6 @@ import java.util.UUID;
 @ApplicationScoped
 class MessageLedger {
 
-    /** Longer than the mailer's timeout of one minute and the webhooks' default timeout. */
-    static final Duration LEASE = Duration.ofSeconds(90);
-
     private static final Duration RETENTION = Duration.ofDays(30);
     private static final int MAX_NOTICES_PER_MESSAGE = 2500;
 
@@ -35,10 +35,22 @@ class MessageLedger {
     private final NoticeStore notices;
     private final BatchWindow digestWindow;
 
-    MessageLedger(RouteStore routes, NoticeStore notices, NotificationsConfig config) {
+    /** Half again as long as an attempt may take. */
+    private final Duration lease;
+
+    MessageLedger(
+            RouteStore routes,
+            NoticeStore notices,
+            NotificationsConfig config,
+            HooksConfig hooks,
+            Config serverConfig) {
         this.routes = routes;
         this.notices = notices;
         this.digestWindow = new BatchWindow(config.digestQuiet(), config.digestLimit());
+        Duration mailTimeout = serverConfig.getValue("quarkus.mailer.timeout", Duration.class);
+        this.lease = Collections.max(List.of(mailTimeout, hooks.webhookTimeout()))
+                .multipliedBy(3)
+                .dividedBy(2);
     }
 
     /** The exclusive right to make one attempt at sending a message. */
@@ -88,14 +100,14 @@ class MessageLedger {
         return urgent ? BatchWindow.URGENT : digestWindow;
     }
 
-    private static Claim claim(Route route, Destination destination, List<NoticeRow> rows, Instant now) {
+    private Claim claim(Route route, Destination destination, List<NoticeRow> rows, Instant now) {
         String id = Objects.requireNonNullElseGet(
                 rows.get(0).message, () -> UUID.randomUUID().toString());
         int attempt = rows.get(0).attempts + 1;
         for (NoticeRow row : rows) {
             row.message = id;
             row.attempts = attempt;
-            row.dueAt = now.plus(LEASE);
+            row.dueAt = now.plus(lease);
         }
         List<Notice> content = rows.stream().map(NoticeRow::toNotice).toList();
         return new Claim(destination, new Message(id, route, destination.address(), content), attempt);

@@ -10,12 +10,14 @@ import io.convoy.notify.format.PagerDutyFormat;
 import io.convoy.notify.format.SlackFormat;
 import io.convoy.notify.format.TeamsFormat;
 import io.convoy.notify.model.Message;
+import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.URI;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
 
 /** Sends a message through its route's channel. No result contains a webhook URL or a routing key. */
+@Startup
 @ApplicationScoped
 class MessageSender {
 

@@ -1,9 +1,11 @@
 package io.convoy.cli.commands;
 
 import static io.convoy.cli.commands.CliRunner.run;
+import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.PostgresForTests;
+import io.convoy.api.ApiClusters;
 import io.convoy.cli.commands.CliRunner.CommandOutput;
 import io.convoy.notify.ReceiversForTests;
 import io.quarkus.test.common.QuarkusTestResource;
@@ -42,6 +44,21 @@ class NotifyCommandTest {
         }
         assertThat(run("notify", "log").exitCode()).isZero();
         assertThat(run("notify", "list").out()).doesNotContain("by-command");
+    }
+
+    @Test
+    void aCustomerSeesItsClustersAndTasks() {
+        String name = "mine-" + UUID.randomUUID().toString().substring(0, 8);
+        given().body(ApiClusters.inventoryYaml(name)
+                        .replace("    tier: gold\n", "    labels: {customer: " + name + "}\n"))
+                .post("/api/v1/inventory/imports")
+                .then()
+                .statusCode(200);
+
+        assertThat(run("my-clusters", "--tenant", name).out())
+                .contains("No dates yet", "At the switch: Point every application at the new datacenter");
+        assertThat(run("my-clusters", "--tenant", name, "-o", "name").out().lines())
+                .containsExactly(name);
     }
 
     @Test

@@ -119,6 +119,32 @@ class EventCourierTest {
     }
 
     @Test
+    void eventsForPeopleReachOnlyTheSubscriptionsThatSelectThem() {
+        List<String> actions = List.of(
+                "gate.waiting",
+                "action.waiting",
+                "wait.ended",
+                "plan.made",
+                "plan.commented",
+                "hold.set",
+                "hold.removed",
+                "cutover.upcoming",
+                "forecast.slipped");
+        actions.forEach(this::act);
+        courier.deliverDueEvents(
+                new HookSubscription(subscription.url(), List.of("run.*", "step.*", "wave.*"), Optional.empty()));
+        assertThat(received()).isEmpty();
+
+        actions.forEach(this::act);
+        courier.deliverDueEvents(new HookSubscription(subscription.url(), List.of("*"), Optional.empty()));
+
+        assertThat(types())
+                .containsExactlyElementsOf(actions.stream()
+                        .map(action -> "io.convoy." + action.replace("plan.made", "plan.needs-review"))
+                        .toList());
+    }
+
+    @Test
     void whatWasNeverCommittedIsNeverTold() {
         QuarkusTransaction.begin();
         audit.record(ANN, "run.started", cluster, Map.of("run", run.toString()));

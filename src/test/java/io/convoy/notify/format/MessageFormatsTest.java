@@ -1,6 +1,7 @@
 package io.convoy.notify.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.notify.model.Message;
@@ -99,6 +100,12 @@ class MessageFormatsTest {
         assertThat(resolution.toString())
                 .isEqualTo("{\"routing_key\":\"key\",\"dedup_key\":" + trigger.path("dedup_key")
                         + ",\"event_action\":\"resolve\"}");
+    }
+
+    @Test
+    void aConsoleUrlWithoutASchemeIsRefused() {
+        assertThatThrownBy(() -> new MessageStyle(URI.create("convoy.example.com"), Optional.empty()))
+                .hasMessageContaining("convoy.notifications.console-url");
     }
 
     @Test

@@ -217,11 +217,10 @@ class NotificationDeliveryTest {
 
         // One sender dies before it has sent the message, and the next one before it has recorded the result.
         MessageLedger.Claim unsent = ledger.claimNextMessage(destination, start).orElseThrow();
-        assertThat(ledger.claimNextMessage(destination, start.plusSeconds(1)))
+        assertThat(ledger.claimNextMessage(destination, start.plusSeconds(89)))
                 .as("during the lease")
                 .isEmpty();
-        sender.send(ledger.claimNextMessage(
-                        destination, start.plus(MessageLedger.LEASE).plusSeconds(1))
+        sender.send(ledger.claimNextMessage(destination, start.plusSeconds(91))
                 .orElseThrow()
                 .message());
         record("plan.commented", "cluster:" + name, Map.of("revision", 1, "comment", "second"));

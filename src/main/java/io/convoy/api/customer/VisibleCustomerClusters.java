@@ -1,0 +1,33 @@
+package io.convoy.api.customer;
+
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.customer.CustomerCluster;
+import io.convoy.customer.CustomerClusterService;
+import io.convoy.program.selection.ClusterTraits;
+import io.convoy.program.selection.Dimension;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the clusters that the caller may see, as a customer sees them. The API and the console share it. */
+@ApplicationScoped
+public class VisibleCustomerClusters {
+
+    private final CustomerClusterService clusters;
+    private final CallerPermissions permissions;
+
+    VisibleCustomerClusters(CustomerClusterService clusters, CallerPermissions permissions) {
+        this.clusters = clusters;
+        this.permissions = permissions;
+    }
+
+    /** Lists the visible clusters, narrowed to a tenant and to a cluster's name if these are given. */
+    public List<CustomerCluster> listClusters(@Nullable String tenant, @Nullable String name) {
+        return clusters.listClusters(cluster -> permissions.canSeeCluster(cluster.name())
+                && (tenant == null
+                        || ClusterTraits.of(cluster)
+                                .valuesIn(Dimension.CUSTOMER)
+                                .contains(tenant))
+                && (name == null || cluster.name().value().equals(name)));
+    }
+}

@@ -1,0 +1,106 @@
+package io.convoy.customer;
+
+import io.convoy.base.ClusterName;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.wave.service.AgreedDate;
+import io.convoy.wave.service.ClusterDates;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.MigrationStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One cluster's migration as its customer sees it. No field can mention another cluster.
+ *
+ * @param status the state in the customer's words
+ * @param movesTo the new datacenters
+ * @param cutover when the applications switch to the new servers; empty once they have
+ * @param agreedCutover the beginning of the day or time that was agreed for the switch
+ * @param noReturn after this time the move cannot be undone
+ * @param daysLate by how many whole days the end is later than in the baseline
+ */
+public record CustomerCluster(
+        ClusterName cluster,
+        String software,
+        MigrationState migrationState,
+        String status,
+        List<String> movesTo,
+        Optional<Instant> start,
+        Optional<Instant> cutover,
+        Optional<Instant> agreedCutover,
+        Optional<Instant> noReturn,
+        Optional<Instant> end,
+        long daysLate,
+        List<CustomerTask> tasks) {
+
+    public CustomerCluster {
+        movesTo = List.copyOf(movesTo);
+        tasks = List.copyOf(tasks);
+    }
+
+    /**
+     * Describes a cluster.
+     *
+     * @param strategy the strategy of its plan, or else of its target
+     * @param question what its run asks now
+     */
+    static CustomerCluster of(
+            Cluster cluster,
+            String strategy,
+            MigrationStatus status,
+            Optional<ClusterDates> dates,
+            Optional<String> question) {
+        MigrationState state = status.state();
+        // The dates of a move that was undone or given up are history, and would read like a promise.
+        Optional<ClusterDates> valid = dates.filter(any -> state == MigrationState.MOVED || !isOver(state));
+        return new CustomerCluster(
+                cluster.name(),
+                (cluster.kind() == ClusterKind.KAFKA ? "Kafka " : "Cassandra ") + cluster.version(),
+                state,
+                question.isPresent() ? "Waiting for your answer" : describe(state),
+                cluster.target().stream()
+                        .flatMap(target -> target.datacenters().stream())
+                        .map(MigrationTarget.TargetDatacenter::datacenter)
+                        .map(site -> site.name() + " (" + site.provider() + " " + site.region() + ")")
+                        .toList(),
+                valid.flatMap(ClusterDates::start),
+                valid.flatMap(ClusterDates::cutover),
+                valid.flatMap(ClusterDates::agreed).map(AgreedDate::from),
+                valid.flatMap(ClusterDates::noReturn),
+                valid.flatMap(ClusterDates::end),
+                valid.flatMap(ClusterDates::slip)
+                        .map(slip -> Math.max(0, slip.toDays()))
+                        .orElse(0L),
+                isOver(state) ? List.of() : new CustomerTasks(cluster, strategy, status, dates).listAll(question));
+    }
+
+    private static boolean isOver(MigrationState state) {
+        return switch (state) {
+            case MOVED, ROLLED_BACK, ABANDONED, SKIPPED -> true;
+            default -> false;
+        };
+    }
+
+    private static String describe(MigrationState state) {
+        return switch (state) {
+            case MOVED -> "Moved";
+            case MOVING -> "Being moved";
+            case WAITING_FOR_WINDOW -> "Continues in the next maintenance window";
+            case WAITING_FOR_PERSON, NEEDS_ATTENTION, BLOCKED -> "Waiting for the migration team";
+            case HELD, PAUSED -> "Paused by the migration team";
+            case ROLLING_BACK -> "Returning to the old servers";
+            case ROLLED_BACK -> "Back on the old servers";
+            case ABANDONED -> "Stopped; ask the migration team";
+            case SKIPPED -> "Stays where it is";
+            case NOT_STARTED -> "Not started";
+            case NOT_SCHEDULED -> "No dates yet";
+        };
+    }
+
+    boolean hasTaskDueNow() {
+        return tasks.stream().anyMatch(task -> task.timing() == CustomerTask.TaskTiming.NOW);
+    }
+}

@@ -1,0 +1,90 @@
+package io.convoy.customer;
+
+import io.convoy.base.ClusterName;
+import io.convoy.execution.engine.RunService;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.inventory.store.InventoryStore;
+import io.convoy.notify.watch.RunWait;
+import io.convoy.plan.review.PlanService;
+import io.convoy.wave.service.ClusterDates;
+import io.convoy.wave.service.ScheduleService;
+import io.convoy.wave.state.FleetStatus;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.MigrationStatus;
+import io.convoy.wave.state.MigrationStatusService;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Describes clusters for their customers, with the states and dates that operators see. */
+@ApplicationScoped
+public class CustomerClusterService {
+
+    /** Clusters that need an answer come first, then unfinished ones by their start. */
+    private static final Comparator<CustomerCluster> ORDER = Comparator.comparing(
+                    (CustomerCluster cluster) -> !cluster.hasTaskDueNow())
+            .thenComparing(cluster -> cluster.migrationState() == MigrationState.MOVED)
+            .thenComparing(cluster -> cluster.start().orElse(Instant.MAX))
+            .thenComparing(cluster -> cluster.cluster().value());
+
+    private final InventoryStore inventory;
+    private final MigrationStatusService statuses;
+    private final ScheduleService schedules;
+    private final PlanService plans;
+    private final RunService runs;
+
+    CustomerClusterService(
+            InventoryStore inventory,
+            MigrationStatusService statuses,
+            ScheduleService schedules,
+            PlanService plans,
+            RunService runs) {
+        this.inventory = inventory;
+        this.statuses = statuses;
+        this.schedules = schedules;
+        this.plans = plans;
+        this.runs = runs;
+    }
+
+    /** Lists the selected clusters. Call it outside a transaction, as the schedule requires. */
+    public List<CustomerCluster> listClusters(Predicate<Cluster> isSelected) {
+        Map<ClusterName, ClusterDates> dates = schedules.current().byCluster();
+        FleetStatus fleet = statuses.readAll();
+        return inventory.listClusters().stream()
+                .filter(isSelected)
+                .map(cluster -> {
+                    MigrationStatus status = fleet.statusOf(cluster.name());
+                    return CustomerCluster.of(
+                            cluster,
+                            findStrategy(cluster),
+                            status,
+                            Optional.ofNullable(dates.get(cluster.name())),
+                            findQuestion(status));
+                })
+                .sorted(ORDER)
+                .toList();
+    }
+
+    private String findStrategy(Cluster cluster) {
+        String strategy = cluster.target().map(MigrationTarget::strategy).orElse(MigrationTarget.PROPOSED_KAFKA);
+        return cluster.kind() == ClusterKind.KAFKA && strategy.equals(MigrationTarget.PROPOSED_KAFKA)
+                ? plans.findLatest(cluster.name())
+                        .map(revision -> revision.plan().strategy())
+                        .orElse(strategy)
+                : strategy;
+    }
+
+    private Optional<String> findQuestion(MigrationStatus status) {
+        return status.run()
+                .filter(run -> status.state() == MigrationState.WAITING_FOR_PERSON)
+                .flatMap(run -> RunWait.find(run.state(), runs.listSteps(run)))
+                .filter(wait -> wait.need() == RunWait.Need.ANSWER)
+                .map(RunWait::question);
+    }
+}

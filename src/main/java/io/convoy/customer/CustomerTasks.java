@@ -1,0 +1,126 @@
+package io.convoy.customer;
+
+import io.convoy.customer.CustomerTask.TaskTiming;
+import io.convoy.execution.run.RunState;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.wave.service.ClusterDates;
+import io.convoy.wave.state.MigrationStatus;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Lists what remains to be done for the applications of a cluster whose migration has not ended. */
+record CustomerTasks(Cluster cluster, String strategy, MigrationStatus status, Optional<ClusterDates> dates) {
+
+    private static final Set<String> SWITCH_PHASES = Set.of("cutover", "consumers", "producers");
+
+    List<CustomerTask> listAll(Optional<String> question) {
+        List<CustomerTask> tasks = new ArrayList<>();
+        question.ifPresent(text -> tasks.add(new CustomerTask(
+                TaskTiming.NOW,
+                Optional.empty(),
+                "Answer, or tell the migration team",
+                text,
+                status.run().map(run -> "/ui/runs/" + run.id()))));
+        boolean isRollingBack = status.run()
+                .filter(run -> run.state().currentDirection() == RunState.Direction.BACK)
+                .isPresent();
+        if (isRollingBack) {
+            return tasks;
+        }
+        boolean hasStarted = status.run().filter(run -> !run.state().isFinal()).isPresent();
+        // The schedule drops the cutover once it has begun, and all dates while the cluster cannot end.
+        boolean isSwitchAhead = !hasStarted
+                || dates.filter(known -> known.cutover().isPresent()
+                                || known.neverBecause().isPresent())
+                        .isPresent()
+                || status.position()
+                        .filter(position -> SWITCH_PHASES.contains(position.phase()))
+                        .isPresent();
+        if (!hasStarted) {
+            findPreparation().ifPresent(tasks::add);
+        }
+        if (cluster.kind() == ClusterKind.CASSANDRA) {
+            tasks.add(createTask(
+                    TaskTiming.DURING_MOVE,
+                    "Ask Convoy before you drop or truncate a table",
+                    "Doing so while data is copied makes the copy fail or brings deleted rows back. Jobs can take a"
+                            + " permit at /api/v1/clusters/NAME/schema-permits."));
+        }
+        if (isSwitchAhead) {
+            tasks.add(createSwitchTask());
+        }
+        return tasks;
+    }
+
+    private Optional<CustomerTask> findPreparation() {
+        if (cluster.kind() == ClusterKind.CASSANDRA) {
+            return Optional.of(createTask(
+                    TaskTiming.BEFORE_START,
+                    "Keep every application in its own datacenter",
+                    "Name the local datacenter in the driver, and use LOCAL_ONE, LOCAL_QUORUM or LOCAL_SERIAL. Otherwise"
+                            + " it may read from the new servers while they are still empty."));
+        }
+        return usesTwoClusters()
+                ? Optional.empty()
+                : Optional.of(createTask(
+                        TaskTiming.BEFORE_START,
+                        "Set acks=all in every producer",
+                        "With acks=1 or acks=0, a record can be lost without an error when its partition moves."));
+    }
+
+    private boolean usesTwoClusters() {
+        return strategy.equals("kafka-drain-out") || strategy.equals("kafka-mirror-maker");
+    }
+
+    private CustomerTask createSwitchTask() {
+        if (cluster.kind() == ClusterKind.CASSANDRA) {
+            return createSwitchTask(
+                    "Point every application at the new datacenter",
+                    "Change its local datacenter and its contact points.");
+        }
+        return switch (strategy) {
+            case "kafka-drain-out" ->
+                createSwitchTask(
+                        "Read from both clusters, then move your producers",
+                        "Consumers read the old and the new cluster until the old one is drained. The order of records is"
+                                + " not kept across the switch.");
+            case "kafka-mirror-maker" ->
+                createSwitchTask(
+                        "Move your consumers, then your producers",
+                        "Consumers stop briefly, restart on the new cluster, and may read some records again.");
+            case MigrationTarget.PROPOSED_KAFKA ->
+                createSwitchTask(
+                        "Point every producer and consumer at the new brokers",
+                        "The steps appear here when the move is planned.");
+            default ->
+                createSwitchTask(
+                        "Restart every producer and consumer with the new bootstrap.servers",
+                        "A client with the old list cannot start once the old brokers are gone.");
+        };
+    }
+
+    private CustomerTask createSwitchTask(String title, String detail) {
+        boolean hasWebhook = cluster.target()
+                .flatMap(MigrationTarget::cutover)
+                .flatMap(MigrationTarget.Cutover::webhook)
+                .isPresent();
+        return createTask(
+                TaskTiming.AT_SWITCH,
+                title,
+                detail
+                        + (hasWebhook
+                                ? " Convoy calls your webhook when it is time."
+                                : " Wait until Convoy asks for it."));
+    }
+
+    private CustomerTask createTask(TaskTiming timing, String title, String detail) {
+        Optional<Instant> due =
+                dates.flatMap(timing == TaskTiming.AT_SWITCH ? ClusterDates::cutover : ClusterDates::start);
+        return new CustomerTask(timing, due, title, detail, Optional.empty());
+    }
+}

@@ -1,0 +1,37 @@
+package io.convoy.ui.customer;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.identity.roles.Permission;
+import io.convoy.identity.roles.Scope;
+import jakarta.ws.rs.Priorities;
+import jakarta.ws.rs.container.ContainerRequestContext;
+import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.UriInfo;
+import java.net.URI;
+import java.util.List;
+import org.jboss.resteasy.reactive.server.ServerRequestFilter;
+import org.jspecify.annotations.Nullable;
+
+/** Leads a caller who may read only tenants' clusters from the home page to the customer's page. */
+class TenantLandingFilter {
+
+    private final CallerIdentity caller;
+
+    TenantLandingFilter(CallerIdentity caller) {
+        this.caller = caller;
+    }
+
+    /** Any query, such as {@code ?view=operator}, keeps the caller on the home page. */
+    @ServerRequestFilter(priority = Priorities.AUTHORIZATION + 10)
+    @Nullable
+    Response redirectTenant(ContainerRequestContext request) {
+        UriInfo uri = request.getUriInfo();
+        if (!uri.getPath().equals("/ui") || !uri.getQueryParameters().isEmpty()) {
+            return null;
+        }
+        List<Scope> scopes = caller.grants().findScopes(Permission.FLEET_READ);
+        boolean isTenant = !scopes.isEmpty()
+                && scopes.stream().allMatch(scope -> scope.value().startsWith("tenant:"));
+        return isTenant ? Response.seeOther(URI.create(MyClustersResource.PATH)).build() : null;
+    }
+}
