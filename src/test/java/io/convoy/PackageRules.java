@@ -159,6 +159,9 @@ final class PackageRules {
             ui.readiness              page
             ui.calendar               page
             ui.settings               page
+            ui.imports                page
+            ui.draft
+            ui.editor                 page draft program
             cli.client
             cli.output                client
             cli.server

@@ -1,23 +1,16 @@
 package io.convoy.chart;
 
 import io.convoy.chart.GanttChart.Segment;
-import io.convoy.program.decide.WaveState;
+import io.convoy.program.model.Program;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.program.times.Span;
 import io.convoy.simulation.forecast.DetailedSimulation;
 import io.convoy.simulation.run.SimulationResult;
-import io.convoy.wave.timeline.Timeline;
-import io.convoy.wave.timeline.Timeline.Bar;
-import io.convoy.wave.timeline.Timeline.Lane;
-import io.convoy.wave.timeline.Timeline.Outcome;
-import io.convoy.wave.timeline.Timeline.Progress;
-import io.convoy.wave.timeline.Timeline.Wave;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -32,8 +25,8 @@ public final class SimulationChart {
     private static final int LEGEND_HEIGHT = 26;
     private static final String STYLE = """
         svg{font:11px sans-serif}text{fill:#333}.g-above,.g-wave{font-weight:600}.g-count{text-anchor:end}
-        .g-paper{fill:#fff}.g-grid{stroke:#e0e1dd}.g-major{stroke:#bbb}.g-freeze{fill:#f6e3c5}.g-hit,.g-bar{fill:none}
-        .g-wave-row{fill:#efefec;fill-opacity:.6}.g-span{fill:none;stroke:#777}.g-span-moved{fill:#777}
+        .g-paper{fill:#fff}.g-grid{stroke:#e0e1dd}.g-major{stroke:#bbb}.g-freeze{fill:#f6e3c5}
+        .g-wave-row{fill:#efefec;fill-opacity:.6}.g-span{fill:#777}
         .g-prepare{fill:#8fb8de}.g-copy{fill:#2a6fbb}.g-verify{fill:#57a773}.g-cut-over{fill:#e08a1e}.g-retire{fill:#7d5ba6}
         .g-soak{fill:#cfe8d5}.g-attention-or-rollback{fill:#c8352b}.g-wait{fill:#d9d9d9}
         """;
@@ -51,11 +44,13 @@ public final class SimulationChart {
         Span span = new Span(
                 result.start(),
                 result.lastEnd().plus(result.duration().dividedBy(50)).plusSeconds(1));
+        Program program = result.roster().program();
         GanttChart chart = new GanttChart(
-                toTimeline(result),
-                new GanttView(span, ZoneOffset.UTC, wave -> true, cluster -> "#" + cluster),
-                result.roster().members().stream()
-                        .collect(Collectors.toMap(ProgramMember::cluster, member -> listSegments(simulation, member))));
+                program.waves().stream()
+                        .map(wave -> toGroup(simulation, wave.name()))
+                        .toList(),
+                program.freezes(),
+                span);
         String title = "From " + ChartTimeFormatter.formatDate(result.start(), ZoneOffset.UTC) + " to "
                 + ChartTimeFormatter.formatDate(result.lastEnd(), ZoneOffset.UTC);
         int height = LEGEND_HEIGHT + chart.computeHeight();
@@ -74,47 +69,28 @@ public final class SimulationChart {
         header.startTag("g")
                 .attribute("transform", "translate(0 " + LEGEND_HEIGHT + ")")
                 .endStartTag();
-        return header + chart.render(title) + "</g></svg>\n";
+        return header + chart.render() + "</g></svg>\n";
     }
 
-    private static Timeline toTimeline(SimulationResult result) {
-        List<Wave> waves = result.roster().program().waves().stream()
-                .map(wave -> toWave(result, wave.name()))
-                .toList();
-        List<Lane> freezes = result.roster().program().freezes().stream()
-                .map(freeze -> new Lane(
-                        freeze.name(), freeze.select().map(Object::toString), freeze.reason(), List.of(freeze.span())))
-                .toList();
-        // A simulation has no current time, so "now" is set before the start of the chart, which hides the line that
-        // marks it.
-        Instant now = result.start().minusSeconds(1);
-        return new Timeline(now, Optional.empty(), Outcome.UNKNOWN, waves, List.of(), freezes, List.of());
-    }
-
-    /**
-     * Converts a wave's simulated times into bars. A single simulation has no uncertainty, so the P50 and P90 of each
-     * end time are equal.
-     */
-    private static Wave toWave(SimulationResult result, String name) {
-        List<Bar> bars = result.roster().members().stream()
-                .filter(member -> member.wave().name().equals(name))
+    private static GanttChart.Group toGroup(DetailedSimulation simulation, String wave) {
+        SimulationResult result = simulation.result();
+        List<ProgramMember> members = result.roster().members().stream()
+                .filter(member -> member.wave().name().equals(wave))
                 .sorted(Comparator.comparing(member -> result.startOf(member).orElse(Instant.MAX)))
-                .map(member -> new Bar(
-                        member.cluster(),
-                        result.endOf(member).isPresent() ? Progress.MOVED : Progress.NEVER,
-                        result.startOf(member),
-                        new Outcome(result.endOf(member), result.endOf(member)),
-                        Optional.empty(),
-                        Optional.empty(),
-                        false,
-                        false,
-                        Optional.empty()))
                 .toList();
-        return new Wave(
-                name,
-                WaveState.STARTED,
-                new Outcome(result.waveCompletionTime(name), result.waveCompletionTime(name)),
-                bars);
+        return new GanttChart.Group(
+                wave,
+                toSpan(members.stream().findFirst().flatMap(result::startOf), result.waveCompletionTime(wave)),
+                members.stream()
+                        .map(member -> new GanttChart.Row(
+                                member.cluster().value(),
+                                toSpan(result.startOf(member), result.endOf(member)),
+                                listSegments(simulation, member)))
+                        .toList());
+    }
+
+    private static Optional<Span> toSpan(Optional<Instant> start, Optional<Instant> end) {
+        return start.flatMap(from -> end.map(to -> new Span(from, to)));
     }
 
     private static List<Segment> listSegments(DetailedSimulation simulation, ProgramMember member) {

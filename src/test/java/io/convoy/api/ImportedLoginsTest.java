@@ -78,11 +78,11 @@ class ImportedLoginsTest {
     void notInTheConsole() {
         given().header("Sec-Fetch-Site", "same-origin")
                 .cookie("convoy-session", TokensForTests.openSession(TokensForTests.createToken("eve", "planner")))
-                .formParam(
+                .multiPart(
                         "content",
                         Base64.getEncoder()
                                 .encodeToString(file.replace("127.66.1.2", OWN).getBytes(StandardCharsets.UTF_8)))
-                .post("/ui/settings/import/agreed")
+                .post("/ui/import")
                 .then()
                 .statusCode(422)
                 .body(containsString("not sent to " + OWN));

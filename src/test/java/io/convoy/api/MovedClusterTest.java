@@ -169,7 +169,7 @@ class MovedClusterTest {
                         "file",
                         "fleet.yaml",
                         ApiClusters.inventoryYaml("from-a-form").getBytes(StandardCharsets.UTF_8))
-                .post("/ui/settings/import")
+                .post("/ui/import")
                 .then()
                 .statusCode(200)
                 .body(containsString("Import fleet.yaml?"), containsString("from-a-form"));

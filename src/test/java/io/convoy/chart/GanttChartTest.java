@@ -2,20 +2,12 @@ package io.convoy.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.convoy.base.ClusterName;
-import io.convoy.program.decide.WaveState;
+import io.convoy.program.times.ChangeFreeze;
 import io.convoy.program.times.Span;
-import io.convoy.wave.timeline.Timeline;
-import io.convoy.wave.timeline.Timeline.Bar;
-import io.convoy.wave.timeline.Timeline.Lane;
-import io.convoy.wave.timeline.Timeline.Outcome;
-import io.convoy.wave.timeline.Timeline.Progress;
-import io.convoy.wave.timeline.Timeline.Wave;
 import java.io.StringReader;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -29,50 +21,30 @@ class GanttChartTest {
     private static final Instant NOW = Instant.parse("2026-12-18T12:00:00Z");
 
     @Test
-    void everyProgressIsDrawnInAWayOfItsOwnAndTheChartIsXml() throws Exception {
-        Timeline timeline = timeline(
-                "first",
-                bar("moved", Progress.MOVED, -48, -24),
-                bar("moving", Progress.MOVING, -2, 10),
-                bar("stuck", Progress.NEEDS_ATTENTION, -5, 20),
-                bar("next", Progress.EXPECTED, 12, 40));
-
-        String svg = chart(timeline, Duration.ofDays(3));
-
-        assertThat(svg).contains("g-moved", "g-moving", "g-needs-attention", "g-expected", "g-whisker", "g-now");
-        DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(svg)));
-    }
-
-    @Test
-    void namesAndReasonsOfPeopleAreEscaped() {
-        Lane freeze = new Lane(
+    void theChartIsXmlInWhichUsersTextStaysText() throws Exception {
+        ChangeFreeze freeze = new ChangeFreeze(
                 "<script>alert(1)</script>",
-                Optional.of("team=\"a\""),
+                Optional.empty(),
+                Optional.empty(),
+                "2026-12-19",
+                "2026-12-20",
                 Optional.of("</title><img src=x onerror='alert(2)'>"),
-                List.of(new Span(NOW, NOW.plusSeconds(80_000))));
-        Timeline timeline = new Timeline(
-                NOW,
-                Optional.of(NOW),
-                Outcome.UNKNOWN,
-                List.of(wave("<b>one</b>", List.of())),
-                List.of(freeze),
-                List.of(freeze),
-                List.of());
+                Optional.empty());
+        GanttChart.Row moved = new GanttChart.Row(
+                "moved",
+                Optional.of(span("P1D")),
+                List.of(new GanttChart.Segment(NOW, NOW.plusSeconds(9_000), "g-copy")));
+        GanttChart.Group wave = new GanttChart.Group(
+                "<b>one</b>",
+                Optional.empty(),
+                List.of(moved, new GanttChart.Row("stuck", Optional.empty(), List.of())));
 
-        assertThat(chart(timeline, Duration.ofDays(3)))
-                .doesNotContain("<script", "<img", "<b>")
-                .contains("&lt;script&gt;", "&lt;b&gt;one");
-    }
+        String svg = "<svg>" + new GanttChart(List.of(wave), List.of(freeze), span("P3D")).render() + "</svg>";
 
-    @Test
-    void aWaveThatIsNotOpenIsOneLine() {
-        Timeline timeline = timeline("first", bar("moving", Progress.MOVING, -2, 10));
-
-        String svg = GanttChart.render(
-                timeline,
-                new GanttView(new Span(NOW, NOW.plusSeconds(9_000)), ZoneOffset.UTC, name -> false, name -> name));
-
-        assertThat(svg).contains("0/1").doesNotContain(">moving<");
+        assertThat(svg)
+                .contains("1/2", "g-copy", "stuck: does not finish", "&lt;script&gt;", "&lt;b&gt;one")
+                .doesNotContain("<script", "<img", "<b>");
+        DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(svg)));
     }
 
     @ParameterizedTest
@@ -94,40 +66,5 @@ class GanttChartTest {
 
     private static Span span(String length) {
         return new Span(NOW, NOW.plus(Duration.parse(length)));
-    }
-
-    private static String chart(Timeline timeline, Duration around) {
-        Span span = new Span(NOW.minus(around), NOW.plus(around));
-        return GanttChart.render(timeline, new GanttView(span, ZoneOffset.UTC, name -> true, name -> "/ui/" + name));
-    }
-
-    private static Timeline timeline(String wave, Bar... bars) {
-        return new Timeline(
-                NOW,
-                Optional.of(NOW),
-                Outcome.UNKNOWN,
-                List.of(wave(wave, List.of(bars))),
-                List.of(),
-                List.of(),
-                List.of());
-    }
-
-    private static Wave wave(String name, List<Bar> bars) {
-        Outcome end = new Outcome(Optional.of(NOW.plusSeconds(90_000)), Optional.of(NOW.plusSeconds(120_000)));
-        return new Wave(name, WaveState.STARTED, end, bars);
-    }
-
-    private static Bar bar(String name, Progress progress, int from, int to) {
-        Instant end = NOW.plus(Duration.ofHours(to));
-        return new Bar(
-                new ClusterName(name),
-                progress,
-                Optional.of(NOW.plus(Duration.ofHours(from))),
-                new Outcome(Optional.of(end), Optional.of(end.plusSeconds(to > 0 ? 7_200 : 0))),
-                Optional.empty(),
-                Optional.of(end.minusSeconds(3_600)),
-                true,
-                false,
-                Optional.empty());
     }
 }

@@ -3,8 +3,10 @@ package io.convoy.ui;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.convoy.ProgramCalls;
 import io.convoy.cli.demo.DemoDirectory;
 import io.convoy.cli.demo.TestInstance;
+import io.restassured.RestAssured;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -69,8 +71,9 @@ class ConsoleJourneyIT {
     }
 
     @Test
-    void aClusterIsImportedReviewedStartedPausedAnsweredProvenAndReplayed() throws IOException {
-        fromFileToStartedWave("orders");
+    void aRunIsPausedAnsweredProvenAndReplayed() {
+        startRun("orders");
+        open("/ui/clusters");
         keys.activateAndAwait("Now", "Has the owner agreed");
 
         keys.pressControl('k').type("pause orders").pressEnter();
@@ -110,30 +113,44 @@ class ConsoleJourneyIT {
         keys.activateAndAwait("What is proven", "Evidence of clicks");
     }
 
+    private static void startRun(String cluster) {
+        imported(cluster);
+        String plans = "/clusters/" + cluster + "/plans";
+        String digest = convoy.client().post(plans, Map.of()).path("digest").asText();
+        convoy.client().put(plans + "/latest/approval", Map.of("digest", digest));
+        RestAssured.port = convoy.client().resolveUrl("/").getPort();
+        try {
+            ProgramCalls.putProgram("waves: [{name: pilot, clusters: [" + cluster + "]}]")
+                    .then()
+                    .statusCode(200);
+        } finally {
+            RestAssured.reset();
+        }
+        convoy.client().post("/waves/pilot/start", Map.of());
+    }
+
     private void fromFileToStartedWave(String cluster) throws IOException {
-        open("/ui/settings");
+        open("/ui/import");
         keys.tabTo("File")
                 .chooseFile(Files.writeString(PLACE.resolve(cluster + ".yaml"), INVENTORY.formatted(cluster)));
         keys.activateAndAwait("Show what it would change", "Nothing was stored yet")
                 .activateAndAwait("Import it", "Imported");
-        keys.activateAndAwait("Program", "Change it").activateAndAwait("Change it", "The whole program");
-        keys.tabTo("The whole program")
-                .pressControl('a')
-                .type("waves: [{name: %1$s-wave, clusters: [%1$s]}]".formatted(cluster));
+        keys.activateAndAwait("Edit the program", "Add a wave").activateAndAwait("Add a wave", "New wave");
+        keys.tabTo("Name").type(cluster + "-wave").tabTo("Clusters by name").type(cluster);
         keys.activateAndAwait("Show what it would do", "What it would do")
                 .activateAndAwait("Save the program", "The program was changed");
-        keys.activateAndAwait("Now", "Make a plan").activateAndAwait("Make a plan", "With the chosen clusters");
-        keys.tabTo("Choose " + cluster).key(" ", 32, " ", 0);
-        keys.activateAndAwait("Show what will happen", "Nothing has been done yet")
-                .activateAndAwait("Make plans", "Made plans");
-        keys.activateAndAwait("Now", "Review").activateAndAwait("Review", "While it moves");
+        keys.activateAndAwait(cluster + "-wave", "Waits for")
+                .activateAndAwait("Review its plans", "Make the missing plans");
+        keys.expandSection("Make the missing plans")
+                .activateAndAwait("Make 1 plan", "Made 1 plan")
+                .activateAndAwait(cluster, "Discussion");
         keys.expandSection("Comment")
                 .tabTo("Your comment")
                 .type("Who is on call?")
                 .activateAndAwait("Add the comment", "Who is on call?");
         keys.tabTo("Answer").type("Ann").activateAndAwait("Resolve", "Resolved by");
         keys.expandSection("Approve").activateAndAwait("Approve the plan of " + cluster, "is approved");
-        keys.activateAndAwait("Now", "Start wave").activateAndAwait("Start wave", "Waits for");
+        keys.activateAndAwait("Program", "Schedule").activateAndAwait(cluster + "-wave", "Waits for");
         keys.expandSection("Start wave").activateAndAwait("Start wave", "is started");
     }
 

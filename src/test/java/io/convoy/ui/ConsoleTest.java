@@ -211,25 +211,6 @@ class ConsoleTest {
     }
 
     @Test
-    void theProgramsNumbersAreTriedInAFormBeforeAnythingIsSaved() {
-        ProgramCalls.putProgram("limits: {clusters: 2}\nwaves: [{name: pilot, soak: P1D, clusters: ["
-                        + ApiClusters.importNewCluster() + "]}]")
-                .then()
-                .statusCode(200);
-        get("/ui/program/change").then().body(containsString("waves › pilot › soak"));
-
-        form().formParam("limits.clusters", "7")
-                .formParam("waves.0.soak", "")
-                .post("/ui/program/change/fields")
-                .then()
-                .statusCode(200)
-                .body(containsString("What it would do"))
-                .body(containsString("clusters: 7"));
-
-        get("/api/v1/program").then().body("limits.clusters", equalTo(2));
-    }
-
-    @Test
     void theWholeProgramIsHeldAndReleased() {
         ProgramCalls.putProgram("waves: [{name: pilot, clusters: [" + ApiClusters.importNewCluster() + "]}]")
                 .then()

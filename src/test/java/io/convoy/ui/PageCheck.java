@@ -66,6 +66,18 @@ public final class PageCheck {
         softly.assertAll();
     }
 
+    /** Checks and photographs a page that only a form leads to. */
+    static void checkOpenPage(Browser browser, String name) throws IOException {
+        SoftAssertions softly = new SoftAssertions();
+        browser.emulateDisplay(DESKTOP_WIDTH, HEIGHT, Browser.ColourScheme.LIGHT);
+        browser.saveScreenshot(SCREENSHOT_DIRECTORY.resolve(name + ".png"));
+        browser.evaluate(readAxeScript());
+        browser.emulateDisplay(PHONE_WIDTH, HEIGHT, Browser.ColourScheme.LIGHT);
+        checkCurrentPage(softly, browser, name + " on a phone", ALL_RULES);
+        browser.emulateDisplay(DESKTOP_WIDTH, HEIGHT, Browser.ColourScheme.LIGHT);
+        softly.assertAll();
+    }
+
     private static void checkCurrentPage(SoftAssertions softly, Browser browser, String page, String axeOptions) {
         softly.assertThat(browser.evaluate(VIOLATIONS_SCRIPT.formatted(axeOptions))
                         .asText("axe did not answer"))

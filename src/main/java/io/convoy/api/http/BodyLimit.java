@@ -25,7 +25,7 @@ final class BodyLimit {
             "/ui/controls",
             "/api/v1/program",
             "/ui/program/change",
-            "/ui/settings/import",
+            "/ui/import",
             "/ui/bulk");
 
     private BodyLimit() {}

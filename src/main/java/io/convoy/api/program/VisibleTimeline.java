@@ -43,6 +43,11 @@ public class VisibleTimeline {
         return TenantRedactor.redactTimeline(timelines.currentTimeline(span, FORECAST_TIMEOUT), permissions);
     }
 
+    /** Returns the timeline without P90 ends and the critical chain, and so without waiting for a forecast. */
+    public Timeline loadScheduledTimeline(Span span) {
+        return TenantRedactor.redactTimeline(timelines.scheduledTimeline(span), permissions);
+    }
+
     /** Returns when the clusters that the caller may see end. It does not wait long for the P90. */
     public Timeline.Outcome forecastEnd() {
         return permissions.canSeeAllClusters()

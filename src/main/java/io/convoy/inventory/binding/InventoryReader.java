@@ -2,10 +2,12 @@ package io.convoy.inventory.binding;
 
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
+import io.convoy.base.Refusal;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceReport;
+import io.convoy.inventory.file.TableColumn;
 import io.convoy.inventory.file.TextDecoder;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.SourceMapping;
@@ -48,7 +50,21 @@ public final class InventoryReader {
      * ignored.
      */
     public ReadResult readWithReport(ImportSources sources, String fleetName) {
+        return read(sources, fleetName, new ProblemCollector());
+    }
+
+    /** Returns the columns of the tables among the files, even if the files have problems. */
+    public List<TableColumn> listTableColumns(ImportSources sources) {
         ProblemCollector problems = new ProblemCollector();
+        try {
+            read(sources, Fleet.DEFAULT_NAME, problems);
+        } catch (Refusal refusal) {
+            // The import itself reports the problems.
+        }
+        return problems.notes().listColumns();
+    }
+
+    private ReadResult read(ImportSources sources, String fleetName, ProblemCollector problems) {
         TextDecoder.checkSize(
                 sources.files().stream()
                         .mapToLong(file -> file.content().length)

@@ -3,6 +3,7 @@ package io.convoy.inventory.file;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -19,6 +20,17 @@ public final class ImportNotes {
     private final Map<String, SourceLocation> guesses = new LinkedHashMap<>();
     private final Map<String, SourceLocation> ignoredItems = new LinkedHashMap<>();
     private final Map<String, SourceLocation> questions = new LinkedHashMap<>();
+
+    private final Map<String, TableColumn> columns = new LinkedHashMap<>();
+
+    /** Notes a column of a table. A mapping treats the columns of one header alike, so only the first is kept. */
+    public void addColumn(TableColumn column) {
+        columns.putIfAbsent(column.header().toLowerCase(Locale.ROOT), column);
+    }
+
+    public List<TableColumn> listColumns() {
+        return List.copyOf(columns.values());
+    }
 
     /** Notes the format that was detected for a file. */
     public void addFormat(SourceLocation location, String text) {

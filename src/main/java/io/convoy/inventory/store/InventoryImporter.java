@@ -14,6 +14,7 @@ import io.convoy.inventory.binding.SourceKind;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.file.SourceReport;
+import io.convoy.inventory.file.TableColumn;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.SimulatedClusters;
@@ -29,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -79,6 +81,26 @@ public class InventoryImporter {
     @Transactional
     public ImportResult previewImport(ImportSources sources, Optional<String> fleetName, RemovalPolicy removal) {
         return buildResult(readSources(sources, fleetName), removal, true);
+    }
+
+    /** Returns the columns of the tables among the files, even if the files have problems. */
+    public List<TableColumn> listTableColumns(ImportSources sources) {
+        return reader.listTableColumns(sources);
+    }
+
+    /**
+     * Parses the files into a fleet of the clusters that have not been migrated yet. They are completed with the stored values
+     * that the files cannot express.
+     */
+    @Transactional
+    public Fleet readUnmigratedClusters(ImportSources sources, Optional<String> fleetName) {
+        Fleet fleet = completeWithStored(readSources(sources, fleetName));
+        Set<ClusterName> migrated = migratedClusters.listMigratedNames();
+        return new Fleet(
+                fleet.name(),
+                fleet.clusters().stream()
+                        .filter(cluster -> !migrated.contains(cluster.name()))
+                        .toList());
     }
 
     /** Parses the files into a fleet, without merging it with the stored inventory. */
@@ -159,8 +181,11 @@ public class InventoryImporter {
      * still describe a cluster as it was before its migration.
      */
     private ReconciledFleet reconcile(ReadResult readResult) {
-        return migratedClusters.reconcileStaleImport(
-                readResult.origin() == SourceKind.INVENTORY ? readResult.fleet() : mergeWithStored(readResult));
+        return migratedClusters.reconcileStaleImport(completeWithStored(readResult));
+    }
+
+    private Fleet completeWithStored(ReadResult readResult) {
+        return readResult.origin() == SourceKind.INVENTORY ? readResult.fleet() : mergeWithStored(readResult);
     }
 
     /**

@@ -122,7 +122,7 @@ public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, S
      * cluster is about to migrate again, so waves must now select it by its current entry.
      */
     void forgetMigrationsOfRetargeted(FleetUpdate update) {
-        Set<ClusterName> migratedNames = findMigrations("").keySet();
+        Set<ClusterName> migratedNames = listMigratedNames();
         update.changed().stream()
                 .filter(pendingCluster -> migratedNames.contains(pendingCluster.name())
                         && pendingCluster.cluster().target().isPresent())
@@ -131,6 +131,10 @@ public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, S
                     row.movedFrom = null;
                     row.movedBy = null;
                 });
+    }
+
+    Set<ClusterName> listMigratedNames() {
+        return findMigrations("").keySet();
     }
 
     private void storePreviousState(CompletedMigration migration) {

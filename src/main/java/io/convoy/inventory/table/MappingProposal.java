@@ -1,8 +1,10 @@
 package io.convoy.inventory.table;
 
+import io.convoy.inventory.file.TableColumn;
 import io.convoy.inventory.file.YamlWriter;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.SourceMapping;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.Set;
 final class MappingProposal {
 
     private static final int SAMPLE_ROWS = 100;
+    private static final int SHOWN_VALUES = 3;
 
     private MappingProposal() {}
 
@@ -23,28 +26,55 @@ final class MappingProposal {
     static String propose(TableLine header, List<TableRow> rows, SourceMapping mapping) {
         Map<String, String> columns = new LinkedHashMap<>();
         Set<Column> assignedColumns = EnumSet.noneOf(Column.class);
-        header.cells().forEach(name -> Column.findByHeader(
-                        mapping.findColumnTarget(name).orElse(name))
-                .ifPresent(assignedColumns::add));
-        for (int i = 0; i < header.cells().size(); i++) {
-            String name = header.cells().get(i);
-            if (!name.isEmpty()
-                    && mapping.findColumnTarget(name).isEmpty()
-                    && Column.findByHeader(name).isEmpty()) {
-                columns.put(name, guessColumnTarget(name, i, rows, assignedColumns));
-            } else if (!name.isEmpty()) {
-                mapping.findColumnTarget(name).ifPresent(target -> columns.put(name, target));
+        for (TableColumn column : listColumns(header, rows, mapping, true)) {
+            Column.findByHeader(column.target()).ifPresent(assignedColumns::add);
+            if (mapping.findColumnTarget(column.header()).isPresent()
+                    || Column.findByHeader(column.header()).isEmpty()) {
+                columns.put(column.header(), column.target());
             }
         }
         return columns.isEmpty() ? "" : formatProposal(columns, listMissingColumns(assignedColumns, mapping));
     }
 
-    private static String guessColumnTarget(String name, int index, List<TableRow> rows, Set<Column> assignedColumns) {
-        List<String> cells = rows.stream()
+    /**
+     * Returns the table's named columns, each with the target that the mapping or its header gives it.
+     *
+     * @param guess whether to guess the target of the other columns, instead of reading them as labels
+     */
+    static List<TableColumn> listColumns(TableLine header, List<TableRow> rows, SourceMapping mapping, boolean guess) {
+        Set<Column> assignedColumns = EnumSet.noneOf(Column.class);
+        header.cells().forEach(name -> Column.findByHeader(
+                        mapping.findColumnTarget(name).orElse(name))
+                .ifPresent(assignedColumns::add));
+        List<TableColumn> columns = new ArrayList<>();
+        for (int i = 0; i < header.cells().size(); i++) {
+            String name = header.cells().get(i);
+            if (!name.isEmpty()) {
+                List<String> cells = sampleCells(i, rows);
+                String target = mapping.findColumnTarget(name)
+                        .or(() -> Column.findByHeader(name).map(Column::header))
+                        .orElseGet(() ->
+                                guess && TableHeader.stripLabelPrefix(name).equals(name)
+                                        ? guessColumnTarget(name, cells, assignedColumns)
+                                        : SourceMapping.LABEL);
+                columns.add(new TableColumn(
+                        name,
+                        target,
+                        cells.stream().distinct().limit(SHOWN_VALUES).toList()));
+            }
+        }
+        return columns;
+    }
+
+    private static List<String> sampleCells(int index, List<TableRow> rows) {
+        return rows.stream()
                 .limit(SAMPLE_ROWS)
                 .map(row -> row.cells().get(index))
                 .filter(cell -> !cell.isEmpty())
                 .toList();
+    }
+
+    private static String guessColumnTarget(String name, List<String> cells, Set<Column> assignedColumns) {
         return ColumnGuesser.guessColumn(name, cells, assignedColumns)
                 .map(column -> {
                     assignedColumns.add(column);

@@ -43,7 +43,7 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
         }
         Optional<Column> column =
                 mappedTarget.isPresent() ? mappedTarget.flatMap(Column::findByHeader) : Column.findByHeader(name);
-        String label = mappedTarget.isPresent() ? LABEL_PREFIX + name : name;
+        String label = mappedTarget.isPresent() ? LABEL_PREFIX + stripLabelPrefix(name) : name;
         Integer duplicateIndex = column.isPresent()
                 ? columns.putIfAbsent(column.get(), index)
                 : labels.putIfAbsent(label.replaceAll("\\s+", " "), index);

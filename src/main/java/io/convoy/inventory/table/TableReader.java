@@ -81,6 +81,8 @@ public final class TableReader {
         checkEmptyHeaders(layout.header(), rows);
         header.checkColumns(mapping, problems);
         checkEnvironment(header, rows);
+        MappingProposal.listColumns(layout.header(), rows, mapping, problems.count() > 0)
+                .forEach(problems.notes()::addColumn);
         if (problems.count() > 0) {
             problems.setAdvice(MappingProposal.propose(layout.header(), rows, mapping));
             throw problems.toRefusal();

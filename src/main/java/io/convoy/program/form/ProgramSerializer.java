@@ -32,6 +32,7 @@ import io.convoy.program.model.Limits;
 import io.convoy.program.model.Program;
 import io.convoy.program.model.Wave;
 import io.convoy.program.selection.DurationModel;
+import io.convoy.program.selection.Selector;
 import io.convoy.program.times.AgreedCutover;
 import io.convoy.program.times.ChangeFreeze;
 import io.convoy.program.times.Window;
@@ -50,6 +51,9 @@ public final class ProgramSerializer {
 
     /** Treats a section without entries as an empty collection, but rejects a null entry. */
     private static final JsonSetter.Value ABSENT_IS_EMPTY = JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.FAIL);
+
+    private static final JsonInclude.Value EVEN_IF_EMPTY =
+            JsonInclude.Value.construct(JsonInclude.Include.ALWAYS, JsonInclude.Include.ALWAYS);
 
     /**
      * Matches the {@code kind: Inventory} header of a fleet inventory file, which an operator may submit by mistake.
@@ -204,6 +208,9 @@ public final class ProgramSerializer {
         return builder.addModules(new Jdk8Module(), new JavaTimeModule(), module)
                 .defaultPropertyInclusion(
                         JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS))
+                // An empty selector means all clusters, and an empty name is still required when the program is read.
+                .withConfigOverride(Selector.class, selectors -> selectors.setIncludeAsProperty(EVEN_IF_EMPTY))
+                .withConfigOverride(String.class, texts -> texts.setIncludeAsProperty(EVEN_IF_EMPTY))
                 .withConfigOverride(List.class, lists -> lists.setSetterInfo(ABSENT_IS_EMPTY))
                 .withConfigOverride(Set.class, sets -> sets.setSetterInfo(ABSENT_IS_EMPTY))
                 .disable(SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)

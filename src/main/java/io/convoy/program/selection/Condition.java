@@ -107,6 +107,11 @@ public record Condition(String field, Comparison comparison, List<String> values
         }
     }
 
+    /** Returns the comparison as it is written, such as {@code <=}. */
+    public String sign() {
+        return comparison.sign;
+    }
+
     boolean matches(SchedulingSubject subject) {
         if (NUMERIC_FIELDS.contains(field)) {
             long actual = field.equals("nodes") ? subject.nodes() : subject.dataBytes();

@@ -2,9 +2,11 @@ package io.convoy.ui.program;
 
 import io.convoy.base.Plurals;
 import io.convoy.identity.roles.Permission;
+import io.convoy.program.decide.WaveState;
 import io.convoy.wave.timeline.Timeline;
 import io.convoy.wave.timeline.Timeline.Progress;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * An action that an operator can take on a wave.
@@ -59,5 +61,12 @@ record WaveActionButton(String word, String verb, Permission permission, List<St
                                         "Paused runs continue. The failures so far no longer count against the wave.")),
                         abort);
         };
+    }
+
+    /** Names the wave's state. A started wave whose clusters have all ended is finished. */
+    static String describeState(Timeline.Wave wave) {
+        return wave.state() == WaveState.STARTED && wave.isOver()
+                ? "finished"
+                : wave.state().name().toLowerCase(Locale.ROOT);
     }
 }

@@ -2,7 +2,9 @@ package io.convoy.ui.program;
 
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.program.CallerWaveCommands;
+import io.convoy.api.program.VisibleSchedule;
 import io.convoy.api.program.VisibleTimeline;
+import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.times.Span;
@@ -10,6 +12,12 @@ import io.convoy.ui.page.ConsoleUrl;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
+import io.convoy.ui.page.StateStyle;
+import io.convoy.wave.service.ClusterDates;
+import io.convoy.wave.service.ProgramSchedule;
+import io.convoy.wave.service.ProgramSchedule.WaveDates;
+import io.convoy.wave.state.FleetStatus;
+import io.convoy.wave.state.MigrationStatusService;
 import io.convoy.wave.timeline.Timeline;
 import io.quarkus.qute.CheckedTemplate;
 import io.quarkus.qute.TemplateInstance;
@@ -21,8 +29,13 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the page of one wave (a group of clusters that are started together), which shows what its clusters wait for,
@@ -33,38 +46,94 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 @Produces(MediaType.TEXT_HTML)
 class WaveResource {
 
+    private static final int MAX_CLUSTERS_LISTED = 200;
+
     private final PageSupport pages;
     private final VisibleTimeline timelines;
     private final CallerWaveCommands commands;
+    private final VisibleSchedule schedules;
+    private final MigrationStatusService statuses;
+    private final ProgramSummary summary;
 
-    WaveResource(PageSupport pages, VisibleTimeline timelines, CallerWaveCommands commands) {
+    WaveResource(
+            PageSupport pages,
+            VisibleTimeline timelines,
+            CallerWaveCommands commands,
+            VisibleSchedule schedules,
+            MigrationStatusService statuses,
+            ProgramSummary summary) {
+        this.schedules = schedules;
+        this.statuses = statuses;
+        this.summary = summary;
         this.pages = pages;
         this.timelines = timelines;
         this.commands = commands;
     }
 
-    /** The template of the wave page, with its clusters and available actions. */
-    @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
-    record WavePage(PageView page, WaveTableRow wave, List<WaveActionButton> actions) implements TemplateInstance {}
+    /** The figures at the top of a wave's page. Unknown times are null. */
+    record WaveHeader(
+            String name,
+            String state,
+            long moved,
+            int size,
+            @Nullable Instant start,
+            @Nullable Instant end,
+            Slip slip) {
+
+        static WaveHeader of(Timeline.Wave wave, ProgramSchedule schedule) {
+            Optional<WaveDates> dates = schedule.findWave(wave.name());
+            Optional<Instant> end = dates.flatMap(WaveDates::end);
+            return new WaveHeader(
+                    wave.name(),
+                    WaveActionButton.describeState(wave),
+                    wave.count(Timeline.Progress.MOVED::equals),
+                    wave.clusters().size(),
+                    dates.flatMap(WaveDates::start).orElse(null),
+                    end.orElse(null),
+                    Slip.between(dates.flatMap(WaveDates::baselineEnd), end));
+        }
+    }
 
     /**
-     * Shows a wave with its clusters expanded. The timeline is loaded for just one second: its time range only
-     * determines which maintenance windows are included, and this page shows none.
+     * The template of the wave page, with its clusters and available actions.
+     *
+     * @param index the wave's position in the editor; -1 if the user may not open that
      */
+    @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
+    record WavePage(
+            PageView page, WaveHeader wave, int index, List<WaveClusterRow> clusters, List<WaveActionButton> actions)
+            implements TemplateInstance {}
+
+    /** Shows a wave. The timeline's range only determines which maintenance windows it includes, and none are shown. */
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
     public TemplateInstance showWave(@PathParam("name") String name) {
         PageView page = pages.createView(Section.PROGRAM, "Wave " + name);
-        Timeline.Wave wave = timelines
-                .loadTimeline(new Span(page.now(), page.now().plusSeconds(1)))
-                .waves()
-                .stream()
-                .filter(candidate -> candidate.name().equals(name))
-                .findFirst()
-                .orElseThrow(
-                        () -> Refusal.notFound("The program has no wave '" + name + "': the page Program lists them"));
-        return new WavePage(page, new WaveTableRow(wave, true), WaveActionButton.listAvailable(wave));
+        Timeline.Wave wave =
+                timelines.loadScheduledTimeline(new Span(page.now(), page.now().plusSeconds(1))).waves().stream()
+                        .filter(candidate -> candidate.name().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> Refusal.notFound(
+                                "The program has no wave '" + name + "': the page Program lists them"));
+        ProgramSchedule schedule = schedules.load();
+        Map<ClusterName, ClusterDates> dates = schedule.byCluster();
+        FleetStatus fleet = statuses.readAll();
+        List<WaveClusterRow> clusters = wave.clusters().stream()
+                .flatMap(bar -> Stream.ofNullable(dates.get(bar.cluster()))
+                        .map(cluster -> new WaveClusterRow(
+                                cluster,
+                                StateStyle.of(fleet.statusOf(bar.cluster()).state()),
+                                bar.waitsFor().map(waits -> waits.reason()).orElse(""))))
+                .sorted(WaveClusterRow.MOVED_LAST)
+                .limit(MAX_CLUSTERS_LISTED)
+                .toList();
+        return new WavePage(
+                page,
+                WaveHeader.of(wave, schedule),
+                summary.findWaveIndex(name),
+                clusters,
+                WaveActionButton.listAvailable(wave));
     }
 
     @POST

@@ -1,0 +1,24 @@
+package io.convoy.ui.draft;
+
+import io.convoy.base.Problem;
+import io.convoy.program.model.Program;
+import java.util.List;
+import java.util.Map;
+
+/** A form that changes a program. */
+public interface EditForm {
+
+    String title();
+
+    /** Returns the form's path below the editor, such as {@code waves/0}. */
+    String path();
+
+    /** Returns the fields with the program's values. */
+    List<FieldView> showFields();
+
+    /** Returns the fields as they were submitted, each with its problems. */
+    List<FieldView> showFields(Map<String, List<String>> form, List<Problem> problems);
+
+    /** Returns the program with the submitted values. Throws a {@code Refusal} that lists the problems if it is invalid. */
+    Program apply(Map<String, List<String>> form);
+}

@@ -1,0 +1,140 @@
+package io.convoy.ui.draft;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.convoy.base.Plurals;
+import io.convoy.base.Problem;
+import io.convoy.base.Refusal;
+import io.convoy.program.model.Program;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The form for one item of the program, such as a wave.
+ *
+ * <p>Applying it writes only the fields that the user has changed. Everything else in the item stays exactly as it is,
+ * including keys that have no field and values that a field shows rounded.
+ */
+public final class ItemForm implements EditForm {
+
+    private final ProgramPart part;
+    private final int index;
+    private final ObjectNode tree;
+    private final boolean isNew;
+    private final JsonNode item;
+
+    private final FieldCodec codec;
+    private final List<FormField> fields;
+
+    /**
+     * Creates the form.
+     *
+     * @param index the item's position in its list; the length of the list for a new item
+     */
+    public ItemForm(Program program, ProgramPart part, int index, FormCatalog catalog) {
+        this.part = part;
+        this.index = index;
+        this.tree = ProgramTree.of(program);
+        List<JsonNode> items = part.listItems(tree);
+        this.isNew = index == items.size() && part != ProgramPart.GENERAL;
+        this.item = isNew ? tree.objectNode() : ProgramEdits.requireItem(part, items, index);
+
+        this.codec = new FieldCodec(catalog.zone());
+        this.fields = catalog.listFields(part, tree, item);
+    }
+
+    @Override
+    public String title() {
+        return isNew ? "New " + part.noun() : part.titleOf(item);
+    }
+
+    @Override
+    public String path() {
+        return part.id() + "/" + index;
+    }
+
+    @Override
+    public List<FieldView> showFields() {
+        return fields.stream()
+                .map(field -> new FieldView(field, codec.toInputs(field, field.valueIn(item)), ""))
+                .toList();
+    }
+
+    @Override
+    public List<FieldView> showFields(Map<String, List<String>> form, List<Problem> problems) {
+        return fields.stream()
+                .map(field -> new FieldView(
+                        field,
+                        FieldInputs.fromForm(field, form),
+                        problems.stream()
+                                .filter(problem -> (problem.pointer() + "/").startsWith(pointerOf(field) + "/"))
+                                .map(Problem::message)
+                                .collect(Collectors.joining(". "))))
+                .toList();
+    }
+
+    @Override
+    public Program apply(Map<String, List<String>> form) {
+        ObjectNode edited = item.deepCopy();
+        List<Problem> problems = new ArrayList<>();
+        for (FormField field : fields) {
+            try {
+                applyField(field, FieldInputs.fromForm(field, form), edited);
+            } catch (IllegalArgumentException e) {
+                problems.add(Problem.at(pointerOf(field), String.valueOf(e.getMessage())));
+            }
+        }
+        if (!problems.isEmpty()) {
+            throw Refusal.invalid("The form has " + Plurals.format(problems.size(), "problem"), problems);
+        }
+        return ProgramTree.toProgram(part == ProgramPart.GENERAL ? edited : replaceItem(edited));
+    }
+
+    private void applyField(FormField field, FieldInputs inputs, ObjectNode edited) {
+        JsonNode submitted = codec.toValue(field, inputs);
+        if (submitted.isMissingNode() && field.required()) {
+            throw new IllegalArgumentException("Fill in this field");
+        }
+        JsonNode stored = field.valueIn(item);
+        if (stored.isMissingNode() || !isSame(field, submitted, stored)) {
+            ProgramTree.set(edited, field.path(), submitted);
+        }
+    }
+
+    /** Returns whether a submitted value is what the form showed of the stored one. Checkboxes may come in any order. */
+    private boolean isSame(FormField field, JsonNode submitted, JsonNode stored) {
+        JsonNode shown;
+        try {
+            shown = codec.toValue(field, codec.toInputs(field, stored));
+        } catch (IllegalArgumentException e) {
+            // A file may state a value that the form does not accept. The user has then replaced it.
+            return false;
+        }
+        return field.type() == FieldType.SOME_OF
+                ? Set.copyOf(ProgramTree.listTexts(submitted)).equals(Set.copyOf(ProgramTree.listTexts(shown)))
+                : submitted.equals(shown);
+    }
+
+    private ObjectNode replaceItem(ObjectNode edited) {
+        ObjectNode program = tree.deepCopy();
+        ArrayNode list = part.openList(program);
+        if (part == ProgramPart.WAVES) {
+            ProgramEdits.replacePredecessor(list, part.nameOf(item), List.of(part.nameOf(edited)));
+            ProgramEdits.unlistClusters(list, ProgramTree.listTexts(edited.path("clusters")));
+        }
+        if (isNew) {
+            list.add(edited);
+        } else {
+            list.set(index, edited);
+        }
+        return program;
+    }
+
+    private String pointerOf(FormField field) {
+        return part.pointerOf(index) + field.pointer();
+    }
+}

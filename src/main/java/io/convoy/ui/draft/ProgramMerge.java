@@ -1,0 +1,134 @@
+package io.convoy.ui.draft;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.convoy.program.model.Program;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The three-way merge of a draft with a program that another user has saved meanwhile.
+ *
+ * <p>Objects are merged key by key, and lists of named items, such as waves, item by item. Lists of names are merged name
+ * by name. Where both sides have changed the same value differently, the saved value stays and is listed as a conflict.
+ *
+ * @param conflicts the places at which the draft's change was dropped
+ */
+public record ProgramMerge(Program program, List<String> conflicts) {
+
+    /**
+     * Merges the changes from {@code base} to {@code draft} into {@code saved}. Throws a {@code Refusal} if the result is
+     * invalid, for example because both sides have moved one cluster, each to another wave.
+     */
+    public static ProgramMerge of(Program base, Program draft, Program saved) {
+        List<String> conflicts = new ArrayList<>();
+        JsonNode merged =
+                new Place("", ProgramTree.of(base), ProgramTree.of(draft), ProgramTree.of(saved)).merge(conflicts);
+        return new ProgramMerge(ProgramTree.toProgram(merged), List.copyOf(conflicts));
+    }
+
+    /** The three versions of one value. A version that lacks the value has a missing node. */
+    private record Place(String name, JsonNode base, JsonNode draft, JsonNode saved) {
+
+        JsonNode merge(List<String> conflicts) {
+            if (draft.equals(base) || draft.equals(saved)) {
+                return saved;
+            }
+            if (saved.equals(base)) {
+                return draft;
+            }
+            if (draft.isObject() && saved.isObject()) {
+                return mergeObjects(conflicts);
+            }
+            if (Stream.of(base, draft, saved).allMatch(Place::isKeyedList)) {
+                return mergeLists(conflicts);
+            }
+            conflicts.add(name);
+            return saved;
+        }
+
+        private Place child(String key, Function<JsonNode, JsonNode> lookUp) {
+            return new Place(
+                    name.isEmpty() ? key : name + " › " + key,
+                    lookUp.apply(base),
+                    lookUp.apply(draft),
+                    lookUp.apply(saved));
+        }
+
+        private JsonNode mergeObjects(List<String> conflicts) {
+            ObjectNode merged = JsonNodeFactory.instance.objectNode();
+            Set<String> keys = new LinkedHashSet<>();
+            saved.fieldNames().forEachRemaining(keys::add);
+            draft.fieldNames().forEachRemaining(keys::add);
+            for (String key : keys) {
+                JsonNode value = child(key, object -> object.path(key)).merge(conflicts);
+                if (!value.isMissingNode()) {
+                    merged.set(key, value);
+                }
+            }
+            return merged;
+        }
+
+        private JsonNode mergeLists(List<String> conflicts) {
+            if (isReordered(draft)
+                    && isReordered(saved)
+                    && !listCommonKeys(draft, saved).equals(listCommonKeys(saved, draft))) {
+                conflicts.add(name + " › order");
+            }
+            boolean isDraftOrder = isReordered(draft) && !isReordered(saved);
+            Set<String> keys = new LinkedHashSet<>(listKeys(isDraftOrder ? draft : saved));
+            keys.addAll(listKeys(isDraftOrder ? saved : draft));
+            ArrayNode merged = JsonNodeFactory.instance.arrayNode();
+            keys.stream()
+                    .map(key -> child(key, list -> findItem(list, key)).merge(conflicts))
+                    .filter(item -> !item.isMissingNode())
+                    .forEach(merged::add);
+            return merged;
+        }
+
+        /** Returns whether a list differs from the base in more than removed items and items added at its end. */
+        private boolean isReordered(JsonNode list) {
+            List<String> keptKeys = listCommonKeys(base, list);
+            return !listKeys(list).subList(0, keptKeys.size()).equals(keptKeys);
+        }
+
+        private static List<String> listCommonKeys(JsonNode list, JsonNode other) {
+            return listKeys(list).stream()
+                    .filter(Set.copyOf(listKeys(other))::contains)
+                    .toList();
+        }
+
+        private static boolean isKeyedList(JsonNode list) {
+            return list.isMissingNode()
+                    || (list.isArray() && Set.copyOf(listKeys(list)).size() == list.size());
+        }
+
+        private static List<String> listKeys(JsonNode list) {
+            return list.valueStream().map(Place::keyOf).toList();
+        }
+
+        private static JsonNode findItem(JsonNode list, String key) {
+            return list.valueStream()
+                    .filter(item -> keyOf(item).equals(key))
+                    .findFirst()
+                    .orElse(MissingNode.getInstance());
+        }
+
+        /** Identifies a list item by its name, its cluster or what it limits. Any other item is identified by its content. */
+        private static String keyOf(JsonNode item) {
+            if (item.has("by")) {
+                return ProgramPart.LIMITS.nameOf(item);
+            }
+            return item.isValueNode()
+                    ? item.asText()
+                    : item.path("name").asText(item.path("cluster").asText(item.toString()));
+        }
+    }
+}

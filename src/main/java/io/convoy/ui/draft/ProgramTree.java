@@ -1,0 +1,71 @@
+package io.convoy.ui.draft;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.convoy.program.form.ProgramSerializer;
+import io.convoy.program.model.Program;
+import java.time.DayOfWeek;
+import java.util.Comparator;
+import java.util.List;
+
+/** Converts a program to and from the JSON tree of its file format, on which the forms and the merge work. */
+final class ProgramTree {
+
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private ProgramTree() {}
+
+    static ObjectNode of(Program program) {
+        try {
+            ObjectNode tree = (ObjectNode) JSON.readTree(ProgramSerializer.toJson(program));
+            tree.path("windows").forEach(ProgramTree::sortDays);
+            return tree;
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("The serialised program is not valid JSON", e);
+        }
+    }
+
+    /** A window's days are a set, which is serialised in any order. Equal windows need equal trees. */
+    private static void sortDays(JsonNode window) {
+        if (window.path("days") instanceof ArrayNode days) {
+            List<String> sorted = listTexts(days).stream()
+                    .sorted(Comparator.comparing(DayOfWeek::valueOf))
+                    .toList();
+            sorted.forEach(days.removeAll()::add);
+        }
+    }
+
+    /** Returns the tree's program. Throws a {@code Refusal} if it is invalid. */
+    static Program toProgram(JsonNode tree) {
+        return ProgramSerializer.parse(tree.toString());
+    }
+
+    static List<String> listTexts(JsonNode array) {
+        return array.valueStream().map(JsonNode::asText).toList();
+    }
+
+    /** Returns an array of the texts, or a missing node if there are none, as the serialiser omits empty lists. */
+    static JsonNode toArray(List<String> texts) {
+        return texts.isEmpty() ? MissingNode.getInstance() : JSON.valueToTree(texts);
+    }
+
+    /** Sets the value at a dotted path. A missing node removes the value, and every object that this leaves empty. */
+    static void set(ObjectNode object, String path, JsonNode value) {
+        String[] keys = path.split("\\.", 2);
+        JsonNode child = value;
+        if (keys.length == 2) {
+            ObjectNode inner = object.withObjectProperty(keys[0]);
+            set(inner, keys[1], value);
+            child = inner.isEmpty() ? MissingNode.getInstance() : inner;
+        }
+        if (child.isMissingNode()) {
+            object.remove(keys[0]);
+        } else {
+            object.set(keys[0], child);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.convoy.ui.editor;
+
+import io.convoy.base.Refusal;
+import io.convoy.program.form.ProgramSerializer;
+import io.convoy.program.model.Program;
+import io.convoy.wave.service.ProgramService.VersionedProgram;
+import jakarta.ws.rs.core.MultivaluedMap;
+import java.util.Objects;
+
+/**
+ * An unsaved program. The editor's forms carry it in hidden fields, so the server stores nothing until it is saved.
+ *
+ * @param version the saved version from which the draft was made
+ * @param base the document of that version, for merging with later ones
+ * @param comment the reason for the change, as far as it has been typed
+ */
+record Draft(Program program, long version, String base, String comment) {
+
+    static Draft of(VersionedProgram saved) {
+        return new Draft(saved.program(), saved.version(), ProgramSerializer.toJson(saved.program()), "");
+    }
+
+    /** Reads the draft from a form. Throws a {@code Refusal} if its document is not a valid program. */
+    static Draft read(MultivaluedMap<String, String> form) {
+        return withoutProgram(form).withProgram(ProgramSerializer.parse(readField(form, "document")));
+    }
+
+    /** Reads everything but the document from a form. */
+    static Draft withoutProgram(MultivaluedMap<String, String> form) {
+        String version = readField(form, "version");
+        if (!version.matches("\\d{1,18}")) {
+            throw Refusal.invalidAt("/version", "The form does not say which version of the program it changes");
+        }
+        return new Draft(Program.EMPTY, Long.parseLong(version), readField(form, "base"), readField(form, "comment"));
+    }
+
+    static String readField(MultivaluedMap<String, String> form, String name) {
+        return Objects.requireNonNullElse(form.getFirst(name), "").replace("\r\n", "\n");
+    }
+
+    Draft withProgram(Program newProgram) {
+        return new Draft(newProgram, version, base, comment);
+    }
+
+    /** Returns a draft of the given program that is based on the saved one. */
+    Draft rebase(VersionedProgram saved, Program merged) {
+        return new Draft(merged, saved.version(), ProgramSerializer.toJson(saved.program()), comment);
+    }
+
+    public String document() {
+        return ProgramSerializer.toJson(program);
+    }
+}

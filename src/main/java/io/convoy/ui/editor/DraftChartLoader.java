@@ -1,0 +1,67 @@
+package io.convoy.ui.editor;
+
+import io.convoy.program.model.Program;
+import io.convoy.program.times.Span;
+import io.convoy.ui.page.PageView;
+import io.convoy.ui.program.GanttBuilder;
+import io.convoy.ui.program.GanttModel;
+import io.convoy.wave.service.ProgramSchedule;
+import io.convoy.wave.service.ScheduleService;
+import io.convoy.wave.state.FleetStatus;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.MigrationStatusService;
+import io.convoy.wave.timeline.Timeline;
+import io.convoy.wave.timeline.Timeline.Lane;
+import io.convoy.wave.timeline.TimelineService;
+import io.convoy.wave.timeline.Trial;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+
+/** Loads the editor's Gantt chart: a draft's schedule with the saved one as ghost bars, or else the saved schedule. */
+@Singleton
+class DraftChartLoader {
+
+    private final ScheduleService schedules;
+    private final TimelineService timelines;
+    private final MigrationStatusService statuses;
+
+    DraftChartLoader(ScheduleService schedules, TimelineService timelines, MigrationStatusService statuses) {
+        this.schedules = schedules;
+        this.timelines = timelines;
+        this.statuses = statuses;
+    }
+
+    /** The chart, with the schedule and the timeline of the saved program. */
+    record DraftChart(GanttModel gantt, ProgramSchedule saved, Timeline timeline) {}
+
+    DraftChart load(Program draft, Optional<Trial> trial, PageView page) {
+        ProgramSchedule saved = schedules.current();
+        Timeline timeline =
+                timelines.scheduledTimeline(new Span(page.now(), page.now().plusSeconds(1)));
+        List<Lane> freezes = draft.freezes().stream()
+                .map(freeze -> new Lane(
+                        freeze.name(), freeze.select().map(Object::toString), freeze.reason(), List.of(freeze.span())))
+                .toList();
+        FleetStatus fleet = statuses.readAll();
+        GanttBuilder.Input input = new GanttBuilder.Input(
+                trial.map(Trial::schedule).orElse(saved),
+                trial.map(unused -> saved),
+                new Timeline(
+                        timeline.now(),
+                        timeline.forecastAt(),
+                        timeline.end(),
+                        timeline.waves(),
+                        List.of(),
+                        freezes,
+                        List.of()),
+                cluster -> asScheduled(fleet.statusOf(cluster).state()));
+        return new DraftChart(
+                GanttBuilder.build(input, input.fullRange(), page.zone(), wave -> false), saved, timeline);
+    }
+
+    /** A cluster on the chart is in a wave of the draft, even if it is in none of the saved program. */
+    private static MigrationState asScheduled(MigrationState state) {
+        return state == MigrationState.NOT_SCHEDULED ? MigrationState.NOT_STARTED : state;
+    }
+}

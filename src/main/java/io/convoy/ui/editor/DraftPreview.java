@@ -1,0 +1,117 @@
+package io.convoy.ui.editor;
+
+import io.convoy.base.ClusterName;
+import io.convoy.program.decide.WaveState;
+import io.convoy.ui.program.ScheduleFigures;
+import io.convoy.ui.program.Slip;
+import io.convoy.wave.service.ClusterDates;
+import io.convoy.wave.service.ProgramSchedule;
+import io.convoy.wave.timeline.Timeline;
+import io.convoy.wave.timeline.Trial;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What saving a draft would do to the schedule.
+ *
+ * @param changes the differences between the two programs, in words
+ * @param timeline the saved program's timeline
+ */
+record DraftPreview(List<String> changes, Trial trial, ProgramSchedule saved, Timeline timeline) {
+
+    private static final int MAX_LISTED = 8;
+
+    /** A cluster whose end changes. */
+    record ShiftRow(String name, @Nullable Instant end, Slip slip) {}
+
+    public ScheduleFigures figures() {
+        return new ScheduleFigures(trial.schedule());
+    }
+
+    public Slip endShift() {
+        return Slip.between(saved.end(), trial.schedule().end());
+    }
+
+    /** Returns the clusters that are in both programs and whose end changes, largest shift first. */
+    private Stream<Trial.Shift> streamShifts() {
+        return trial.clusters().stream().filter(shift -> shift.later().isPresent());
+    }
+
+    public long laterCount() {
+        return streamShifts().count() - trial.sooner();
+    }
+
+    public List<ShiftRow> largestShifts() {
+        return streamShifts()
+                .limit(MAX_LISTED)
+                .map(shift -> new ShiftRow(
+                        shift.name(),
+                        shift.then().likely().orElse(null),
+                        Slip.between(shift.now().likely(), shift.then().likely())))
+                .toList();
+    }
+
+    /** Returns the clusters that would be in another wave, including those that a changed selector or order moves. */
+    public List<String> reassignments() {
+        Map<ClusterName, ClusterDates> before = saved.byCluster();
+        return abbreviate(trial.schedule().clusters().stream()
+                .flatMap(cluster -> Stream.ofNullable(before.get(cluster.cluster()))
+                        .filter(earlier -> !earlier.wave().equals(cluster.wave()))
+                        .map(earlier -> cluster.cluster() + " moves from " + earlier.wave() + " to " + cluster.wave()))
+                .toList());
+    }
+
+    /** Returns the consequences that the user probably does not intend. */
+    public List<String> warnings() {
+        Set<ClusterName> scheduled = trial.schedule().byCluster().keySet();
+        List<String> dropped = saved.clusters().stream()
+                .map(ClusterDates::cluster)
+                .filter(cluster -> !scheduled.contains(cluster))
+                .map(ClusterName::value)
+                .toList();
+        List<String> warnings = new ArrayList<>();
+        if (!dropped.isEmpty()) {
+            warnings.add("These clusters would be in no wave: " + String.join(", ", abbreviate(dropped)));
+        }
+        timeline.waves().stream()
+                .filter(wave -> trial.schedule().findWave(wave.name()).isEmpty())
+                .forEach(wave -> {
+                    if (wave.state() != WaveState.PLANNED) {
+                        warnings.add("Wave " + wave.name() + " is "
+                                + wave.state().name().toLowerCase(Locale.ROOT)
+                                + ". Removing or renaming it discards that state");
+                    }
+                    if (timeline.holds().stream()
+                            .anyMatch(hold -> hold.scope().value().equals("wave:" + wave.name()))) {
+                        warnings.add("The hold on wave " + wave.name() + " would no longer hold its clusters");
+                    }
+                });
+        warnings.addAll(abbreviate(new TreeMap<>(trial.never())
+                .entrySet().stream()
+                        .map(never -> never.getKey() + " would never move: " + never.getValue())
+                        .toList()));
+        warnings.addAll(abbreviate(figures().missedCutovers()));
+        return warnings;
+    }
+
+    /** Explains why the end does not change; empty if it does. */
+    public String note() {
+        return trial.note().orElse("");
+    }
+
+    private static List<String> abbreviate(List<String> items) {
+        return items.size() <= MAX_LISTED
+                ? items
+                : Stream.concat(
+                                items.stream().limit(MAX_LISTED),
+                                Stream.of("and " + (items.size() - MAX_LISTED) + " more"))
+                        .toList();
+    }
+}

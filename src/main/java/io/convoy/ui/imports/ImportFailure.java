@@ -1,0 +1,61 @@
+package io.convoy.ui.imports;
+
+import io.convoy.base.Problem;
+import io.convoy.base.Refusal;
+import io.convoy.inventory.binding.SourceFile;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.TextDecoder;
+import io.convoy.inventory.table.TableReader;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Why an import was refused, for the import page.
+ *
+ * @param more the number of problems that are not listed
+ */
+record ImportFailure(String summary, List<Row> rows, int more) {
+
+    private static final int MAX_ROWS = 100;
+    private static final int MAX_EXCERPT_LENGTH = 160;
+
+    /**
+     * One problem.
+     *
+     * @param line the line in the user's file, or 0
+     * @param excerpt the start of that line; empty unless the file is a CSV table
+     */
+    record Row(int line, String message, String excerpt) {}
+
+    /** Describes problems in the user's file. Only a table is quoted, because other formats may hold secrets. */
+    static ImportFailure inFile(Refusal refusal, SourceFile file, boolean isTable) {
+        List<String> lines = isTable && !TableReader.isWorkbook(file.content())
+                ? TextDecoder.decodeAnyCharset(file.content(), new ProblemCollector())
+                        .lines()
+                        .toList()
+                : List.of();
+        return of(
+                refusal,
+                problem -> problem.message().startsWith("mapping: ")
+                        ? new Row(0, problem.message(), "")
+                        : new Row(problem.line(), problem.message(), quoteLine(lines, problem.line())));
+    }
+
+    /** Describes problems that the chosen targets cause. Their lines refer to a generated file and are left out. */
+    static ImportFailure inTargets(Refusal refusal) {
+        return of(refusal, problem -> new Row(0, problem.message(), ""));
+    }
+
+    private static ImportFailure of(Refusal refusal, Function<Problem, Row> toRow) {
+        List<Row> rows = refusal.problems().stream().map(toRow).distinct().toList();
+        // The form replaces the mapping file that the message proposes.
+        String summary =
+                refusal.detail().replaceFirst("(?s)\\. A mapping explains .*", ". Check how the columns are read");
+        return new ImportFailure(summary, rows.stream().limit(MAX_ROWS).toList(), Math.max(0, rows.size() - MAX_ROWS));
+    }
+
+    private static String quoteLine(List<String> lines, int number) {
+        String line = number >= 1 && number <= lines.size() ? lines.get(number - 1) : "";
+        return line.length() > MAX_EXCERPT_LENGTH ? line.substring(0, MAX_EXCERPT_LENGTH) + "…" : line;
+    }
+}

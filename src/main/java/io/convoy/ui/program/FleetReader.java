@@ -1,0 +1,33 @@
+package io.convoy.ui.program;
+
+import io.convoy.base.ClusterName;
+import io.convoy.program.model.Program;
+import io.convoy.program.selection.SchedulingSubject;
+import io.convoy.wave.admission.RosterCache;
+import jakarta.inject.Singleton;
+import jakarta.transaction.Transactional;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the fleet as the scheduling rules see it. */
+@Singleton
+public class FleetReader {
+
+    private final RosterCache rosters;
+
+    FleetReader(RosterCache rosters) {
+        this.rosters = rosters;
+    }
+
+    @Transactional
+    public List<SchedulingSubject> listClusters() {
+        return rosters.listFleet();
+    }
+
+    /** Returns the wave that would list or select the cluster under the given program. */
+    @Transactional
+    public Optional<String> findWaveOf(ClusterName cluster, Program program) {
+        return rosters.buildRoster(program).findMember(cluster).map(member -> member.wave()
+                .name());
+    }
+}

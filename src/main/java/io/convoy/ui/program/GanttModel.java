@@ -1,0 +1,60 @@
+package io.convoy.ui.program;
+
+import io.convoy.ui.page.StateStyle;
+import io.quarkus.qute.RawString;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The console's Gantt chart, for the template {@code program/gantt.html}.
+ *
+ * @param lanes the rows of the maintenance windows and freezes
+ * @param states the states that occur, for the legend
+ * @param preview whether the chart compares a draft with the saved program, instead of that with its baseline
+ * @param compared whether there is anything to compare with
+ */
+public record GanttModel(
+        RawString axis,
+        RawString backdrop,
+        List<LaneRow> lanes,
+        List<WaveRow> waves,
+        List<StateStyle> states,
+        boolean preview,
+        boolean compared,
+        boolean hasDeadline) {
+
+    public long movedCount() {
+        return waves.stream().mapToLong(WaveRow::moved).sum();
+    }
+
+    public int clusterCount() {
+        return waves.stream().mapToInt(WaveRow::size).sum();
+    }
+
+    /** The row of a maintenance window, or of all freezes. */
+    public record LaneRow(String name, RawString track) {}
+
+    /**
+     * What the rows of waves and clusters have in common.
+     *
+     * @param end the expected or actual end; null if there is none
+     */
+    public record Cells(
+            String name,
+            String tooltip,
+            RawString track,
+            @Nullable Instant end,
+            Slip slip) {}
+
+    /**
+     * A wave with its clusters.
+     *
+     * @param clusters the first of its {@code size} clusters
+     * @param open whether the clusters are shown initially
+     */
+    public record WaveRow(Cells cells, String state, long moved, int size, List<ClusterRow> clusters, boolean open) {}
+
+    /** A cluster's row. */
+    public record ClusterRow(Cells cells, StateStyle state) {}
+}

@@ -1,0 +1,62 @@
+package io.convoy.ui.program;
+
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.wave.service.ProgramProgress;
+import io.convoy.wave.service.ProgramSchedule;
+import io.convoy.wave.service.ProgramService;
+import io.convoy.wave.timeline.TrendStore;
+import jakarta.inject.Singleton;
+import java.util.List;
+
+/** Reads the facts about the whole program that only a user with access to every cluster may see. */
+@Singleton
+class ProgramSummary {
+
+    private final ProgramService programs;
+    private final ProgramProgress progress;
+    private final TrendStore trends;
+    private final FleetReader fleet;
+    private final CallerPermissions permissions;
+
+    ProgramSummary(
+            ProgramService programs,
+            ProgramProgress progress,
+            TrendStore trends,
+            CallerPermissions permissions,
+            FleetReader fleet) {
+        this.fleet = fleet;
+        this.programs = programs;
+        this.progress = progress;
+        this.trends = trends;
+        this.permissions = permissions;
+    }
+
+    boolean isVisible() {
+        return permissions.canSeeAllClusters();
+    }
+
+    List<LimitMeter> listLimitMeters() {
+        return isVisible()
+                ? LimitMeter.listAll(
+                        programs.readProgram().program().limits().bounds(),
+                        progress.listLimitUsage(),
+                        trends.listLimitSamples())
+                : List.of();
+    }
+
+    int countUnscheduled(ProgramSchedule schedule) {
+        return isVisible()
+                ? Math.max(0, fleet.listClusters().size() - schedule.clusters().size())
+                : 0;
+    }
+
+    /** Returns the wave's position in the program, by which the editor addresses it; -1 if the user may not open that. */
+    int findWaveIndex(String name) {
+        return isVisible()
+                ? programs.readProgram().program().waves().stream()
+                        .map(wave -> wave.name())
+                        .toList()
+                        .indexOf(name)
+                : -1;
+    }
+}
