@@ -55,7 +55,7 @@ public record PlanComparison(List<String> names, List<PlanChange> changes) {
     }
 
     private static List<JsonNode> listOf(JsonNode plan, String field) {
-        return ValueChange.elementsOf(plan.path(field));
+        return plan.path(field).valueStream().toList();
     }
 
     private static JsonNode otherFieldsOf(JsonNode plan) {
@@ -92,7 +92,7 @@ public record PlanComparison(List<String> names, List<PlanChange> changes) {
                         "Findings",
                         "the order is "
                                 + after.stream()
-                                        .map(finding -> ValueChange.format(finding.path("subject")))
+                                        .map(finding -> ValueText.format(finding.path("subject")))
                                         .collect(Collectors.joining(", "))))
                 : changes;
     }

@@ -6,7 +6,7 @@ import io.convoy.plan.model.Step;
 import java.util.stream.Collectors;
 
 /**
- * Decides which plans are alike: those with the same strategy and the same kinds of step, with the same kinds of undo,
+ * Decides which plans are alike: those with the same strategy and numbers of datacenters, and the same kinds of step, with the same kinds of undo,
  * in the same phases and order. How often a kind repeats within a phase, for each keyspace or node, does not matter.
  * Blocked plans are never like approvable ones.
  */
@@ -21,7 +21,11 @@ public final class PlanShape {
                         + step.undo().step().map(Step::tag).orElse(""))
                 .distinct()
                 .collect(Collectors.joining("\n"));
-        return Digest.of(plan.strategy() + "\n" + plan.isBlocked() + "\n" + steps)
+        String datacenters = plan.overview()
+                .map(overview ->
+                        overview.before().size() + ">" + overview.after().size())
+                .orElse("");
+        return Digest.of(String.join("\n", plan.strategy(), datacenters, String.valueOf(plan.isBlocked()), steps))
                 .brief();
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Describes how the steps of two plans differ. An added step is described by how it differs from a similar one. */
 final class StepComparer {
@@ -100,16 +101,39 @@ final class StepComparer {
                 .forEach(field -> changes.add(describeField(
                         labelOf(step),
                         "",
-                        new ValueChange(List.of(field.getKey()), ValueChange.format(field.getValue())))));
+                        new ValueChange(List.of(field.getKey()), ValueText.format(field.getValue())))));
     }
 
     private void addFields(String subject, String prefix, JsonNode oldStep, JsonNode newStep, boolean comparesNumbers) {
         boolean hasSameName =
                 StepKey.of(oldStep).name().equals(StepKey.of(newStep).name());
-        ValueChange.between(oldStep, newStep).stream()
-                .filter(change ->
-                        comparesNumbers || !hasSameName || !change.path().equals(List.of("id")))
-                .forEach(change -> changes.add(describeField(subject, prefix, change)));
+        List<PlanChange> ofStep = new ArrayList<>();
+        for (ValueChange change : ValueChange.between(oldStep, newStep)) {
+            if (!comparesNumbers && hasSameName && change.path().equals(List.of("id"))) {
+                continue;
+            }
+            int twin = findTwinInApply(change)
+                    .map(apply -> ofStep.indexOf(describeField(subject, prefix, apply)))
+                    .orElse(-1);
+            if (twin < 0) {
+                ofStep.add(describeField(subject, prefix, change));
+            } else {
+                ofStep.set(
+                        twin,
+                        new PlanChange(
+                                Section.ACTIONS, subject, ofStep.get(twin).text() + " (in the undo too)"));
+            }
+        }
+        changes.addAll(ofStep);
+    }
+
+    /** Returns, for a change to an undo step, the same change to the step itself. */
+    private static Optional<ValueChange> findTwinInApply(ValueChange change) {
+        List<String> path = change.path();
+        return path.size() > 2 && path.get(0).equals("undo")
+                ? Optional.of(new ValueChange(
+                        Stream.concat(Stream.of("apply"), path.stream().skip(2)).toList(), change.text()))
+                : Optional.empty();
     }
 
     private static PlanChange describeField(String subject, String prefix, ValueChange change) {

@@ -1,10 +1,9 @@
 package io.convoy.plan.compare;
 
+import static io.convoy.plan.compare.ValueText.format;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import io.convoy.base.DurationText;
 import io.convoy.inventory.document.JsonChange;
-import java.time.Duration;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -12,10 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 /**
  * One difference between two JSON values, in words. Unequal values always give at least one change, and the changes
@@ -60,7 +56,8 @@ record ValueChange(List<String> path, String text) {
             return Stream.of(format(before) + " is removed");
         }
         return before.isArray() && after.isArray()
-                ? describeLists(elementsOf(before), elementsOf(after))
+                ? describeLists(
+                        before.valueStream().toList(), after.valueStream().toList())
                 : Stream.of(describeReplacement(before, after));
     }
 
@@ -121,13 +118,16 @@ record ValueChange(List<String> path, String text) {
                 (names.size() > 1 && names.size() == after.size() ? "all " + names.size() : String.join(", ", names))
                         + ": " + text));
         if (!added.isEmpty()) {
-            texts.add("adds " + formatAll(added, ValueChange::format));
+            texts.add("adds " + ValueText.formatList(added));
         }
         if (!removed.isEmpty()) {
-            texts.add("removes " + formatAll(removed, ValueChange::formatName));
+            texts.add(
+                    matched.isEmpty() && removed.size() > 2
+                            ? "removes all " + removed.size()
+                            : "removes " + ValueText.formatNames(removed));
         }
         if (!isSubsequence(matched, before)) {
-            texts.add("the order is " + formatAll(after, ValueChange::formatName));
+            texts.add("the order is " + ValueText.formatNames(after));
         }
         return texts.stream();
     }
@@ -149,56 +149,5 @@ record ValueChange(List<String> path, String text) {
             }
         }
         return found == part.size();
-    }
-
-    static List<JsonNode> elementsOf(JsonNode array) {
-        return StreamSupport.stream(array.spliterator(), false).toList();
-    }
-
-    private static String formatAll(List<JsonNode> values, Function<JsonNode, String> formatter) {
-        return values.stream().map(formatter).collect(Collectors.joining(", "));
-    }
-
-    private static String formatName(JsonNode value) {
-        return format(value.has("name") ? value.get("name") : value);
-    }
-
-    static String format(JsonNode value) {
-        if (value.isArray()) {
-            return value.isEmpty() ? "none" : formatAll(elementsOf(value), ValueChange::format);
-        }
-        if (value.isObject()) {
-            String fields = value.properties().stream()
-                    .filter(field -> !field.getKey().equals("name"))
-                    .map(field -> field.getKey() + " " + format(field.getValue()))
-                    .collect(Collectors.joining("; ", "(", ")"));
-            return value.has("name") ? formatName(value) + " " + fields : fields;
-        }
-        String text = value.asText();
-        return formatDuration(text).orElseGet(() -> text.matches("[^\\s,;]+") ? text : "“" + text + "”");
-    }
-
-    /** Returns the readable form of an ISO duration, without rounding it. */
-    private static Optional<String> formatDuration(String text) {
-        if (!text.startsWith("PT")) {
-            return Optional.empty();
-        }
-        try {
-            Duration duration = Duration.parse(text);
-            String readable = DurationText.format(duration);
-            return Optional.of(
-                    DurationText.parse(readable).equals(duration) ? readable : spellOut(duration.toString()));
-        } catch (DateTimeParseException | IllegalArgumentException e) {
-            return Optional.empty();
-        }
-    }
-
-    private static String spellOut(String isoDuration) {
-        return isoDuration
-                .substring(2)
-                .replace("H", " h ")
-                .replace("M", " min ")
-                .replace("S", " s")
-                .strip();
     }
 }

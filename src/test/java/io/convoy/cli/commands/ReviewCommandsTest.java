@@ -40,7 +40,7 @@ class ReviewCommandsTest {
     @BeforeEach
     void importTwoWaves() {
         pilots = fleet.importClusters(2, Duration.ofSeconds(100));
-        others = fleet.importClusters(21, Duration.ofSeconds(100));
+        others = fleet.importClusters(1, Duration.ofSeconds(100));
         ProgramCalls.putProgram(
                         "waves: [{name: pilots, clusters: " + pilots + "}, {name: others, clusters: " + others + "}]")
                 .then()
@@ -55,12 +55,13 @@ class ReviewCommandsTest {
     @Test
     void planningManyClustersPrintsASummary() {
         fleet.createPlan(pilots.get(0));
+        fleet.importClusters(19, Duration.ofSeconds(100));
 
-        CommandOutput output =
-                CliRunner.run("plan", "--missing", "-l", "wave=pilots,others", "--directory", directory.toString());
+        CommandOutput output = CliRunner.run(
+                "plan", "--missing", "-l", "region=" + fleet.region(), "--directory", directory.toString());
 
         assertThat(output.out())
-                .startsWith("Planned 22 of 22 clusters: 0 blocked, 0 with warnings")
+                .startsWith("Planned 21 of 21 clusters: 0 blocked, 0 with warnings")
                 .hasLineCount(2);
         assertThat(output.err()).isEmpty();
     }
