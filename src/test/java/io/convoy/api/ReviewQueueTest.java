@@ -191,6 +191,7 @@ class ReviewQueueTest {
                 .statusCode(200)
                 .body(containsString("Make 1 missing"), containsString("0 of 5 approved"));
 
+        form().formParam("wave", "").post("/ui/plans/missing").then().statusCode(422);
         form().formParam("wave", wave).post("/ui/plans/missing").then().statusCode(303);
         form().formParam("reviewer", "<ann>")
                 .post("/ui/plans/reviewer?wave=" + wave)

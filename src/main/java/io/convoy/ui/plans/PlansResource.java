@@ -88,11 +88,16 @@ class PlansResource {
                         pages.currentUrl()));
     }
 
+    /** Plans one wave or, if {@code scope} is {@code fleet}, all of them. A form that names neither contacts no cluster. */
     @POST
     @Path("/missing")
     @RequiresPermission(value = Permission.PLAN_MAKE, anywhere = true)
     @Operation(hidden = true)
-    public Response createMissingPlans(@FormParam("wave") @Nullable String wave) {
+    public Response createMissingPlans(
+            @FormParam("wave") @Nullable String wave, @FormParam("scope") @Nullable String scope) {
+        if ((wave == null || wave.isBlank()) && !"fleet".equals(scope)) {
+            throw Refusal.invalidAt("/wave", "Choose a wave or the whole fleet");
+        }
         List<ClusterName> clusters = keepPermitted(
                 queue.findItems(ReviewFilter.ofWave(wave)).stream().filter(QueueView::lacksPlan), Permission.PLAN_MAKE);
         Actor actor = caller.actor();
