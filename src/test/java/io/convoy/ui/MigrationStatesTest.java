@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.contains;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.equalTo;
+import static org.hamcrest.Matchers.hasKey;
 import static org.hamcrest.Matchers.not;
 
 import io.convoy.PostgresForTests;
@@ -181,6 +182,15 @@ class MigrationStatesTest {
     private void assertShownEverywhere(String run, String state, String label) {
         get("/api/v1" + run).then().body("migrationState", equalTo(state));
         get("/api/v1/clusters/" + first).then().body("summary.migrationState", equalTo(state));
+        get("/api/v1/program/progress/waves").then().body("items[0].states", hasKey(state));
+        for (List<String> command : List.of(
+                List.of("wave", "list", wave),
+                List.of("get", "runs", "--cluster", first),
+                List.of("get", "clusters", "-l", "name=" + first))) {
+            assertThat(CliRunner.run(command.toArray(String[]::new)).out())
+                    .as("%s", command)
+                    .contains(state);
+        }
         assertThat(CliRunner.run("today").out()).containsIgnoringCase(" " + label);
         assertThat(get("/ui").asString()).contains(first + ": " + label);
         for (String page : List.of(

@@ -7,6 +7,8 @@ import io.convoy.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.wave.admission.WaveReports;
 import io.convoy.wave.admission.WaveReports.WaveReport;
+import io.convoy.wave.state.FleetStatus;
+import io.convoy.wave.state.MigrationStatusService;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -25,11 +27,17 @@ class WavesResource {
 
     private final CallerWaveCommands commands;
     private final WaveReports reports;
+    private final MigrationStatusService statuses;
     private final CallerPermissions permissions;
 
-    WavesResource(CallerWaveCommands commands, WaveReports reports, CallerPermissions permissions) {
+    WavesResource(
+            CallerWaveCommands commands,
+            WaveReports reports,
+            MigrationStatusService statuses,
+            CallerPermissions permissions) {
         this.commands = commands;
         this.reports = reports;
+        this.statuses = statuses;
         this.permissions = permissions;
     }
 
@@ -43,6 +51,19 @@ class WavesResource {
 
     /** Returns the waves that the caller may see, each reduced to the caller's clusters. */
     private List<WaveReport> listVisibleWaves() {
+        FleetStatus fleet = statuses.readAll();
+        return listRedactedWaves().stream()
+                .map(wave -> new WaveReport(
+                        wave.name(),
+                        wave.state(),
+                        wave.clusters().stream()
+                                .map(report -> report.withMigrationState(
+                                        fleet.statusOf(report.cluster()).state().name()))
+                                .toList()))
+                .toList();
+    }
+
+    private List<WaveReport> listRedactedWaves() {
         return permissions.canSeeAllClusters()
                 ? reports.listReports()
                 : reports.listReports().stream()

@@ -24,7 +24,8 @@ final class ListColumns {
             Column.fromPointer("tier", "/tier").wideOnly(),
             Column.fromPointer("owner", "/owner/team").wideOnly(),
             Column.computed("labels", cluster -> formatLabels(cluster.path("labels")))
-                    .wideOnly());
+                    .wideOnly(),
+            Column.fromPointer("migration", "/migrationState"));
 
     static final List<Column> RUNS = List.of(
             Column.fromPointer("run", "/id"),
@@ -34,7 +35,8 @@ final class ListColumns {
             Column.fromPointer("reason", "/reason"),
             Column.fromPointer("wave", "/wave").wideOnly(),
             Column.fromPointer("plan", "/planRevision").wideOnly(),
-            Column.fromPointer("started by", "/startedBy").wideOnly());
+            Column.fromPointer("started by", "/startedBy").wideOnly(),
+            Column.fromPointer("migration", "/migrationState"));
 
     /**
      * The columns for waves, the groups of clusters that are started together. {@code missing} says what operators must
@@ -50,8 +52,9 @@ final class ListColumns {
             Column.computed("expected end", wave -> TimestampFormatter.formatToMinute(wave.path("expectedEnd"))),
             ScheduleText.slipColumn(),
             Column.fromPointer("missing", "/missing"),
-            Column.fromPointer("rolled back", "/counts/rolledBack").wideOnly(),
-            Column.fromPointer("skipped", "/counts/skipped").wideOnly());
+            stateCountColumn("rolled back", "ROLLED_BACK"),
+            Column.fromPointer("skipped", "/counts/skipped").wideOnly(),
+            stateCountColumn("abandoned", "ABANDONED"));
 
     /**
      * The columns for holds, which pause the clusters in their scope. A hold without an end time lasts until it is
@@ -138,5 +141,10 @@ final class ListColumns {
         return labels.properties().stream()
                 .map(label -> label.getKey() + "=" + label.getValue().asText())
                 .collect(Collectors.joining(", "));
+    }
+
+    private static Column stateCountColumn(String title, String state) {
+        return Column.computed(title, wave -> wave.path("states").path(state).asText("0"))
+                .wideOnly();
     }
 }

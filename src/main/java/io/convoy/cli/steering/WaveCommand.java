@@ -56,7 +56,8 @@ final class WaveCommand implements Callable<Integer> {
             Column.fromPointer("progress", "/progress"),
             Column.fromPointer("waits for", "/waitsFor/reason"),
             Column.computed(
-                    "until", cluster -> TimestampFormatter.formatToMinute(cluster.at("/waitsFor/expectedRelease"))));
+                    "until", cluster -> TimestampFormatter.formatToMinute(cluster.at("/waitsFor/expectedRelease"))),
+            Column.fromPointer("migration", "/migrationState"));
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 

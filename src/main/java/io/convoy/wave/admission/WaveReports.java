@@ -39,8 +39,19 @@ public class WaveReports {
      * One cluster of a wave.
      *
      * @param waitsFor why the cluster has not started; empty if it has
+     * @param migrationState the state that users see, which the API adds; unlike {@code progress}, it tells held, waiting and abandoned runs apart
      */
-    public record ClusterReport(ClusterName cluster, Phase progress, Optional<Waits> waitsFor) {}
+    public record ClusterReport(
+            ClusterName cluster, Phase progress, Optional<Waits> waitsFor, Optional<String> migrationState) {
+
+        public ClusterReport(ClusterName cluster, Phase progress, Optional<Waits> waitsFor) {
+            this(cluster, progress, waitsFor, Optional.empty());
+        }
+
+        public ClusterReport withMigrationState(String state) {
+            return new ClusterReport(cluster, progress, waitsFor, Optional.of(state));
+        }
+    }
 
     /**
      * The reason why a cluster may not start yet.

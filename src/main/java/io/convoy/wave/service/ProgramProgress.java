@@ -7,13 +7,19 @@ import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
 import io.convoy.program.decide.WaveState;
 import io.convoy.wave.admission.WaveReports;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.MigrationStatus;
+import io.convoy.wave.state.MigrationStatusService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Reports the progress of the fleet's migration: a summary of each wave, the usage of each concurrency limit, and
@@ -24,17 +30,20 @@ public class ProgramProgress {
 
     private final WaveReports reports;
     private final ScheduleService schedules;
+    private final MigrationStatusService statuses;
     private final Clock clock;
 
-    ProgramProgress(WaveReports reports, ScheduleService schedules, Clock clock) {
+    ProgramProgress(WaveReports reports, ScheduleService schedules, MigrationStatusService statuses, Clock clock) {
         this.reports = reports;
         this.schedules = schedules;
+        this.statuses = statuses;
         this.clock = clock;
     }
 
     /**
      * The summary of one wave.
      *
+     * @param states the number of clusters in each migration state; unlike {@code counts}, it tells abandoned from rolled-back ones
      * @param missing what operators must do before all its clusters can start; empty if nothing
      * @param expectedEnd when the wave ends if steps take their expected time and operators act promptly; empty if it
      *     never does
@@ -47,13 +56,18 @@ public class ProgramProgress {
             Optional<String> missing,
             Optional<Instant> expectedEnd,
             Optional<Instant> baselineEnd,
-            @JsonFormat(shape = JsonFormat.Shape.STRING) Optional<Duration> slip) {}
+            @JsonFormat(shape = JsonFormat.Shape.STRING) Optional<Duration> slip,
+            Map<MigrationState, Long> states) {}
 
     /** Returns a summary of each wave, in program order. */
     public List<WaveSummary> summarizeWaves() {
         ScheduleSnapshot snapshot = schedules.currentSnapshot();
         ProgramRoster roster = snapshot.roster();
         ProgramSituation situation = snapshot.situation();
+        Map<String, Map<MigrationState, Long>> statesByWave = statuses.readAll().scheduled().stream()
+                .collect(Collectors.groupingBy(
+                        status -> status.wave().orElse(""),
+                        Collectors.groupingBy(MigrationStatus::state, TreeMap::new, Collectors.counting())));
         return snapshot.schedule().waves().stream()
                 .map(wave -> {
                     WaveCounts counts = WaveCounts.of(roster.members().stream()
@@ -67,7 +81,8 @@ public class ProgramProgress {
                             counts.describeMissingApprovals(),
                             wave.end(),
                             wave.baselineEnd(),
-                            wave.slip());
+                            wave.slip(),
+                            statesByWave.getOrDefault(wave.name(), Map.of()));
                 })
                 .toList();
     }

@@ -194,6 +194,7 @@ class WaysOutTest {
                 .contains("Do not delete topic:hr.salaries")
                 .doesNotContain("act-abandon");
         assertThat(get("/api/v1/today").asString()).contains("abandoned run of " + cluster);
+        assertThat(get("/api/v1/waves").asString()).contains("\"migrationState\":\"ABANDONED\"");
         assertThat(CliRunner.run("retry", cluster).err()).contains("./convoy plan " + cluster);
 
         String abandoned = run;
