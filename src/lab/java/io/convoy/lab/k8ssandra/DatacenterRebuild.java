@@ -66,12 +66,15 @@ final class DatacenterRebuild {
         LabKubernetesClient api = side.apiOf(datacenter.context());
         Optional<KubernetesObject> task = api.get(taskPath(datacenter)).map(KubernetesObject::new);
         if (task.isEmpty()) {
-            api.create(
-                    LabResourceKind.CASSANDRA_TASK.namespacePath(datacenter.namespace()),
-                    buildTask(
-                            datacenter,
-                            chooseSource(cluster, datacenter, readySizes),
-                            readySizes.getOrDefault(datacenter.cassandraName(), 0)));
+            ObjectNode newTask = buildTask(
+                    datacenter,
+                    chooseSource(cluster, datacenter, readySizes),
+                    readySizes.getOrDefault(datacenter.cassandraName(), 0));
+            // The real cass-operator makes the datacenter the task's owner, so that both are deleted together.
+            api.get(LabResourceKind.CASSANDRA_DATACENTER.objectPath(datacenter.namespace(), datacenter.name()))
+                    .ifPresent(owner -> newTask.withArray("/metadata/ownerReferences")
+                            .add(new KubernetesObject(owner).toOwnerReference()));
+            api.create(LabResourceKind.CASSANDRA_TASK.namespacePath(datacenter.namespace()), newTask);
             return false;
         }
         int finishedPods = task.get().status().path("succeeded").asInt()
