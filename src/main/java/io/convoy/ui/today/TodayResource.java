@@ -17,6 +17,7 @@ import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.MediaType;
 import java.time.Instant;
 import java.util.Optional;
@@ -64,10 +65,11 @@ class TodayResource {
             @Nullable Instant latest,
             @Nullable ForecastShift drift) implements TemplateInstance {}
 
+    /** {@code TenantLandingFilter} reads {@code view}. It is declared here because unknown parameters are rejected. */
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
-    public TemplateInstance showToday() {
+    public TemplateInstance showToday(@QueryParam("view") @Nullable String requestedView) {
         PageView page = pages.createView(Section.TODAY, "Overview");
         ProgramSchedule schedule = schedules.load();
         OverviewView view = OverviewView.of(actionItems.loadOverview(schedule), schedule);
