@@ -85,7 +85,7 @@ class ControlsTest {
                 .then()
                 .body("keptBy", equalTo("CONTROL"))
                 .body("reason", containsString("control CC6.1 is open"));
-        get("/api/v1/today").then().body("items.action", hasItem("security: meet or accept the control CC6.1"));
+        get("/api/v1/today").then().body("items.act", hasItem("security: meet or accept the control CC6.1"));
         assertThat(get("/ui/controls").asString()).contains("&lt;b&gt;Encryption", "1 waiting");
         decide(Map.of("state", "accepted", "reason", "public data")).then().statusCode(422);
 
