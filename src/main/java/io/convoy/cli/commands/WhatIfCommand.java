@@ -3,7 +3,6 @@ package io.convoy.cli.commands;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.convoy.base.Plurals;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
@@ -68,8 +67,11 @@ final class WhatIfCommand implements Callable<Integer> {
         List<String> summary = new ArrayList<>(
                 ScheduleText.summarize(ApiResponses.read(trial.path("schedule"), ProgramSchedule.class)));
         Optional.ofNullable(trial.path("note").textValue()).ifPresent(summary::add);
-        summary.add("The end of " + Plurals.format(trial.path("clusters").size(), "cluster")
-                + " shifts; the largest shifts follow the waves.");
+        int shifted = trial.path("clusters").size();
+        summary.add(
+                shifted == 0
+                        ? "No cluster shifts by an hour or more"
+                        : "Clusters that shift: " + shifted + ". The largest shifts follow the waves");
         summary.add("");
         session.printMessages(summary);
         ArrayNode rows = JsonNodeFactory.instance.arrayNode().add(trial.path("end"));

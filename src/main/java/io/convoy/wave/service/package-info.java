@@ -1,6 +1,6 @@
 /**
  * The services with which operators change, inspect and forecast the schedule of the fleet's migration. Start with
- * {@link ForecastService} and {@link ProgramService}.
+ * {@link ScheduleService} and {@link ProgramService}.
  */
 @NullMarked
 package io.convoy.wave.service;

@@ -73,21 +73,6 @@ class ProgramBenchmark {
     }
 
     @Test
-    void forecastOfTheFleetOf2023() {
-        Scenario scenario = Program2023.scenario(Program2023.program(), RandomnessModel.DEFAULT);
-        for (int round = 0; round < 3; round++) {
-            long startNanos = System.nanoTime();
-            long cpuNanosBefore = processCpuNanos();
-            MonteCarloForecast forecast = MonteCarloForecast.of(scenario, 1000, 1 + round, () -> {});
-            System.out.printf(
-                    "1,000 runs: %.1f s, processor time %.1f s, P90 %s%n",
-                    (System.nanoTime() - startNanos) / 1e9,
-                    (processCpuNanos() - cpuNanosBefore) / 1e9,
-                    forecast.end().p90());
-        }
-    }
-
-    @Test
     void coverageOfTheNinetiethPercentile() {
         Scenario scenario = Program2023.scenario(Program2023.program(), RandomnessModel.DEFAULT);
         Instant p90 = MonteCarloForecast.of(scenario, 1000, 1, () -> {}).end().p90();
@@ -157,10 +142,5 @@ class ProgramBenchmark {
 
     private static long threadCpuNanos() {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
-    }
-
-    private static long processCpuNanos() {
-        return ((com.sun.management.OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean())
-                .getProcessCpuTime();
     }
 }
