@@ -55,6 +55,7 @@ class SandboxSeeder {
     private final WaveService waves;
     private final WaveReports reports;
     private final HistoryWriter historyWriter;
+    private final SandboxCommitments commitments;
 
     SandboxSeeder(
             SimulatedClock clock,
@@ -65,7 +66,9 @@ class SandboxSeeder {
             PlanCommentService comments,
             WaveService waves,
             WaveReports reports,
-            HistoryWriter historyWriter) {
+            HistoryWriter historyWriter,
+            SandboxCommitments commitments) {
+        this.commitments = commitments;
         this.clock = clock;
         this.importer = importer;
         this.inventory = inventory;
@@ -106,6 +109,7 @@ class SandboxSeeder {
                 .forEach(plan -> plans.approvePlan(
                         plan.cluster(), plan.revision(), plan.digest(), "Simulated review", REVIEWER));
         clock.stopAt(start);
+        commitments.saveBaselineAndDeadline(MANAGER);
         chosen.waves().stream()
                 .map(Wave::name)
                 .filter(begunWaves::contains)

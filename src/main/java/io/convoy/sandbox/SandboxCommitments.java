@@ -1,0 +1,41 @@
+package io.convoy.sandbox;
+
+import io.convoy.base.Actor;
+import io.convoy.wave.service.BaselineService;
+import io.convoy.wave.service.ProgramSchedule;
+import io.convoy.wave.service.ProgramService;
+import io.convoy.wave.service.ScheduleService;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+
+/** Gives a sandbox's program a baseline and a deadline when it starts, so that the console can show its slip. */
+@Singleton
+class SandboxCommitments {
+
+    private static final Duration DEADLINE_MARGIN = Duration.ofDays(21);
+
+    private final ScheduleService schedules;
+    private final BaselineService baselines;
+    private final ProgramService programs;
+
+    SandboxCommitments(ScheduleService schedules, BaselineService baselines, ProgramService programs) {
+        this.schedules = schedules;
+        this.baselines = baselines;
+        this.programs = programs;
+    }
+
+    /** Does nothing for a program that cannot end, and keeps a deadline that the program already has. */
+    void saveBaselineAndDeadline(Actor actor) {
+        ProgramSchedule schedule = schedules.current();
+        if (schedule.status() != ProgramSchedule.Status.SCHEDULED) {
+            return;
+        }
+        baselines.saveBaseline(actor);
+        if (schedule.deadline().isEmpty()) {
+            programs.setDeadline(
+                    schedule.end().map(end -> LocalDate.ofInstant(end.plus(DEADLINE_MARGIN), ZoneOffset.UTC)), actor);
+        }
+    }
+}
