@@ -52,7 +52,9 @@ final class NodeStatusMerger {
      */
     List<NodeStatus> mergeObservation(List<ObservedNode> observedNodes) {
         List<NodeStatus> nodes = new ArrayList<>();
-        observedNodes.forEach(node -> nodes.add(toNodeStatus(node)));
+        Map<String, String> inventoryNames = indexInventoryNames();
+        observedNodes.forEach(
+                node -> nodes.add(toNodeStatus(node, inventoryNames.getOrDefault(node.address(), node.name()))));
         nodes.addAll(findDepartedNodes(nodes));
         nodes.addAll(findAbsentNodes(nodes, "it is in the inventory but not in the cluster", NodeLifecycle.STOPPED));
         return List.copyOf(nodes);
@@ -75,8 +77,7 @@ final class NodeStatusMerger {
         return List.copyOf(nodes);
     }
 
-    private NodeStatus toNodeStatus(ObservedNode node) {
-        String name = findInventoryName(node.address()).orElse(node.name());
+    private NodeStatus toNodeStatus(ObservedNode node, String name) {
         return NodeStatus.fromObservation(node, name, findStageStart(name, node.lifecycle()));
     }
 
@@ -85,12 +86,13 @@ final class NodeStatusMerger {
         return previous != null && previous.lifecycle() == lifecycle ? previous.since() : now;
     }
 
-    private Optional<String> findInventoryName(String address) {
-        return allDatacenters()
+    /** Returns the names of the inventory's nodes by address. */
+    private Map<String, String> indexInventoryNames() {
+        Map<String, String> names = new HashMap<>();
+        allDatacenters()
                 .flatMap(datacenter -> datacenter.nodes(cluster.name()).stream())
-                .filter(node -> node.address().filter(address::equals).isPresent())
-                .map(Node::name)
-                .findFirst();
+                .forEach(node -> node.address().ifPresent(address -> names.putIfAbsent(address, node.name())));
+        return names;
     }
 
     /**

@@ -1,7 +1,6 @@
 package io.convoy.cli.commands;
 
 import io.convoy.base.ByteSize;
-import io.convoy.base.DurationText;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.Sleeper;
 import io.convoy.cli.server.ListeningPort;
@@ -53,7 +52,7 @@ final class SandboxCommand implements Callable<Integer> {
 
     /** The prefixes of the settings that could point a sandbox at real data. */
     private static final List<String> FIXED_SETTINGS =
-            List.of("quarkus.datasource.", "quarkus.config.", "convoy.home", "convoy.audit.");
+            List.of("quarkus.datasource.", "quarkus.flyway.", "quarkus.config.", "convoy.home", "convoy.audit.");
 
     @Option(
             names = "--inventory",
@@ -104,9 +103,9 @@ final class SandboxCommand implements Callable<Integer> {
         validateOptions();
         ListeningPort listener = new ListeningPort(
                 HOST, port == null ? ListeningPort.of(System.getenv()).port() : port);
+        Map<String, String> settings = collectSettings(listener);
         listener.requireFree();
         URI url = URI.create("http://" + HOST + ":" + listener.port() + "/");
-        Map<String, String> settings = collectSettings(listener);
         PrintWriter out = spec.commandLine().getOut();
         out.println("Starting a sandbox. Every cluster in it is simulated …");
         out.flush();
@@ -119,8 +118,7 @@ final class SandboxCommand implements Callable<Integer> {
             Sleeper.sleep(READY_POLL_INTERVAL);
         }
         out.println("The sandbox is ready: " + url);
-        out.println("One second is " + DurationText.format(Duration.ofSeconds(speed))
-                + " there. Try ./convoy today --url " + url);
+        out.println("Commands work, too: ./convoy today --url " + url);
         out.println("Ctrl-C stops it and deletes its data.");
         out.flush();
         return server.waitFor();
@@ -177,7 +175,12 @@ final class SandboxCommand implements Callable<Integer> {
             settings.put(SandboxStarter.PROGRAM_PROPERTY, requireFile(findSample("program-sandbox.yaml")));
         } else {
             settings.put(SandboxStarter.INVENTORY_PROPERTY, requireFile(inventory));
-            defaultWeeks = Math.min(SAMPLE_WEEKS, countClusters(inventory) / CLUSTERS_PER_WEEK);
+            int clusters = countClusters(inventory);
+            if (clusters == 0) {
+                throw new IllegalStateException(
+                        inventory + " has no cluster. For a sandbox without clusters, use --empty");
+            }
+            defaultWeeks = Math.min(SAMPLE_WEEKS, clusters / CLUSTERS_PER_WEEK);
         }
         if (program != null) {
             settings.put(SandboxStarter.PROGRAM_PROPERTY, requireFile(program));

@@ -27,9 +27,8 @@ public class SandboxView {
         return sandbox.isEnabled();
     }
 
-    /** Returns the simulated time that passes in one real second. */
-    public Duration second() {
-        return Duration.ofSeconds(sandbox.speed());
+    public int speed() {
+        return sandbox.speed();
     }
 
     /** Shifts a real time, such as that of a node's last probe, so that a page shows its true distance from now. */
