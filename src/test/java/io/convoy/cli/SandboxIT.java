@@ -61,11 +61,16 @@ class SandboxIT {
                 metadata: {mode: zookeeper, servers: ["NET3:PORT"]}
                 datacenters: [{name: old, provider: aws, region: us-east-1, nodes: [{name: c, rack: r1, address: NET3}]}]
                 access: {contactPoints: ["NET3:PORT"], jmx: {port: PORT}}
+              - {name: pilot, kind: kafka, version: 3.9.2, datacenters: [{name: old, racks: [{name: r1, nodes: 3}]}]}
+              - {name: ads, kind: kafka, version: 3.9.2, datacenters: [{name: old, racks: [{name: r1, nodes: 3}]}]}
             """;
 
+    /** The sandbox opens after the first day, so the second wave is left to the test. */
     private static final String PROGRAM = """
             limits: {clusters: 2}
-            waves: [{name: all, clusters: [orders, clicks]}]
+            waves:
+              - {name: first, clusters: [pilot], soak: PT25H}
+              - {name: second, clusters: [ads, orders, clicks], after: [first]}
             hooks: [{url: "env:ORDERS_HOOK"}]
             """;
 
@@ -144,14 +149,18 @@ class SandboxIT {
                 environment,
                 "--inventory=" + inventory,
                 "--program=" + program,
+                "--weeks=0",
+                "--speed=86400",
                 "--set=convoy.hooks.loopback=true",
                 "--set=convoy.hooks.subscribers[0].url=file:" + hookUrl)) {
             sandbox.request()
-                    .body(Files.readString(inventory).replace("name: clicks", "name: views"))
+                    .body(Files.readString(inventory)
+                            .replace("name: orders", "name: carts")
+                            .replace("name: clicks", "name: views"))
                     .post("/api/v1/inventory/imports?format=yaml")
                     .then()
                     .statusCode(200);
-            sandbox.request().post("/api/v1/clusters/orders/plans").then().statusCode(200);
+            sandbox.request().post("/api/v1/clusters/carts/plans").then().statusCode(201);
             sandbox.request()
                     .contentType(ContentType.JSON)
                     .body(Map.of("address", "cassandra://" + address))
@@ -159,17 +168,21 @@ class SandboxIT {
                     .then()
                     .statusCode(409);
             sandbox.request().get("/ui/clusters/orders/clients").then().statusCode(200);
-            await().atMost(TIMEOUT)
-                    .untilAsserted(
-                            () -> sandbox.get("/status").then().body("items.simulated", contains(true, true, true)));
+            await().atMost(TIMEOUT).untilAsserted(() -> sandbox.get("/status")
+                    .then()
+                    .body("items.simulated", contains(true, true, true, true, true, true)));
+            List.of("orders", "clicks").forEach(cluster -> approve(sandbox, cluster));
+            sandbox.request().post("/api/v1/waves/second/start").then().statusCode(200);
 
             await().atMost(TIMEOUT)
-                    .until(() -> answerQuestions(sandbox), states -> states.equals(List.of("SUCCEEDED", "SUCCEEDED")));
+                    .until(
+                            () -> answerQuestions(sandbox),
+                            states -> states.equals(List.of("SUCCEEDED", "SUCCEEDED", "SUCCEEDED")));
 
             await().atMost(TIMEOUT).untilAsserted(() -> sandbox.get("/subscribers")
                     .then()
                     .body("items.reason", contains(containsString("sandbox"))));
-            assertThat(sandbox.get("/clusters/orders").asString()).doesNotContain(NETWORK, "ORDERS_");
+            assertThat(sandbox.get("/clusters/carts").asString()).doesNotContain(NETWORK, "ORDERS_");
         }
         for (ServerSocketChannel listener : listeners) {
             assertThat(listener.accept())
@@ -178,6 +191,16 @@ class SandboxIT {
         }
         assertThat(home).doesNotExist();
         assertThat(archive.link().resolveSibling(".convoy")).doesNotExist();
+    }
+
+    private static void approve(RunningSandbox sandbox, String cluster) {
+        String plan = "/clusters/" + cluster + "/plans/latest";
+        sandbox.request()
+                .contentType(ContentType.JSON)
+                .body(Map.of("digest", sandbox.get(plan).<String>path("digest"), "comment", "read"))
+                .put("/api/v1" + plan + "/approval")
+                .then()
+                .statusCode(200);
     }
 
     /** Answers each run's gates, and returns the runs' states. */

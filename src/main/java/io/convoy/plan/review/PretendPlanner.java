@@ -42,6 +42,9 @@ final class PretendPlanner implements Planner {
     /** Twice the longest permit. Permits expire in real time, even in a sandbox. */
     private static final Duration PERMIT_WAIT = Duration.ofHours(2);
 
+    /** The real time that a slow poll may take. On a fast clock it would otherwise exceed the step's time limit. */
+    private static final Duration POLL_SLACK = Duration.ofMinutes(1);
+
     private static final Finding NOTE = new Finding(
             Finding.Severity.NOTE,
             "strategy pretend",
@@ -63,6 +66,8 @@ final class PretendPlanner implements Planner {
     public ChangePlan createPlan(String fleet, Cluster cluster) {
         List<StepDraft> drafts = new ArrayList<>(draftSteps(cluster));
         Optional.ofNullable(cluster.labels().get(GATE_LABEL)).ifPresent(question -> insertGate(drafts, question));
+        Duration slack = POLL_SLACK.multipliedBy(sandbox.speed() - 1L);
+        drafts.replaceAll(draft -> draft.withTimeLimit(draft.limit().plus(slack)));
         ChangePlan plan = new ChangePlan(
                 fleet,
                 cluster.name(),
