@@ -39,7 +39,7 @@ class SandboxIT {
             apiVersion: convoy/v1
             kind: Inventory
             fleet: shop
-            defaults: {labels: {pretend: PT0S, pretend-steps: full}}
+            defaults: {provider: aws, region: us-east-1, labels: {pretend: PT0S, pretend-steps: full}}
             clusters:
               - name: orders
                 kind: cassandra
