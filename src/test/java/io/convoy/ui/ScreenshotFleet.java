@@ -79,8 +79,9 @@ final class ScreenshotFleet implements AutoCloseable {
         pages.put("replay", "/ui/runs/" + moved.id() + "/replay?event=5");
         pages.put("clients", "/ui/clusters/" + moving.cluster() + "/clients");
         pages.put("find", "/ui/find?q=pay");
-        pages.put("change", "/ui/program/change");
-        pages.put("import", "/ui/import");
+        pages.put("change", "/ui/program/change?change=limits.clusters=6");
+        pages.put("my-clusters", "/ui/my-clusters");
+        pages.put("notifications", "/ui/notifications");
         pages.put("calendar", "/ui/calendar");
         pages.put("plans", "/ui/plans");
         pages.put("plan", "/ui/clusters/" + inReview + "/plans/latest");

@@ -42,7 +42,8 @@ record BurnUpChart(
     private static final double LABEL_MARGIN = 0.06;
 
     private static final DateTimeFormatter DAY_FORMAT = DateTimeFormatter.ofPattern("d MMM", Locale.UK);
-    private static final DateTimeFormatter MONTH_FORMAT = DateTimeFormatter.ofPattern("MMM ’uu", Locale.UK);
+    private static final DateTimeFormatter MONTH_FORMAT = DateTimeFormatter.ofPattern("MMM", Locale.UK);
+    private static final DateTimeFormatter YEAR_FORMAT = DateTimeFormatter.ofPattern("MMM uuuu", Locale.UK);
 
     /** A label on an axis. */
     record Tick(String position, String label) {}
@@ -126,7 +127,7 @@ record BurnUpChart(
                 showsDays ? scale.first() : scale.first().plusMonths(1).withDayOfMonth(1);
         LocalDate end = scale.first().plusDays(scale.days() - (long) (scale.days() * LABEL_MARGIN));
         return first.datesUntil(end, showsDays ? Period.ofDays(step) : Period.ofMonths(step))
-                .map(day -> new Tick(scale.x(day), (showsDays ? DAY_FORMAT : MONTH_FORMAT).format(day)))
+                .map(day -> new Tick(scale.x(day), (showsDays ? DAY_FORMAT : monthFormat(day, step)).format(day)))
                 .toList();
     }
 
@@ -141,5 +142,10 @@ record BurnUpChart(
         return IntStream.iterate(0, count -> count <= scale.maximum(), count -> count + step)
                 .mapToObj(count -> new Tick(scale.y(count), String.valueOf(count)))
                 .toList();
+    }
+
+    /** Only the first tick of a year names the year. */
+    private static DateTimeFormatter monthFormat(LocalDate tick, int monthsPerTick) {
+        return tick.getMonthValue() <= monthsPerTick ? YEAR_FORMAT : MONTH_FORMAT;
     }
 }

@@ -6,7 +6,7 @@ public enum PlanState {
     /** The latest revision has a blocking finding, or the approved one failed the check before the start. */
     BLOCKED("Blocked"),
     /** A reviewer must decide before the cluster can start. */
-    IN_REVIEW("In review"),
+    IN_REVIEW("To review"),
     APPROVED("Approved");
 
     private final String label;

@@ -85,7 +85,8 @@ public record RunStatus(
                 .isPresent()) {
             return MigrationState.WAITING_FOR_WINDOW;
         }
-        if (isAtGate) {
+        // A gate asks its question only once its window is open.
+        if (isAtGate && (withholdReason.isEmpty() || attemptStartedAt.isPresent())) {
             return MigrationState.WAITING_FOR_PERSON;
         }
         if (request.isPresent()) {

@@ -50,7 +50,8 @@ final class RunActionItems {
 
     private Optional<ActionItem> findItemOfDrivenRun(RunStatus status) {
         ClusterName cluster = status.run().cluster();
-        if (status.isAtGate() && status.state() != MigrationState.WAITING_FOR_WINDOW) {
+        if (status.isAtGate()
+                && (status.state() == MigrationState.WAITING_FOR_PERSON || status.state() == MigrationState.HELD)) {
             return createItem(status, Remedy.ANSWER_GATE, "Answer the question of " + cluster, "answer");
         }
         if (status.request().isPresent()) {
