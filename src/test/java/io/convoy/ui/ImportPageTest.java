@@ -6,8 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.PostgresForTests;
 import io.convoy.api.ApiClusters;
+import io.convoy.base.ClusterName;
+import io.convoy.inventory.store.MigratedClusterStore;
+import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
+import jakarta.inject.Inject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,6 +26,9 @@ import org.junit.jupiter.api.Test;
 class ImportPageTest {
 
     private static final String UPDATE = "Update the preview";
+
+    @Inject
+    MigratedClusterStore migratedClusters;
 
     private final String cluster = "table-" + UUID.randomUUID().toString().substring(0, 8);
 
@@ -68,6 +75,40 @@ class ImportPageTest {
         assertThat(readCluster())
                 .contains("cassandra-add-datacenter", "us-east4", "127.66.0.1")
                 .doesNotContain("pretend");
+    }
+
+    @Test
+    void aRehearsalOfAStoredClusterWarnsThatItsAccessSettingsAreLost() {
+        upload("fleet.yaml", ApiClusters.inventoryYaml(cluster))
+                .press("Import it")
+                .expect(303);
+
+        upload("fleet.csv", table("3"))
+                .set("fleet", "fleet-" + cluster)
+                .set("move", "rehearsal")
+                .press(UPDATE)
+                .expect(200, "lose their access settings: 1");
+    }
+
+    @Test
+    void aMigratedClusterGetsNoNewTargetFromAnOldTable() {
+        upload("fleet.yaml", ApiClusters.inventoryYaml(cluster))
+                .press("Import it")
+                .expect(303);
+        QuarkusTransaction.requiringNew()
+                .run(() -> migratedClusters.recordMigration(
+                        new ClusterName(cluster), "cassandra-add-datacenter", List.of()));
+
+        upload("fleet.csv", table("3"))
+                .set("fleet", "fleet-" + cluster)
+                .set("move", "real")
+                .set("provider", "gcp")
+                .set("region", "us-east4")
+                .press(UPDATE)
+                .press("Import it")
+                .expect(303);
+
+        assertThat(readCluster()).contains("dc_new").doesNotContain("us-east4");
     }
 
     @Test

@@ -149,7 +149,7 @@ class ProgramEditorTest {
         FormPage editor = FormPage.open(EDITOR).press("Remove wave rest");
         FormPage.request().post("/ui/holds/release/wave:rest").then().statusCode(303);
 
-        editor.expect(200, "would be in no wave: " + second, "The hold on wave rest would no longer hold");
+        editor.expect(200, "would be in no wave: " + second, "The hold on wave rest would no longer hold " + second);
     }
 
     @Test

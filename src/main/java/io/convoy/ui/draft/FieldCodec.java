@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.convoy.base.ByteSize;
 import io.convoy.base.DurationText;
 import io.convoy.base.NearestWord;
-import io.convoy.base.Plurals;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.DateTimeException;
@@ -207,7 +206,7 @@ record FieldCodec(ZoneId zone) {
                 ProgramTree.listTexts(value).stream()
                         .map(option -> field.options().getOrDefault(option, option))
                         .collect(Collectors.joining(", "));
-            case NAMES -> Plurals.format(value.size(), "cluster");
+            case NAMES -> String.valueOf(value.size());
             case CONDITIONS -> ConditionRow.describe(text);
         };
     }

@@ -80,24 +80,36 @@ record DraftPreview(List<String> changes, Trial trial, ProgramSchedule saved, Ti
         if (!dropped.isEmpty()) {
             warnings.add("These clusters would be in no wave: " + String.join(", ", abbreviate(dropped)));
         }
-        timeline.waves().stream()
-                .filter(wave -> trial.schedule().findWave(wave.name()).isEmpty())
-                .forEach(wave -> {
-                    if (wave.state() != WaveState.PLANNED) {
-                        warnings.add("Wave " + wave.name() + " is "
-                                + wave.state().name().toLowerCase(Locale.ROOT)
-                                + ". Removing or renaming it discards that state");
-                    }
-                    if (timeline.holds().stream()
-                            .anyMatch(hold -> hold.scope().value().equals("wave:" + wave.name()))) {
-                        warnings.add("The hold on wave " + wave.name() + " would no longer hold its clusters");
-                    }
-                });
+        timeline.waves().forEach(wave -> warnings.addAll(listWarnings(wave)));
         warnings.addAll(abbreviate(new TreeMap<>(trial.never())
                 .entrySet().stream()
                         .map(never -> never.getKey() + " would never move: " + never.getValue())
                         .toList()));
         warnings.addAll(abbreviate(figures().missedCutovers()));
+        return warnings;
+    }
+
+    private List<String> listWarnings(Timeline.Wave wave) {
+        List<String> warnings = new ArrayList<>();
+        if (wave.state() != WaveState.PLANNED
+                && trial.schedule().findWave(wave.name()).isEmpty()) {
+            warnings.add("Wave " + wave.name() + " is " + wave.state().name().toLowerCase(Locale.ROOT)
+                    + ". Removing or renaming it discards that state");
+        }
+        if (timeline.holds().stream().anyMatch(hold -> hold.scope().value().equals("wave:" + wave.name()))) {
+            List<String> leaving = wave.clusters().stream()
+                    .map(Timeline.Bar::cluster)
+                    .filter(cluster -> trial.schedule()
+                            .findCluster(cluster)
+                            .filter(dates -> dates.wave().equals(wave.name()))
+                            .isEmpty())
+                    .map(ClusterName::value)
+                    .toList();
+            if (!leaving.isEmpty()) {
+                warnings.add("The hold on wave " + wave.name() + " would no longer hold "
+                        + String.join(", ", abbreviate(leaving)));
+            }
+        }
         return warnings;
     }
 

@@ -55,6 +55,15 @@ record ImportPreview(ImportSources sources, ImportResult result, SourceReport re
         return fleet.clusters().stream().mapToInt(Cluster::nodeCount).sum();
     }
 
+    /** Returns how many stored clusters would lose their access settings, as they do in a rehearsal. */
+    public long losingAccessCount() {
+        return result.changed().stream()
+                .filter(cluster -> cluster.facts().stream()
+                        .anyMatch(change ->
+                                change.fact().equals("access") && change.after().isEmpty()))
+                .count();
+    }
+
     public long withoutTargetCount() {
         return fleet.clusters().stream()
                 .filter(cluster -> cluster.target().isEmpty())

@@ -19,6 +19,7 @@ import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -167,7 +168,7 @@ public final class GanttBuilder {
                         track,
                         wave.end(),
                         reference),
-                current.map(WaveActionButton::describeState).orElse("new"),
+                current.map(this::describeState).orElse("new"),
                 clusters.stream()
                         .filter(cluster -> states.apply(cluster.cluster()) == MigrationState.MOVED)
                         .count(),
@@ -178,6 +179,11 @@ public final class GanttBuilder {
                         .map(this::buildCluster)
                         .toList(),
                 open);
+    }
+
+    /** A draft may add clusters to a finished wave, so a preview does not call it finished. */
+    private String describeState(Timeline.Wave wave) {
+        return saved.isPresent() ? wave.state().name().toLowerCase(Locale.ROOT) : WaveActionButton.describeState(wave);
     }
 
     private GanttModel.ClusterRow buildCluster(ClusterDates cluster) {
