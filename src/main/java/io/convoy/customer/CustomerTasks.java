@@ -6,6 +6,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.wave.service.ClusterDates;
+import io.convoy.wave.state.MigrationState;
 import io.convoy.wave.state.MigrationStatus;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,18 +30,14 @@ record CustomerTasks(Cluster cluster, String strategy, MigrationStatus status, O
         boolean isRollingBack = status.run()
                 .filter(run -> run.state().currentDirection() == RunState.Direction.BACK)
                 .isPresent();
-        if (isRollingBack) {
-            return tasks;
-        }
+
         boolean hasStarted = status.run().filter(run -> !run.state().isFinal()).isPresent();
         // The schedule drops the cutover once it has begun, and all dates while the cluster cannot end.
         boolean isSwitchAhead = !hasStarted
                 || dates.filter(known -> known.cutover().isPresent()
                                 || known.neverBecause().isPresent())
                         .isPresent()
-                || status.position()
-                        .filter(position -> SWITCH_PHASES.contains(position.phase()))
-                        .isPresent();
+                || isSwitching();
         if (!hasStarted) {
             findPreparation().ifPresent(tasks::add);
         }
@@ -51,10 +48,16 @@ record CustomerTasks(Cluster cluster, String strategy, MigrationStatus status, O
                     "Doing so while data is copied makes the copy fail or brings deleted rows back. Jobs can take a"
                             + " permit at /api/v1/clusters/NAME/schema-permits."));
         }
-        if (isSwitchAhead) {
+        if (isSwitchAhead && !isRollingBack) {
             tasks.add(createSwitchTask());
         }
         return tasks;
+    }
+
+    private boolean isSwitching() {
+        return status.position()
+                .filter(position -> SWITCH_PHASES.contains(position.phase()))
+                .isPresent();
     }
 
     private Optional<CustomerTask> findPreparation() {
@@ -105,6 +108,9 @@ record CustomerTasks(Cluster cluster, String strategy, MigrationStatus status, O
     }
 
     private CustomerTask createSwitchTask(String title, String detail) {
+        if (isSwitching() && status.state() == MigrationState.WAITING_FOR_PERSON) {
+            return new CustomerTask(TaskTiming.NOW, Optional.empty(), title, detail, Optional.empty());
+        }
         boolean hasWebhook = cluster.target()
                 .flatMap(MigrationTarget::cutover)
                 .flatMap(MigrationTarget.Cutover::webhook)

@@ -13,6 +13,7 @@ import io.convoy.notify.routing.ClusterContact;
 import io.convoy.notify.routing.ClusterDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
@@ -38,19 +39,24 @@ public class RouteTester {
     /**
      * The result of a route's test for one recipient.
      *
-     * @param to the e-mail address, {@code owner}, {@code on-call} or the channel's name
+     * @param to the e-mail address, {@code owner}, {@code on-call}, the channel's name, or a selector that matches nothing
      */
     public record RouteTestResult(String to, boolean ok, String detail) {}
 
     public List<RouteTestResult> testRoute(String name, Actor actor) {
         Route route = routes.requireRoute(name);
         routes.recordTest(route, actor);
+        List<RouteTestResult> results = new ArrayList<>();
         if (route.channel() != NotificationChannel.EMAIL) {
-            return List.of(sendTest(route, ""));
+            results.add(sendTest(route, ""));
         }
-        return route.recipients().stream()
-                .map(recipient -> testRecipient(route, recipient))
-                .toList();
+        route.recipients().forEach(recipient -> results.add(testRecipient(route, recipient)));
+        route.select()
+                .filter(selector ->
+                        directory.loadContacts().values().stream().noneMatch(cluster -> cluster.isSelectedBy(route)))
+                .ifPresent(selector -> results.add(new RouteTestResult(
+                        selector.text(), false, "no cluster matches this selector, so the route gets no events")));
+        return results;
     }
 
     private RouteTestResult testRecipient(Route route, String recipient) {

@@ -29,7 +29,7 @@ public record TaskGroup(CustomerTask task, List<DueCluster> clusters) {
         for (CustomerCluster cluster : clusters) {
             for (CustomerTask task : cluster.tasks()) {
                 groups.computeIfAbsent(
-                                List.of(task.title(), task.detail(), task.path()),
+                                List.of(task.timing(), task.title(), task.detail(), task.path()),
                                 key -> new TaskGroup(task, new ArrayList<>()))
                         .clusters
                         .add(new DueCluster(cluster.cluster(), task.due()));

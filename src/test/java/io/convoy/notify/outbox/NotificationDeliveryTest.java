@@ -368,6 +368,17 @@ class NotificationDeliveryTest {
     }
 
     @Test
+    void aTestReportsASelectorThatMatchesNoCluster() {
+        saveRoute("", Map.of("channel", "email", "to", List.of(address), "select", "customer=" + name));
+
+        JsonPath results =
+                given().post("/api/v1/notification-routes/" + name + "/test").jsonPath();
+
+        assertThat(results.getList("items.ok")).containsExactly(true, false);
+        assertThat(results.getString("items[1].detail")).contains("no cluster matches");
+    }
+
+    @Test
     void aMisspelledSelectorKeyIsRefusedInsteadOfSelectingEveryCluster() {
         given().contentType(ContentType.JSON)
                 .body(Map.of("channel", "email", "to", List.of(address), "selct", "customer=acme"))
