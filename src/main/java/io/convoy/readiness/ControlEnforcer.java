@@ -34,13 +34,16 @@ class ControlEnforcer implements StartCondition, StartPermission {
 
     @Override
     public Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
-        if (!upcomingStep.passesPointOfNoReturn()) {
-            return Optional.empty();
-        }
-        ProgramRoster roster = rosterCache.current();
+        return upcomingStep.passesPointOfNoReturn()
+                ? findObstacleToPointOfNoReturn(rosterCache.memberOf(run, rosterCache.current()), now)
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> findObstacleToPointOfNoReturn(ProgramMember member, Instant now) {
         return findObstacle(
-                UnmetControl.listAll(store.readAll(), roster, now),
-                rosterCache.memberOf(run, roster),
+                UnmetControl.listAll(store.readAll(), rosterCache.current(), now),
+                member,
                 Milestone.POINT_OF_NO_RETURN);
     }
 

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -105,6 +106,30 @@ class ReviewQueueTest {
         reviews("&state=approved").body("items.cluster", contains(first));
         comment(first);
         reviews("&state=withheld").body("items.cluster", contains(first));
+    }
+
+    @Test
+    void onlyAReviewerOrItsAuthorResolvesACommentOnAnApprovedPlan() {
+        String author = createToken("cat", "planner");
+        approve(given(), first);
+        String comments = "/api/v1/clusters/" + first + "/comments";
+        Supplier<String> addComment = () -> comments + "/"
+                + withToken(author)
+                        .contentType(ContentType.JSON)
+                        .body(Map.of("text", "Stop"))
+                        .post(comments)
+                        .path("id") + "/resolution";
+
+        String resolution = addComment.get();
+        withToken(createToken("pat", "planner", "operator"))
+                .put(resolution)
+                .then()
+                .statusCode(403);
+        reviews("&state=withheld").body("items.cluster", contains(first));
+        withToken(createToken("bob", "reviewer")).put(resolution).then().statusCode(200);
+        withToken(author).put(addComment.get()).then().statusCode(200);
+
+        reviews("&state=withheld").body("items", empty());
     }
 
     @Test

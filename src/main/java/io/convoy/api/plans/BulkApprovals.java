@@ -9,6 +9,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
 import io.convoy.base.Plurals;
 import io.convoy.base.Refusal;
+import io.convoy.execution.engine.RunService;
 import io.convoy.identity.roles.Permission;
 import io.convoy.plan.review.Approval;
 import io.convoy.plan.review.ClusterBatchRunner;
@@ -25,8 +26,7 @@ import java.util.stream.Collectors;
 
 /**
  * Approves many plans for the caller. Each passes the checks of a single approval: permission, four eyes, digest,
- * blockers, comments and staleness. Only a latest revision is approved, and never a second time, so that a bulk approval
- * cannot restart a cluster.
+ * blockers, comments and staleness. Only a latest revision is approved, and never a second time, so that only a new plan can restart a cluster, which the preview then says.
  */
 @ApplicationScoped
 public class BulkApprovals {
@@ -35,6 +35,7 @@ public class BulkApprovals {
 
     private final ReviewQueue queue;
     private final PlanService plans;
+    private final RunService runs;
     private final ClusterBatchRunner batches;
     private final FourEyesPolicy fourEyes;
     private final CallerPermissions permissions;
@@ -43,12 +44,14 @@ public class BulkApprovals {
     BulkApprovals(
             ReviewQueue queue,
             PlanService plans,
+            RunService runs,
             ClusterBatchRunner batches,
             FourEyesPolicy fourEyes,
             CallerPermissions permissions,
             CallerIdentity caller) {
         this.queue = queue;
         this.plans = plans;
+        this.runs = runs;
         this.batches = batches;
         this.fourEyes = fourEyes;
         this.permissions = permissions;
@@ -133,12 +136,16 @@ public class BulkApprovals {
         return findObstacle(plan, item)
                 .or(() -> findMissingPermission(item.toHeader()))
                 .map(reason -> refused.with(ApprovalOutcome.REFUSED, reason, Optional.empty()))
-                .orElseGet(() -> refused.with(
-                        ApprovalOutcome.WOULD_APPROVE,
-                        item.approval()
-                                .map(old -> "It replaces the approved revision " + old.revision())
-                                .orElse(""),
-                        Optional.empty()));
+                .orElseGet(() -> refused.with(ApprovalOutcome.WOULD_APPROVE, describeEffect(item), Optional.empty()));
+    }
+
+    private String describeEffect(ReviewItem item) {
+        if (runs.findLatest(new ClusterName(item.cluster())).isPresent()) {
+            return "Its last run has ended, and this approval starts it again";
+        }
+        return item.approval()
+                .map(old -> "It replaces the approved revision " + old.revision())
+                .orElse("");
     }
 
     private static Optional<String> findObstacle(ReviewedPlan plan, ReviewItem item) {

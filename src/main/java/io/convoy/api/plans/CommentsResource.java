@@ -31,12 +31,19 @@ class CommentsResource {
     private final ClusterLookup clusters;
     private final PlanService plans;
     private final PlanCommentService comments;
+    private final CallerComments callerComments;
     private final CallerIdentity caller;
 
-    CommentsResource(ClusterLookup clusters, PlanService plans, PlanCommentService comments, CallerIdentity caller) {
+    CommentsResource(
+            ClusterLookup clusters,
+            PlanService plans,
+            PlanCommentService comments,
+            CallerComments callerComments,
+            CallerIdentity caller) {
         this.clusters = clusters;
         this.plans = plans;
         this.comments = comments;
+        this.callerComments = callerComments;
         this.caller = caller;
     }
 
@@ -92,7 +99,7 @@ class CommentsResource {
     public CommentBody resolveComment(
             @PathParam("name") String name, @PathParam("id") long id, @Nullable Answer answer) {
         String answerText = answer == null || answer.answer() == null ? "" : answer.answer();
-        return CommentBody.of(comments.resolveComment(requireClusterName(name), id, answerText, caller.actor()));
+        return CommentBody.of(callerComments.resolveComment(requireClusterName(name), id, answerText));
     }
 
     @DELETE

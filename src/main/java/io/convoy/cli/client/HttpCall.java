@@ -74,10 +74,12 @@ final class HttpCall {
         try (InputStream in = status >= HttpURLConnection.HTTP_BAD_REQUEST
                 ? connection.getErrorStream()
                 : connection.getInputStream()) {
-            return new Response(
-                    status,
-                    readHeaders(connection),
-                    in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            byte[] content = in == null ? new byte[0] : in.readAllBytes();
+            // HttpURLConnection reports a connection that closes early as an ordinary end of the body.
+            if (in != null && content.length < connection.getContentLengthLong()) {
+                throw new IOException("The response is incomplete");
+            }
+            return new Response(status, readHeaders(connection), new String(content, StandardCharsets.UTF_8));
         }
     }
 

@@ -50,11 +50,11 @@ final class ListColumns {
             Column.fromPointer("moving", "/counts/moving"),
             Column.computed("attention", wave -> blankIfZero(wave.at("/counts/needAttention"))),
             Column.computed("expected end", wave -> TimestampFormatter.formatToMinute(wave.path("expectedEnd"))),
-            ScheduleText.slipColumn(),
             Column.fromPointer("missing", "/missing"),
             stateCountColumn("rolled back", "ROLLED_BACK"),
             Column.fromPointer("skipped", "/counts/skipped").wideOnly(),
-            stateCountColumn("abandoned", "ABANDONED"));
+            stateCountColumn("abandoned", "ABANDONED"),
+            ScheduleText.slipColumn());
 
     /**
      * The columns for holds, which pause the clusters in their scope. A hold without an end time lasts until it is

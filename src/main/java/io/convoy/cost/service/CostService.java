@@ -55,7 +55,9 @@ public class CostService {
         List<ClusterCost> costs = clusters.stream()
                 .map(cluster -> ClusterCost.estimate(
                         cluster,
-                        Optional.ofNullable(dates.get(cluster.name())).map(CostService::toMoveDates),
+                        Optional.ofNullable(dates.get(cluster.name()))
+                                .filter(scheduled -> scheduled.phase() != Phase.SKIPPED)
+                                .map(CostService::toMoveDates),
                         prices,
                         now))
                 .sorted(Comparator.comparingInt(

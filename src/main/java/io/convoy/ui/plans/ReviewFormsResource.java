@@ -3,6 +3,7 @@ package io.convoy.ui.plans;
 import io.convoy.api.http.CallerIdentity;
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.api.identity.FourEyesPolicy;
+import io.convoy.api.plans.CallerComments;
 import io.convoy.api.plans.ReviewFilter;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Digest;
@@ -39,6 +40,7 @@ class ReviewFormsResource {
     private final PlanCommentService comments;
     private final ReviewerAssignments assignments;
     private final FourEyesPolicy fourEyes;
+    private final CallerComments callerComments;
     private final CallerIdentity caller;
 
     ReviewFormsResource(
@@ -47,12 +49,14 @@ class ReviewFormsResource {
             PlanCommentService comments,
             ReviewerAssignments assignments,
             FourEyesPolicy fourEyes,
+            CallerComments callerComments,
             CallerIdentity caller) {
         this.pages = pages;
         this.plans = plans;
         this.comments = comments;
         this.assignments = assignments;
         this.fourEyes = fourEyes;
+        this.callerComments = callerComments;
         this.caller = caller;
     }
 
@@ -84,7 +88,7 @@ class ReviewFormsResource {
             @BeanParam ReviewFilter filter,
             @FormParam("answer") @Nullable String answer) {
         PlanRevision plan = plans.requireRevision(name, revision);
-        comments.resolveComment(name, id, orEmpty(answer), caller.actor());
+        callerComments.resolveComment(name, id, orEmpty(answer));
         return redirectTo(plan, "", "The comment is resolved");
     }
 

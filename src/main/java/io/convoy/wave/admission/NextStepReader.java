@@ -6,26 +6,49 @@ import io.convoy.execution.store.RunReport;
 import io.convoy.plan.model.GeneralStep;
 import io.convoy.plan.model.PlannedStep;
 import io.convoy.program.decide.CutoverStep;
+import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.NextStep;
+import io.convoy.program.decide.StepAdmission;
+import io.convoy.program.decide.WithholdReason;
+import io.convoy.program.model.ProgramMember;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
-/** Describes a run's next step for {@code StepAdmission}, as the engine sees it when it decides about that step. */
+/** Finds out why a run's next step is withheld, as the engine does when it decides about that step. */
 @ApplicationScoped
 public class NextStepReader {
 
     private final DurationCalibrator calibrator;
+    private final StartCondition condition;
 
-    NextStepReader(DurationCalibrator calibrator) {
+    NextStepReader(DurationCalibrator calibrator, StartCondition condition) {
+        this.condition = condition;
         this.calibrator = calibrator;
     }
 
     /**
-     * Describes the current step of a run.
+     * Returns why the current step of a run may not proceed.
      *
      * @param steps all steps of the run
      */
-    public NextStep describe(Run run, List<RunReport.StepReport> steps, RunReport.StepReport current) {
+    public Optional<WithholdReason> findWithholdReason(
+            Run run,
+            ProgramMember member,
+            List<Hold> holds,
+            List<RunReport.StepReport> steps,
+            RunReport.StepReport current,
+            Instant now) {
+        boolean passesPointOfNoReturn = run.state().currentDirection() == RunState.Direction.FORWARD
+                && current.planned().apply() instanceof GeneralStep.PointOfNoReturn;
+        return StepAdmission.findWithholdReason(member, holds, describe(run, steps, current), now)
+                .or(() -> passesPointOfNoReturn
+                        ? condition.findObstacleToPointOfNoReturn(member, now).map(WithholdReason.Control::new)
+                        : Optional.empty());
+    }
+
+    private NextStep describe(Run run, List<RunReport.StepReport> steps, RunReport.StepReport current) {
         RunState.Direction direction = run.state().currentDirection();
         return new NextStep(
                 current.planned().apply().canBeInterrupted(),

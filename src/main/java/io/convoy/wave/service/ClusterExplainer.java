@@ -9,7 +9,6 @@ import io.convoy.program.decide.ClusterAdmission;
 import io.convoy.program.decide.Phase;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
-import io.convoy.program.decide.StepAdmission;
 import io.convoy.program.decide.WithholdReason;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.wave.admission.ApprovedPlans;
@@ -98,9 +97,8 @@ public class ClusterExplainer {
         Optional<StepReport> step = run.state() instanceof RunState.Active state
                 ? steps.stream().skip(state.step()).findFirst()
                 : Optional.empty();
-        Optional<WithholdReason> withholdReason =
-                member.flatMap(candidate -> step.flatMap(currentStep -> StepAdmission.findWithholdReason(
-                        candidate, situation.holds(), nextSteps.describe(run, steps, currentStep), situation.now())));
+        Optional<WithholdReason> withholdReason = member.flatMap(candidate -> step.flatMap(currentStep ->
+                nextSteps.findWithholdReason(run, candidate, situation.holds(), steps, currentStep, situation.now())));
         return RunExplainer.explain(run, step, withholdReason);
     }
 

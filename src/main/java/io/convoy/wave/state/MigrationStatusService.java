@@ -11,7 +11,6 @@ import io.convoy.plan.review.PlanService;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.ProgramSituation;
-import io.convoy.program.decide.StepAdmission;
 import io.convoy.wave.admission.NextStepReader;
 import io.convoy.wave.admission.RosterCache;
 import io.convoy.wave.admission.WaveReports;
@@ -106,10 +105,7 @@ public class MigrationStatusService {
         return RunStatus.of(
                 run,
                 steps,
-                step -> StepAdmission.findWithholdReason(
-                        rosterCache.memberOf(run, roster),
-                        storedHolds,
-                        nextSteps.describe(run, steps, step),
-                        clock.instant()));
+                step -> nextSteps.findWithholdReason(
+                        run, rosterCache.memberOf(run, roster), storedHolds, steps, step, clock.instant()));
     }
 }

@@ -85,6 +85,9 @@ public record RunStatus(
                 .isPresent()) {
             return MigrationState.WAITING_FOR_WINDOW;
         }
+        if (waitsForControl()) {
+            return MigrationState.BLOCKED;
+        }
         // A gate asks its question only once its window is open.
         if (isAtGate && (withholdReason.isEmpty() || attemptStartedAt.isPresent())) {
             return MigrationState.WAITING_FOR_PERSON;
@@ -105,6 +108,10 @@ public record RunStatus(
         return run.state().currentDirection() == RunState.Direction.BACK
                 ? MigrationState.ROLLING_BACK
                 : MigrationState.MOVING;
+    }
+
+    public boolean waitsForControl() {
+        return withholdReason.filter(WithholdReason.Control.class::isInstance).isPresent();
     }
 
     public boolean hasUnreadablePlan() {

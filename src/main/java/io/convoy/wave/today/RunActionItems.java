@@ -67,7 +67,8 @@ final class RunActionItems {
         if (status.hasUnreadablePlan()) {
             return createItem(status, Remedy.REMOVE_OBSTACLE, "Correct what blocks " + cluster, "explain");
         }
-        return status.state() == MigrationState.BLOCKED
+        // A readiness control has its own item.
+        return status.state() == MigrationState.BLOCKED && !status.waitsForControl()
                 ? createItem(status, Remedy.CHANGE_PROGRAM, "Add a longer window for " + cluster, "explain")
                 : Optional.empty();
     }

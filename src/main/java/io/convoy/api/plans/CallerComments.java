@@ -1,0 +1,54 @@
+package io.convoy.api.plans;
+
+import io.convoy.api.http.CallerIdentity;
+import io.convoy.api.http.CallerPermissions;
+import io.convoy.api.http.MissingPermissionException;
+import io.convoy.api.identity.FourEyesPolicy;
+import io.convoy.base.ClusterName;
+import io.convoy.identity.roles.Permission;
+import io.convoy.plan.review.PlanComment;
+import io.convoy.plan.review.PlanCommentService;
+import io.convoy.plan.review.PlanService;
+import jakarta.enterprise.context.ApplicationScoped;
+
+/** Resolves comments for the caller. Resolving a comment on an approved plan releases the start, so it is a reviewer's decision. */
+@ApplicationScoped
+public class CallerComments {
+    private final PlanService plans;
+    private final PlanCommentService comments;
+    private final FourEyesPolicy fourEyes;
+    private final CallerPermissions permissions;
+    private final CallerIdentity caller;
+
+    CallerComments(
+            PlanService plans,
+            PlanCommentService comments,
+            FourEyesPolicy fourEyes,
+            CallerPermissions permissions,
+            CallerIdentity caller) {
+        this.plans = plans;
+        this.comments = comments;
+        this.fourEyes = fourEyes;
+        this.permissions = permissions;
+        this.caller = caller;
+    }
+
+    /** Resolves a comment. Its author may always withdraw it. */
+    public PlanComment resolveComment(ClusterName cluster, long id, String answer) {
+        boolean isOfAnotherPerson = comments.findByCluster(cluster).stream()
+                .anyMatch(comment ->
+                        comment.id() == id && comment.isOpen() && !comment.by().equals(caller.actor()));
+        if (isOfAnotherPerson) {
+            plans.findActiveApproval(cluster).ifPresent(approval -> {
+                if (!permissions.hasPermission(Permission.PLAN_APPROVE, cluster)) {
+                    throw new MissingPermissionException(
+                            Permission.PLAN_APPROVE,
+                            "The plan of " + cluster
+                                    + " is approved, so only a reviewer or the comment's author may resolve this comment");
+                }
+                fourEyes.checkApproval(plans.requireRevision(cluster, approval.revision()));
+            });
+        }
+        return comments.resolveComment(cluster, id, answer, caller.actor());
+    }
+}
