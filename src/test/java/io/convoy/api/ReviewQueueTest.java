@@ -192,7 +192,7 @@ class ReviewQueueTest {
         String page = get("/ui/plans/groups/" + groupOf(first) + "?wave=" + wave + "&reference=" + first)
                 .asString();
         assertThat(page)
-                .contains("lasting: 40 s instead of 20 s", slow + " instead of " + first)
+                .contains("lasting: 40 s instead of 20 s", "2 of 2 other plans differ")
                 .doesNotContain(blocked);
 
         importClusters(entry(slow, "PT400S"));

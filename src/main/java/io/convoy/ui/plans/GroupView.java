@@ -6,6 +6,7 @@ import io.convoy.plan.compare.ChangeTopic;
 import io.convoy.ui.page.ConsoleUrl;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * A group of alike plans, prepared for its page.
@@ -14,7 +15,7 @@ import java.util.List;
  */
 record GroupView(ReviewGroupDetail detail, String focus, ConsoleUrl url) {
 
-    /** One plan of the group. */
+    /** One plan of the group. {@code names} leaves out the first replaced name, which is the cluster's own. */
     record MemberRow(QueueRow row, String names, int differences, boolean reference, String focusUrl) {}
 
     public ReviewGroup group() {
@@ -30,7 +31,7 @@ record GroupView(ReviewGroupDetail detail, String focus, ConsoleUrl url) {
         return detail.members().stream()
                 .map(member -> new MemberRow(
                         new QueueRow(member.review()),
-                        String.join(", ", member.names()),
+                        member.names().stream().skip(1).collect(Collectors.joining(", ")),
                         member.differences(),
                         member.review().cluster().equals(group().reference()),
                         url.withParameter("cluster", member.review().cluster()) + "#differences"))
