@@ -30,6 +30,10 @@ public final class PageCheck {
     /** Another colour scheme changes nothing else. */
     private static final String COLOUR_RULES = "{resultTypes: ['violations'], runOnly: ['cat.color']}";
 
+    /** Another width changes no colour, and measuring contrast takes most of the time. */
+    private static final String LAYOUT_RULES =
+            "{resultTypes: ['violations'], rules: {'color-contrast': {enabled: false}}}";
+
     private static final String OVERFLOW_SCRIPT = """
             document.documentElement.scrollWidth <= innerWidth ? '' : [...document.querySelectorAll('body *')]
                 .filter(one => one.getBoundingClientRect().right > innerWidth).map(one => one.outerHTML.slice(0, 200)).join('\\n')
@@ -59,7 +63,7 @@ public final class PageCheck {
                             scheme == Browser.ColourScheme.LIGHT ? ALL_RULES : COLOUR_RULES);
                 }
                 browser.emulateDisplay(PHONE_WIDTH, HEIGHT, Browser.ColourScheme.LIGHT);
-                checkCurrentPage(softly, browser, page.getKey() + " on a phone", ALL_RULES);
+                checkCurrentPage(softly, browser, page.getKey() + " on a phone", LAYOUT_RULES);
             }
             softly.assertThat(browser.errors()).isEmpty();
         }
@@ -73,7 +77,7 @@ public final class PageCheck {
         browser.saveScreenshot(SCREENSHOT_DIRECTORY.resolve(name + ".png"));
         browser.evaluate(readAxeScript());
         browser.emulateDisplay(PHONE_WIDTH, HEIGHT, Browser.ColourScheme.LIGHT);
-        checkCurrentPage(softly, browser, name + " on a phone", ALL_RULES);
+        checkCurrentPage(softly, browser, name + " on a phone", LAYOUT_RULES);
         browser.emulateDisplay(DESKTOP_WIDTH, HEIGHT, Browser.ColourScheme.LIGHT);
         softly.assertAll();
     }
