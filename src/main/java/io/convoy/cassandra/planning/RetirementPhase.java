@@ -3,6 +3,7 @@ package io.convoy.cassandra.planning;
 import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.preflight.KeyspaceMigration;
+import io.convoy.cassandra.preflight.OperatorReplication;
 import io.convoy.cassandra.preflight.PlanningPolicy;
 import io.convoy.cassandra.preflight.WorkRates;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
@@ -72,12 +73,26 @@ final class RetirementPhase {
 
     private StepDraft draftKeyspaceWithdrawal(KeyspaceMigration keyspace) {
         String title = "Remove " + migration.source() + " from the replication of " + keyspace.name();
-        return draftReplicationChange("withdraw-", title, keyspace, keyspace.finalReplication())
+        return draftReplicationChange("withdraw-", title, keyspace, findWithdrawnReplication(keyspace))
                 .withReason("A node that is still a replica must stream its data away before it leaves, to nodes that"
                         + " leave next. Without replicas each node leaves within seconds."
                         + (migration.comparedKeyspaces().contains(keyspace.name())
                                 ? " Convoy first checks that no hint is left and that the last comparison still holds."
                                 : ""));
+    }
+
+    /**
+     * Once detached, k8ssandra-operator removes all old datacenters from the system keyspaces that it manages. A step that kept one of them
+     * would put it back, and the two would overwrite each other.
+     */
+    private Replication findWithdrawnReplication(KeyspaceMigration keyspace) {
+        Replication replication = keyspace.finalReplication();
+        if (keyspace.isSystem() && OperatorReplication.isManagedByOperator(keyspace.name(), migration)) {
+            for (DatacenterMigration other : migration.allMigrationsOfPlan()) {
+                replication = replication.withoutDatacenter(other.source());
+            }
+        }
+        return replication;
     }
 
     private StepDraft draftSystemAuthWithdrawal(KeyspaceMigration systemAuth) {

@@ -88,7 +88,11 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
      * has just dropped in an update, and a later attempt must not start with the old data.
      */
     private static Outcome removeLeftovers(DeleteCluster step, KubernetesSide side) {
-        List<DatacenterLocation> locations = step.locations().orElse(List.of());
+        // This cluster's datacenters are gone. One that still exists under the same name is another cluster's, and so
+        // are its claims.
+        List<DatacenterLocation> locations = step.locations().orElse(List.of()).stream()
+                .filter(location -> side.findDatacenter(location).isEmpty())
+                .toList();
         int pods = locations.stream()
                 .mapToInt(location -> side.listPodResources(location).size())
                 .sum();

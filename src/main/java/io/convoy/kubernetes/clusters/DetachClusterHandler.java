@@ -62,11 +62,20 @@ final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
                     .toList();
             boolean skipsUsers = !withUserCreation.equals(
                     datacenters.stream().map(Resource::tree).toList());
+            List<String> external = cluster.textsAt("spec", EXTERNAL_DATACENTERS);
+            List<String> staying = external.stream()
+                    .filter(name -> context.cluster().replacedDatacenters().stream()
+                            .noneMatch(replaced -> replaced.name().equals(name)))
+                    .toList();
             if (!skipsUsers
-                    && cluster.textsAt("spec", EXTERNAL_DATACENTERS).isEmpty()
+                    && external.equals(staying)
                     && cluster.textsAt("spec", "cassandra", ADDITIONAL_SEEDS).isEmpty()) {
                 return new Outcome.Done(Stream.concat(
-                                Stream.of(step.name() + " names no datacenter and no seed outside of itself"),
+                                Stream.of(step.name()
+                                        + (staying.isEmpty()
+                                                ? " names no datacenter and no seed outside of itself"
+                                                : " names no old datacenter or seed; " + String.join(", ", staying)
+                                                        + " stays external")),
                                 new K8ssandraCluster(cluster)
                                                 .error()
                                                 .map(error ->
@@ -81,7 +90,7 @@ final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
                 cassandra.put("datacenters", withUserCreation);
             }
             Map<String, Object> spec = new HashMap<>();
-            spec.put(EXTERNAL_DATACENTERS, null);
+            spec.put(EXTERNAL_DATACENTERS, staying.isEmpty() ? null : staying);
             spec.put("cassandra", cassandra);
             Map<String, Object> patch = Map.of("spec", spec);
             side.api()

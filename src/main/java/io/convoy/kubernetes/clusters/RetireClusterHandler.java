@@ -11,10 +11,12 @@ import io.convoy.kubernetes.model.ResourceKind;
 import io.convoy.plan.model.GeneralStep.RetireNodes;
 import io.convoy.plan.model.KubernetesStep.DatacenterLocation;
 import io.convoy.plan.model.KubernetesStep.RetireCluster;
+import io.convoy.plan.model.PlannedNode;
 import io.convoy.provision.NodeDeletionGuard;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Requests the deletion of the old K8ssandraCluster and its datacenters, provided that all its nodes have left the
@@ -58,8 +60,8 @@ final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
                 return Outcome.done("The old cluster " + step.name() + " is marked for deletion");
             }
             return step.nodes().entrySet().stream()
-                    .map(datacenter ->
-                            new RetireNodes(datacenter.getKey(), "cassandra", step.version(), datacenter.getValue()))
+                    .map(datacenter -> new RetireNodes(
+                            datacenter.getKey(), "cassandra", step.version(), withoutAddresses(datacenter.getValue())))
                     .flatMap(nodes -> guard.checkStep(nodes, context).stream())
                     .findFirst()
                     .orElseGet(() -> {
@@ -78,5 +80,13 @@ final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
                         return Outcome.waiting("Asked for the deletion of " + step.name(), POLL_INTERVAL);
                     });
         });
+    }
+
+    /** A new pod may have taken an old pod's address. Without addresses, the guard looks for members of the old datacenter. */
+    private static List<PlannedNode> withoutAddresses(List<PlannedNode> nodes) {
+        return nodes.stream()
+                .map(node ->
+                        new PlannedNode(node.name(), node.rack(), Optional.empty(), node.nodeSize(), node.number()))
+                .toList();
     }
 }

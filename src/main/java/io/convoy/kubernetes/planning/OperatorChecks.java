@@ -126,7 +126,7 @@ final class OperatorChecks {
                             + source.otherClusters().stream()
                                     .map(other -> other.resource().namespace() + "/" + other.name())
                                     .collect(Collectors.joining(", "))
-                            + ". While k8ssandra-operator is paused, changes of these K8ssandraClusters are refused.",
+                            + ". While k8ssandra-operator is paused, changes of these K8ssandraClusters are refused. While cass-operator is paused for the decommissions, their restarted pods do not start Cassandra.",
                     "Move clusters that share operators in one wave, so that the time is short.");
         }
         source.listOperatorsToPause().stream()

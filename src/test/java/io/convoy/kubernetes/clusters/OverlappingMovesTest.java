@@ -107,6 +107,34 @@ class OverlappingMovesTest {
     }
 
     @Test
+    void aRollbackLeavesTheClaimsOfAStoppedNeighbourWithTheSameLabels() {
+        DeleteCluster step = step(orders, DeleteCluster.class);
+        topology.plane("new-west")
+                .putYaml(
+                        "{kind: CassandraDatacenter, metadata: {name: orders-west2, namespace: shop, labels: {k8ssandra.io/cluster-name: twin}}}");
+        topology.plane("new-west")
+                .putYaml(
+                        "{kind: PersistentVolumeClaim, metadata: {name: twin, namespace: shop, labels: {cassandra.datastax.com/cluster: orders, cassandra.datastax.com/datacenter: orders-west2}}}");
+
+        assertThat(new DeleteClusterHandler(topology).advance(step, orders)).isInstanceOf(Outcome.Done.class);
+
+        assertThat(names("new-west", ResourceKind.VOLUME_CLAIM)).containsExactly("twin");
+    }
+
+    @Test
+    void theDetachKeepsAnExternalDatacenterThatIsNotReplaced() {
+        topology.plane("new").putResource(step(orders, ApplyCluster.class).manifest());
+        changeNewCluster("{spec: {externalDatacenters: ["
+                + orders.cluster().datacenters().get(0).name() + ", analytics]}}");
+        DetachClusterHandler detach = new DetachClusterHandler(topology);
+
+        detach.advance(new DetachCluster("orders"), orders);
+
+        assertThat(detach.advance(new DetachCluster("orders"), orders)).isInstanceOf(Outcome.Done.class);
+        assertThat(newCluster().textsAt("spec", "externalDatacenters")).containsExactly("analytics");
+    }
+
+    @Test
     void aRollbackWaitsForTheDatacentersInTheDataPlanes() {
         DeleteCluster step = step(orders, DeleteCluster.class);
         addNewDatacenter("west");
