@@ -136,21 +136,18 @@ class ConsoleJourneyIT {
         keys.activateAndAwait("Show what it would change", "Nothing was stored yet")
                 .activateAndAwait("Import it", "Imported");
         keys.activateAndAwait("Edit the program", "Add a wave").activateAndAwait("Add a wave", "New wave");
-        keys.tabTo("Name").type(cluster + "-wave").tabTo("Clusters by name").type(cluster);
+        keys.tabTo("Name").type("first").tabTo("Clusters by name").type(cluster);
         keys.activateAndAwait("Show what it would do", "What it would do")
                 .activateAndAwait("Save the program", "The program was changed");
-        keys.activateAndAwait(cluster + "-wave", "Waits for")
-                .activateAndAwait("Review its plans", "Make the missing plans");
-        keys.expandSection("Make the missing plans")
-                .activateAndAwait("Make 1 plan", "Made 1 plan")
-                .activateAndAwait(cluster, "Discussion");
+        keys.activateAndAwait("first", "Waits for").activateAndAwait("Review its plans", "Make the missing plans");
+        keys.activateAndAwait("Make 1 missing", "Made 1 plan").activateAndAwait(cluster, "Discussion");
         keys.expandSection("Comment")
                 .tabTo("Your comment")
                 .type("Who is on call?")
                 .activateAndAwait("Add the comment", "Who is on call?");
         keys.tabTo("Answer").type("Ann").activateAndAwait("Resolve", "Resolved by");
         keys.expandSection("Approve").activateAndAwait("Approve the plan of " + cluster, "is approved");
-        keys.activateAndAwait("Program", "Schedule").activateAndAwait(cluster + "-wave", "Waits for");
+        keys.activateAndAwait("Program", "Schedule").activateAndAwait("first", "Waits for");
         keys.expandSection("Start wave").activateAndAwait("Start wave", "is started");
     }
 
