@@ -111,7 +111,7 @@ class OverlappingMovesTest {
         DeleteCluster step = step(orders, DeleteCluster.class);
         topology.plane("new-west")
                 .putYaml(
-                        "{kind: CassandraDatacenter, metadata: {name: orders-west2, namespace: shop, labels: {k8ssandra.io/cluster-name: twin}}}");
+                        "{kind: CassandraDatacenter, metadata: {name: orders-west2, namespace: shop, labels: {k8ssandra.io/cluster-name: twin}}, spec: {clusterName: orders}}");
         topology.plane("new-west")
                 .putYaml(
                         "{kind: PersistentVolumeClaim, metadata: {name: twin, namespace: shop, labels: {cassandra.datastax.com/cluster: orders, cassandra.datastax.com/datacenter: orders-west2}}}");
