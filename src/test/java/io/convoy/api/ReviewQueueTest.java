@@ -122,12 +122,21 @@ class ReviewQueueTest {
 
         String resolution = addComment.get();
         withToken(createToken("pat", "planner", "operator"))
+                .contentType(ContentType.JSON)
                 .put(resolution)
                 .then()
                 .statusCode(403);
         reviews("&state=withheld").body("items.cluster", contains(first));
-        withToken(createToken("bob", "reviewer")).put(resolution).then().statusCode(200);
-        withToken(author).put(addComment.get()).then().statusCode(200);
+        withToken(createToken("bob", "reviewer"))
+                .contentType(ContentType.JSON)
+                .put(resolution)
+                .then()
+                .statusCode(200);
+        withToken(author)
+                .contentType(ContentType.JSON)
+                .put(addComment.get())
+                .then()
+                .statusCode(200);
 
         reviews("&state=withheld").body("items", empty());
     }

@@ -67,7 +67,7 @@ class TrendsTest {
                 .body(
                         "ends[0].hour",
                         equalTo(lately.truncatedTo(ChronoUnit.HOURS).toString()));
-        get("/ui/program").then().body(containsString("full in 1 of 168 hours"));
+        get("/ui/program").then().body(containsString("full in 1 hour of the last week"));
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(
                         () -> assertThat(get("/ui").asString()).containsPattern("Drift</dt><dd>8\\d d[^<]* sooner"));
