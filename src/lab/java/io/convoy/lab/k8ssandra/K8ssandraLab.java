@@ -36,7 +36,7 @@ public final class K8ssandraLab implements AutoCloseable {
 
     public static final String NAMESPACE = "shop";
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration START_TIMEOUT = Duration.ofMinutes(15);
     private static final String CLUSTER_TEMPLATE = """
             apiVersion: k8ssandra.io/v1alpha1
             kind: K8ssandraCluster

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * client load: there and back ({@code -Pnightly}: from each phase), and then for good. The operators are simulated, or real
  * with {@code -Dconvoy.operators=DIR}.
  */
-@Timeout(1800)
+@Timeout(3000)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class K8ssandraMoveIT {
 

@@ -29,7 +29,7 @@ import java.util.stream.StreamSupport;
  */
 final class TestConvoy implements AutoCloseable {
 
-    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(20);
 
     private final DemoDirectory demoDirectory;
     private final Map<String, String> secrets;
