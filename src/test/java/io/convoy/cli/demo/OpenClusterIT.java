@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.Timeout;
  * Its new node starts from nothing but the order.
  */
 @Timeout(900)
+@Tag("nightly")
 class OpenClusterIT {
 
     private static final ClusterName CLUSTER = new ClusterName("wiki");
