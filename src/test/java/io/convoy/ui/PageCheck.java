@@ -28,7 +28,8 @@ public final class PageCheck {
     private static final String ALL_RULES = "{resultTypes: ['violations']}";
 
     /** Another colour scheme changes nothing else. */
-    private static final String COLOUR_RULES = "{resultTypes: ['violations'], runOnly: ['cat.color']}";
+    private static final String COLOUR_RULES =
+            "{resultTypes: ['violations'], runOnly: ['color-contrast', 'link-in-text-block']}";
 
     /** Another width changes no colour, and measuring contrast takes most of the time. */
     private static final String LAYOUT_RULES =
