@@ -4,7 +4,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes CSV (RFC 4180) whose cells a spreadsheet or a terminal shows as text. */
+/**
+ * Writes CSV (RFC 4180). Cells are escaped so that a spreadsheet cannot run them as formulas and a terminal cannot
+ * interpret them as escape sequences.
+ */
 public final class CsvText {
 
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("[\\p{Cc}&&[^\\t\\r\\n]]");
@@ -18,7 +21,10 @@ public final class CsvText {
         return cells.map(CsvText::escapeCell).collect(Collectors.joining(","));
     }
 
-    /** Quotes a cell if necessary, replaces control characters, and puts an apostrophe before text that a spreadsheet would execute as a formula. */
+    /**
+     * Quotes a cell if necessary, replaces control characters, and puts an apostrophe before text that a spreadsheet
+     * would execute as a formula.
+     */
     public static String escapeCell(String text) {
         String plain = CONTROL_CHARACTER.matcher(text).replaceAll(" ");
         String neutralized = FORMULA.matcher(plain).matches() ? "'" + plain : plain;

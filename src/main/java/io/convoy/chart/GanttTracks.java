@@ -26,7 +26,10 @@ public final class GanttTracks {
     private static final int PACKED_HEIGHT = 36;
     private static final double MIN_BAR_PERCENT = 0.3;
 
-    /** The shape of a point in time on a cluster's track. */
+    /**
+     * A milestone on a cluster's track, with the SVG path of its symbol: the cutover, the point of no return or the
+     * agreed cutover date.
+     */
     public enum Marker {
         CUTOVER("M-3.5 0a3.5 3.5 0 1 0 7 0a3.5 3.5 0 1 0-7 0"),
         NO_RETURN("M0-4.5L4.5 0L0 4.5L-4.5 0Z"),
@@ -47,7 +50,8 @@ public final class GanttTracks {
     /**
      * Creates the tracks for a time range.
      *
-     * @param ghosts whether a bar's reference is drawn as an outline of the bar's size, instead of as a line below it
+     * @param ghosts whether the span that a bar is compared with ({@link GanttBar#reference}) is drawn as an outline as
+     *     high as the bar, instead of as a thin line below it
      */
     public GanttTracks(Span range, ZoneId zone, boolean ghosts) {
         this.range = range;
@@ -64,7 +68,10 @@ public final class GanttTracks {
         return svg.endTag("svg").toString();
     }
 
-    /** Draws from right to left. A label that would overlap its neighbour is omitted, or hidden on narrow screens. */
+    /**
+     * Draws one line of axis labels, from right to left. A label that would overlap its neighbour is omitted, or hidden
+     * on narrow screens.
+     */
     private void drawLabels(SvgWriter svg, String cssClass, int baseline, Function<TimeAxis.Tick, String> labelOf) {
         List<TimeAxis.Tick> ticks = axis.ticks();
         double nextWide = 100;
@@ -87,7 +94,7 @@ public final class GanttTracks {
         }
     }
 
-    /** Draws what lies behind all tracks: the freezes, the grid, the current time and the deadline. */
+    /** Draws the background of all tracks: the change freezes, the grid, the current time and the deadline. */
     public String drawBackdrop(List<Lane> freezes, Instant now, Optional<Instant> deadline) {
         SvgWriter svg = new SvgWriter()
                 .startTag("svg")
@@ -159,7 +166,8 @@ public final class GanttTracks {
     /**
      * Draws one cluster.
      *
-     * @param critical whether the end of the program waits for this cluster
+     * @param critical whether the cluster is on the critical chain, so that delaying it delays the end of the fleet's
+     *     migration
      */
     public String drawCluster(GanttBar bar, boolean critical, Map<Marker, Instant> markers) {
         SvgWriter svg = startTrack(CLUSTER_HEIGHT);
@@ -169,7 +177,7 @@ public final class GanttTracks {
                         span -> drawRect(svg, "span tone-" + bar.tone() + (critical ? " critical" : ""), span, 5, 12));
         drawReference(svg, bar, 5, 12);
         markers.forEach((marker, at) -> {
-            // Two markers would hide a short bar, so only the agreed date is drawn on one.
+            // The cutover and no-return markers would hide a short bar, so such a bar gets only the agreed date.
             if (isVisible(at)
                     && (marker == Marker.AGREED
                             || bar.span().filter(span -> widthOf(span) >= 3).isPresent())) {

@@ -88,8 +88,8 @@ public final class K8ssandraDemoCluster implements DemoCluster {
     }
 
     /**
-     * Starts the Kubernetes API servers and creates the source cluster. It first sets the lab's default settings for
-     * every node (the machine image), so that the nodes skip the flush on schema changes.
+     * Starts the Kubernetes API servers and creates the source cluster. It first sets the "machine image", the lab's
+     * default settings for every node of the cluster, so that the nodes do not flush to disk on schema changes.
      */
     @Override
     public void start() {

@@ -2,7 +2,10 @@ package io.convoy.lab.management;
 
 import java.util.Map;
 
-/** The Management API of one pod. It runs before Cassandra does, which starts only when cass-operator asks for it. */
+/**
+ * The K8ssandra Management API of one lab pod. The API starts first; the pod's Cassandra node starts only when
+ * cass-operator requests that through the API.
+ */
 public interface ManagementApi extends AutoCloseable {
 
     int PORT = 8080;

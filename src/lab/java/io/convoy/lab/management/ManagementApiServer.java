@@ -20,8 +20,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Serves the parts of the K8ssandra Management API that Convoy and the simulated operators use, over plain HTTP on the node's address and
- * the standard port.
+ * Serves the parts of the K8ssandra Management API that Convoy and the simulated Kubernetes operators use, over plain
+ * HTTP on the node's address and the standard port.
  */
 public final class ManagementApiServer implements ManagementApi {
 

@@ -17,8 +17,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The client with which the kubelet and the simulated operators call a pod's Management API. It throws {@link LabException} if the pod
- * does not respond.
+ * The client with which the lab's simulated kubelet and Kubernetes operators call a pod's Management API. It throws
+ * {@link LabException} if the pod does not respond.
  */
 public record ManagementClient(String address) {
 
@@ -36,7 +36,9 @@ public record ManagementClient(String address) {
         post("/api/v0/lifecycle/start", 201);
     }
 
-    /** Starts a rebuild and returns the job's id. An empty source lets the node stream from any datacenter. */
+    /**
+     * Starts a rebuild and returns the job's id. An empty source datacenter lets the node stream from any datacenter.
+     */
     public String startRebuild(String source) {
         String query = source.isEmpty() ? "" : "?src_dc=" + URLEncoder.encode(source, StandardCharsets.UTF_8);
         return submitJob("/api/v1/ops/node/rebuild" + query);

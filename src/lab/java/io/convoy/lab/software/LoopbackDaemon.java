@@ -44,7 +44,10 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
     /** If this system property is true, the ordinary JMX port asks for the login of a CQL role. */
     public static final String ROLE_LOGIN_PROPERTY = "lab.jmx.roles";
 
-    /** The login with which the lab's own probes pass that check, because they must work before any role exists. */
+    /**
+     * The JMX login of the lab's own probes. It is accepted even if {@link #ROLE_LOGIN_PROPERTY} is set, because the
+     * probes must work before any CQL role exists.
+     */
     public static final String PROBE_LOGIN = "lab-probe:laboratory";
 
     private final InetAddress address;

@@ -27,7 +27,10 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the fleet's costs and the price tables. Prices include the company's discounts, so they need a role for the whole fleet. */
+/**
+ * Serves the fleet's costs and the price tables. Prices include the company's discounts, so the caller needs a role
+ * that covers the whole fleet.
+ */
 @Path("/api/v1/costs")
 @Tag(name = "Costs")
 @Blocking

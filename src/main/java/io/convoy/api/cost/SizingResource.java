@@ -17,7 +17,10 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the proposed types and numbers of new nodes. */
+/**
+ * Serves Convoy's proposal for the machine type and number of a cluster's new nodes, and writes it into the inventory
+ * on request.
+ */
 @Path("/api/v1/clusters/{name}/sizing")
 @Tag(name = "Costs")
 @Blocking

@@ -9,7 +9,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the clusters that the caller may see, as a customer sees them. The API and the console share it. */
+/**
+ * Lists the clusters that the caller may see, each with the dates and tasks that concern its customer. The API and the
+ * console share this class.
+ */
 @ApplicationScoped
 public class VisibleCustomerClusters {
 
@@ -21,7 +24,7 @@ public class VisibleCustomerClusters {
         this.permissions = permissions;
     }
 
-    /** Lists the visible clusters, narrowed to a tenant and to a cluster's name if these are given. */
+    /** Lists the visible clusters, filtered by tenant and by cluster name. A null argument matches all clusters. */
     public List<CustomerCluster> listClusters(@Nullable String tenant, @Nullable String name) {
         return clusters.listClusters(cluster -> permissions.canSeeCluster(cluster.name())
                 && (tenant == null

@@ -59,7 +59,10 @@ public class FourEyesPolicy {
         });
     }
 
-    /** Returns why the caller may not approve a plan of this author, or empty if the rule allows it. */
+    /**
+     * Returns why the caller may not approve this author's plan for the cluster, or empty if the four-eyes rule allows
+     * it.
+     */
     public Optional<String> findApprovalObjection(ClusterName cluster, Actor author) {
         if (!requiresTwoPeople(cluster)) {
             return Optional.empty();

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Says who may answer the step at which a run waits. */
+/** Describes who may answer a gate, which is a step at which a run waits for an operator's confirmation. */
 @ApplicationScoped
 public class GateAnswerers {
 
@@ -37,7 +37,10 @@ public class GateAnswerers {
         this.permissions = permissions;
     }
 
-    /** Returns a sentence that names the roles. Callers who may see the whole fleet also get the names of token holders. */
+    /**
+     * Returns a text that names the roles that may answer the step. If the caller may see the whole fleet, the text
+     * also names the people whose API tokens allow them to answer.
+     */
     public String describe(Run run, StepId step) {
         Optional<String> barred = fourEyes.findBarredFromAnswering(run, step).map(Actor::person);
         String exception = barred.isPresent() ? " The approver of the plan may not." : "";

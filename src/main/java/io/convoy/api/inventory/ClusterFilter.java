@@ -102,7 +102,7 @@ public record ClusterFilter(
         }
     }
 
-    /** Returns the filter on environment, tier, team, version, wave and the states. */
+    /** Returns the filter on environment, tier, team, version, wave, run state, migration state and plan state. */
     Predicate<ClusterSummary> toSummaryPredicate() {
         String wantedState = nonBlank(state).map(RunStateNames::parse).orElse(null);
         Optional<MigrationState> wantedMigrationState = RunStateNames.parse(migrationState, MigrationState.class);

@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * @param strategy the migration strategy, or null if the cluster has no target
  * @param wave the cluster's wave, or null if it is in none
  * @param state the state of the latest run, or NOT_STARTED
- * @param migrationState the state that the console and the command line show, which also reflects holds, gates and obstacles
- * @param position how far the active run has come, or null if there is none
+ * @param migrationState the state that the console and the command line show; unlike {@code state}, it also says
+ *     whether the cluster is on hold, waits for a person or is blocked
+ * @param position how far the active run has come, or null if no run is active
  */
 public record ClusterSummary(
         String name,

@@ -47,7 +47,7 @@ public class VisibleClusters {
                 .toList();
     }
 
-    /** Returns the inventory entries that a selector matches and for which the caller has a permission, by name. */
+    /** Returns the clusters that match the selector and for which the caller has the permission, sorted by name. */
     public List<Cluster> selectClusters(@Nullable String select, Permission permission) {
         ClusterFilter filter = ClusterFilter.selecting(select);
         var summaryFilter = filter.toSummaryPredicate();

@@ -17,7 +17,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Lists what people have been told. */
+/** Lists the notices that Convoy has created to tell people about events, with their delivery status. */
 @Path("/api/v1/notifications")
 @Tag(name = "Notifications")
 @Blocking

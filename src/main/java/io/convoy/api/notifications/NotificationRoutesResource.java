@@ -23,7 +23,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Manages the routes by which people are notified. */
+/** Manages notification routes, the rules that say which people are told about which events and clusters. */
 @Path("/api/v1/notification-routes")
 @Tag(name = "Notifications")
 @Blocking
@@ -39,7 +39,10 @@ class NotificationRoutesResource {
         this.caller = caller;
     }
 
-    /** The request body for a {@link RouteDefinition}. As a record of the API, it rejects misspelled keys. */
+    /**
+     * The request body for a {@link RouteDefinition}. It is a separate record because the API rejects unknown JSON keys
+     * in its own request records.
+     */
     public record RouteOrder(
             @Nullable String channel,
             @Nullable List<String> to,

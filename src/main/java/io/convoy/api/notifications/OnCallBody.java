@@ -9,8 +9,8 @@ import java.util.Optional;
 /**
  * The on-call rota.
  *
- * @param onCall who is on call now; empty if the rota is empty
- * @param handover when the next person takes over; empty if there is only one
+ * @param onCall the e-mail address of the person who is on call now; empty if the rota is empty
+ * @param handover when the next person takes over; empty if the rota has fewer than two people
  */
 public record OnCallBody(
         List<String> addresses, Instant start, String shift, Optional<String> onCall, Optional<Instant> handover) {

@@ -5,8 +5,8 @@ import java.util.Optional;
 /**
  * What a bulk approval has done, or would do, with one cluster's plan.
  *
- * @param digest the digest that the request names
- * @param revision the latest revision; absent if the cluster has none or is unknown
+ * @param digest the plan digest that the request asked to approve
+ * @param revision the latest revision of the plan; absent if the cluster has no plan or is unknown
  * @param reason why the plan is not approved, or what else the reviewer should know
  * @param approval the approval of this plan, if it has one
  */
@@ -21,13 +21,16 @@ public record ApprovalResult(
 
     /** The outcome for one plan. */
     public enum ApprovalOutcome {
-        /** In a dry run: nothing that is stored prevents the approval. The cluster has not been read. */
+        /**
+         * The dry run found nothing in Convoy's database that prevents the approval. A dry run does not contact the
+         * cluster, so the real approval can still fail.
+         */
         WOULD_APPROVE,
         APPROVED,
-        /** The plan was approved before. */
+        /** The plan was already approved before this request. */
         UNCHANGED,
         REFUSED,
-        /** The request ran out of time before this plan's turn; send it again. */
+        /** The request timed out before it reached this plan. The client should send the plan again. */
         NOT_ATTEMPTED
     }
 

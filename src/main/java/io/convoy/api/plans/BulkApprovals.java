@@ -25,8 +25,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Approves many plans for the caller. Each passes the checks of a single approval: permission, four eyes, digest,
- * blockers, comments and staleness. Only a latest revision is approved, and never a second time, so that only a new plan can restart a cluster, which the preview then says.
+ * Approves many plans for the caller. Each plan must pass the same checks as a single approval: permission, the
+ * four-eyes rule, digest, blocking findings, open comments and staleness.
+ *
+ * <p>Only a cluster's latest revision is approved, and never twice. A new approval restarts a cluster whose run has
+ * ended, so this ensures that only a new plan can cause a restart. The preview warns of such a restart.
  */
 @ApplicationScoped
 public class BulkApprovals {
@@ -74,8 +77,9 @@ public class BulkApprovals {
     }
 
     /**
-     * Approves the plans that can be approved. Nothing continues in the background, because the caller could start the
-     * wave in the meantime, which the four-eyes rule forbids.
+     * Approves the plans that can be approved. No approval continues in the background after this method returns.
+     * Otherwise the caller could start the wave before the approval is stored, and so bypass the four-eyes rule, which
+     * forbids one person to do both.
      */
     public List<ApprovalResult> approve(List<ReviewedPlan> reviewed, String comment) {
         List<ApprovalResult> predicted = preview(reviewed);

@@ -11,7 +11,10 @@ import io.convoy.plan.review.PlanCommentService;
 import io.convoy.plan.review.PlanService;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Resolves comments for the caller. Resolving a comment on an approved plan releases the start, so it is a reviewer's decision. */
+/**
+ * Resolves review comments on plans for the caller. An open comment keeps a cluster with an approved plan from
+ * starting, so resolving another person's comment on such a plan requires the right to approve it.
+ */
 @ApplicationScoped
 public class CallerComments {
     private final PlanService plans;
@@ -33,7 +36,7 @@ public class CallerComments {
         this.caller = caller;
     }
 
-    /** Resolves a comment. Its author may always withdraw it. */
+    /** Resolves a comment. The comment's author may always do so, even without the right to approve the plan. */
     public PlanComment resolveComment(ClusterName cluster, long id, String answer) {
         boolean isOfAnotherPerson = comments.findByCluster(cluster).stream()
                 .anyMatch(comment ->

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state a {@link ReviewState}, {@code all}, or {@code open} (the default) for all states that need action
  * @param reviewer a reviewer's name, or {@code me}
- * @param has {@code blockers}, {@code warnings} or {@code comments}
+ * @param has what the plan must have: {@code blockers}, {@code warnings} or open {@code comments}
+ * @param group the id of a {@link ReviewGroup} of similar plans
  * @param select a selector such as {@code tier=gold; wave=pilots}
  * @param text a part of the cluster's name
  */
@@ -45,7 +46,10 @@ public record ReviewFilter(
         return nonBlank(state).orElse(OPEN_STATES).toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the filter on everything but {@code select}, which needs the inventory. */
+    /**
+     * Returns a predicate for all parameters except {@code select}. {@link ReviewQueue} applies that one, because it
+     * needs the inventory.
+     */
     Predicate<ReviewItem> toPredicate(Actor caller) {
         Optional<String> wantedReviewer = nonBlank(reviewer).map(name -> name.equals("me") ? caller.person() : name);
         return toStatePredicate()

@@ -4,9 +4,10 @@ import io.convoy.plan.compare.ChangeTopic;
 import java.util.List;
 
 /**
- * A group of alike plans with everything in which they differ from the reference.
+ * A group of similar plans, with all their differences from the reference, the one plan that the reviewer reads in
+ * full.
  *
- * @param members the plans that need action, which may include the reference
+ * @param members the plans that await approval, which may include the reference
  */
 public record ReviewGroupDetail(
         ReviewGroup group, ReviewItem reference, List<Member> members, List<ChangeTopic> differences) {
@@ -14,8 +15,8 @@ public record ReviewGroupDetail(
     /**
      * One plan of the group.
      *
-     * @param names the names of the cluster and its datacenters that replace those of the reference throughout
-     * @param differences the number of its other differences
+     * @param names the cluster and datacenter names that this plan uses in place of those in the reference plan
+     * @param differences the number of differences from the reference plan, apart from those names
      */
     public record Member(ReviewItem review, List<String> names, int differences) {}
 }

@@ -16,7 +16,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Groups the plans that need action by their shape, and compares each with its group's reference. */
+/**
+ * Groups the plans that await approval by similarity: the same strategy and the same kinds of steps. Each plan is
+ * compared with one plan of its group, the reference, so that a reviewer reads only that one in full.
+ */
 @ApplicationScoped
 public class ReviewGroups {
 
@@ -28,7 +31,10 @@ public class ReviewGroups {
         this.catalog = catalog;
     }
 
-    /** Returns the groups of one wave, or of the fleet. Approvable groups come first, and among them the largest. */
+    /**
+     * Returns the groups of one wave, or of the fleet. Groups without blocking findings come first, and larger groups
+     * before smaller ones.
+     */
     public List<ReviewGroup> listGroups(@Nullable String wave) {
         Predicate<ReviewItem> isMember = toMemberPredicate(wave);
         return indexByGroup().entrySet().stream()
@@ -45,7 +51,8 @@ public class ReviewGroups {
     /**
      * Compares a group's plans with its reference.
      *
-     * @param referenceName any cluster of the group; by default one with an approved plan, or else a typical one
+     * @param referenceName the cluster whose plan is the reference; if null or blank, {@link #chooseReference} picks
+     *     one
      */
     public ReviewGroupDetail compareGroup(String id, @Nullable String wave, @Nullable String referenceName) {
         List<ReviewItem> alike = indexByGroup().getOrDefault(id, List.of());
@@ -77,7 +84,10 @@ public class ReviewGroups {
         return queue.toPredicate(ReviewFilter.ofWave(wave)).and(ReviewItem::awaitsApproval);
     }
 
-    /** A plan that cannot be read has no strategy, and is like no other. */
+    /**
+     * Returns the clusters by the group id of their latest plan. A stored plan that cannot be parsed has an empty
+     * strategy and is left out.
+     */
     private Map<String, List<ReviewItem>> indexByGroup() {
         return queue.listAll().stream()
                 .filter(item ->
@@ -85,7 +95,10 @@ public class ReviewGroups {
                 .collect(Collectors.groupingBy(item -> planOf(item).group(), LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** Prefers an approved plan, because a reviewer has read it, and then one of the most common length. */
+    /**
+     * Chooses the plan with which the others are compared. An approved plan is preferred, because a reviewer has
+     * already read it. Among the candidates, the most common number of steps wins.
+     */
     private static ReviewItem chooseReference(List<ReviewItem> alike, List<ReviewItem> members) {
         Map<Integer, Long> countsByLength = members.stream()
                 .collect(Collectors.groupingBy(item -> planOf(item).steps(), Collectors.counting()));

@@ -13,7 +13,7 @@ import java.util.Optional;
  * One cluster in the review queue.
  *
  * @param start when the schedule expects the cluster to start, or when it has started
- * @param reason why the plan is blocked, is missing or withholds the start
+ * @param reason why the plan is blocked, why there is no plan, or why the cluster may not start despite an approval
  * @param plan the latest revision; absent if the cluster has no plan
  * @param approval the active approval, which may be of an earlier revision
  * @param reviewer the person who is asked to review the plan
@@ -36,7 +36,7 @@ public record ReviewItem(
     /**
      * The latest revision of a cluster's plan.
      *
-     * @param group the id that alike plans share
+     * @param group the id of the plan's {@link ReviewGroup}, which similar plans share
      */
     public record LatestPlan(
             int revision,
@@ -71,7 +71,7 @@ public record ReviewItem(
         return state.needsAction() && plan.isPresent() && !hasApprovedLatest();
     }
 
-    /** Returns whether the latest revision awaits an approval that neither a blocker nor a comment prevents. */
+    /** Returns whether the latest revision awaits approval and has no blocking finding or open comment. */
     public boolean canBeApproved() {
         return awaitsApproval() && blockers == 0 && openComments == 0;
     }

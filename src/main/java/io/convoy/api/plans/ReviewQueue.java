@@ -30,8 +30,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Lists the caller's clusters with the state of their reviews, in the order of the program. The number of queries does
- * not depend on the number of clusters, and no plan is parsed twice.
+ * Lists the caller's clusters with the state of their reviews, in the order in which the program (the fleet's migration
+ * schedule) lists them. The number of database queries does not depend on the number of clusters, and no plan is parsed
+ * twice.
  */
 @ApplicationScoped
 public class ReviewQueue {

@@ -19,7 +19,7 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the review queue and its groups of alike plans, and approves many plans at once. */
+/** Serves the review queue and its groups of similar plans, and approves many plans at once. */
 @Path("/api/v1/reviews")
 @Tag(name = "Plans")
 class ReviewQueueResource {

@@ -12,13 +12,13 @@ import java.util.Optional;
 public enum ReviewState {
     /** The latest plan awaits its approval. */
     WAITING("To review"),
-    /** A plan is approved, but a newer revision or an open comment withholds the start. */
+    /** A plan is approved, but a newer revision or an open comment keeps the cluster from starting. */
     WITHHELD("Start withheld"),
     /** The latest plan has a blocking finding. */
     BLOCKED("Blocked"),
     UNPLANNED("No plan"),
     APPROVED("Approved"),
-    /** The cluster is moving, or its run has ended for good and it has not been planned since. */
+    /** The cluster is being migrated, or its run has succeeded or been abandoned and no plan was created since. */
     STARTED("Started");
 
     private final String label;
@@ -59,7 +59,11 @@ public enum ReviewState {
         return latest.get().blocked() ? BLOCKED : WAITING;
     }
 
-    /** Returns when the run ended, if only a new approval can start the cluster again. A rollback can be retried. */
+    /**
+     * Returns when the run ended, provided that the cluster needs a new approval to start again. The result is empty if
+     * the run was rolled back, because it can then be retried with the same approval, or if a plan was approved after
+     * the run ended.
+     */
     private static Optional<Instant> findEndForGood(Optional<Run> endedRun, Optional<Approval> approval) {
         return endedRun.filter(run -> !(run.state() instanceof RunState.RolledBack))
                 .map(Run::changedAt)

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The forecast of the program.
+ * The forecast of when the fleet's migration and each of its waves will end, from a Monte Carlo simulation.
  *
  * @param runs the number of simulations
  * @param unfinished the number of simulations in which some cluster never finished
- * @param left the clusters that would never finish, with what blocks them
- * @param deadlineChance the share of simulations that ended by the deadline, from 0 to 1, if the program has one
+ * @param left the reason why a cluster would never finish, by cluster name
+ * @param deadlineChance the share of simulations that ended by the deadline, from 0 to 1, if a deadline is set
  */
 public record ForecastBody(
         Finish end,
@@ -30,9 +30,10 @@ public record ForecastBody(
         Optional<Double> deadlineChance) {
 
     /**
-     * The percentiles of an end, each as an instant or {@code never}.
+     * The percentiles of a simulated end time, each as an instant or {@code never}.
      *
-     * @param scheduled the end in the schedule, which every other route shows
+     * @param scheduled the end if every step takes its expected time, which is the date that the other API endpoints
+     *     show
      */
     public record Finish(String p50, String p80, String p90, Optional<Instant> scheduled) {
 

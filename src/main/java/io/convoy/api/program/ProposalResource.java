@@ -15,7 +15,10 @@ import jakarta.ws.rs.core.MediaType;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** The route that proposes a program for the stored inventory. */
+/**
+ * Proposes a program (the waves and limits of the fleet's migration) for the clusters in the inventory. Nothing is
+ * stored.
+ */
 @Path("/api/v1/program/proposal")
 @Blocking
 class ProposalResource {

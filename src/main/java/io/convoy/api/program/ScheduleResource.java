@@ -25,7 +25,10 @@ import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** The routes for the schedule, and for the dates against which it is measured. */
+/**
+ * Serves the schedule of the fleet's migration, and manages the dates that it is compared with: the baseline (a saved
+ * copy of the schedule), the deadline and the clusters' agreed cutover dates.
+ */
 @Path("/api/v1/program")
 @Blocking
 class ScheduleResource {

@@ -33,9 +33,10 @@ public class VisibleActionItems {
     }
 
     /**
-     * The agenda together with the statuses from which it was derived.
+     * The agenda (the visible action items) together with the cluster statuses from which it was derived.
      *
-     * @param clusters the visible clusters that are in a wave; their reasons are not redacted
+     * @param clusters the visible clusters that are in a wave; unlike in the agenda, their reason texts are not
+     *     redacted for the caller
      */
     public record Overview(AgendaBody agenda, List<MigrationStatus> clusters) {}
 

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Lists the active holds that concern the caller. It is cheap enough to be called for every page of the console. */
+/**
+ * Lists the active holds (pauses put on selected clusters) that concern the caller. This class is cheap enough to be
+ * called for every page of the console.
+ */
 @ApplicationScoped
 public class VisibleHolds {
 
@@ -32,7 +35,7 @@ public class VisibleHolds {
      * The active holds that concern a caller.
      *
      * @param holds the holds whose details the caller may see
-     * @param hasRedacted whether another hold covers one of the caller's clusters
+     * @param hasRedacted whether a hold that the caller may not see covers one of the caller's clusters
      */
     public record CallerHolds(List<Hold> holds, boolean hasRedacted) {}
 

@@ -5,7 +5,10 @@ import io.convoy.wave.service.ProgramSchedule;
 import io.convoy.wave.service.ScheduleService;
 import jakarta.enterprise.context.ApplicationScoped;
 
-/** Provides the schedule as the caller may see it. A tenant gets the dates of its own clusters, and totals of those. */
+/**
+ * Provides the schedule as the caller may see it. A caller without access to the whole fleet gets only the dates of its
+ * own clusters, and totals computed from those clusters.
+ */
 @ApplicationScoped
 public class VisibleSchedule {
 

@@ -43,12 +43,18 @@ public class VisibleTimeline {
         return TenantRedactor.redactTimeline(timelines.currentTimeline(span, FORECAST_TIMEOUT), permissions);
     }
 
-    /** Returns the timeline without P90 ends and the critical chain, and so without waiting for a forecast. */
+    /**
+     * Returns the timeline without waiting for a forecast. It therefore lacks the P90 end dates and the critical chain
+     * (the migrations that determine the end date).
+     */
     public Timeline loadScheduledTimeline(Span span) {
         return TenantRedactor.redactTimeline(timelines.scheduledTimeline(span), permissions);
     }
 
-    /** Returns when the clusters that the caller may see end. It does not wait long for the P90. */
+    /**
+     * Returns when the migration of the clusters that the caller may see is expected to end. The P90 date may be
+     * missing, because this method waits only briefly for the forecast.
+     */
     public Timeline.Outcome forecastEnd() {
         return permissions.canSeeAllClusters()
                 ? timelines.forecastEnd(END_FORECAST_TIMEOUT)

@@ -19,7 +19,10 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the readiness controls. */
+/**
+ * Serves and updates readiness controls. A control is a requirement that a person confirms, such as a compliance
+ * review, before clusters may start or pass their point of no return.
+ */
 @Path("/api/v1/controls")
 @Tag(name = "Controls")
 @Blocking

@@ -11,7 +11,8 @@ import java.util.Optional;
  * The JSON form of a run with all of its steps.
  *
  * @param left the items that an abandoned run leaves for the operator to clean up; empty for other runs
- * @param whoMayAnswer a sentence that says who may answer; present only while the run is at a gate
+ * @param whoMayAnswer a sentence that says who may answer; present only while the run waits at a gate for an operator's
+ *     answer
  */
 public record RunDetail(
         @JsonUnwrapped RunSummary summary, List<StepView> steps, List<Leftover> left, Optional<String> whoMayAnswer) {

@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param wave the group of clusters with which this cluster migrates
  * @param state PENDING, RUNNING, WAITING, PAUSED, ROLLING_BACK, NEEDS_ATTENTION, SUCCEEDED, ROLLED_BACK or ABANDONED
  * @param reason an explanation of the state; may be empty
- * @param migrationState the state that the console and the command line show, which also reflects holds, gates and obstacles
+ * @param migrationState the state that the console and the command line show; unlike {@code state}, it also says
+ *     whether the run is on hold, waits for a person or is blocked
  * @param position how far the run has come; absent if it is not at a step
  */
 public record RunSummary(

@@ -6,7 +6,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statuses of the selected clusters. The two summaries are false unless they are known to hold for all of them.
+ * The statuses of the selected clusters. The two flags are true only if this page is known to contain every selected
+ * cluster, there is at least one, and the condition holds for each.
  *
  * @param fullyAvailable whether every selected cluster is fully available
  * @param schemaChangesAllowed whether every selected cluster allows schema changes
@@ -36,7 +37,10 @@ public record FleetStatusBody(
                 next);
     }
 
-    /** Returns a value that changes whenever anything but {@code asOf} and time estimates changes. */
+    /**
+     * Returns the value for the ETag header. It changes whenever the body does, except for changes to the items'
+     * observation times ({@code asOf}) and time estimates.
+     */
     String computeTag() {
         return Digest.of(items.stream()
                         .map(item -> item.cluster() + ":" + item.version())

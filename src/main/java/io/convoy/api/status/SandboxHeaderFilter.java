@@ -5,13 +5,16 @@ import io.quarkus.vertx.http.runtime.filters.Filters;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 
-/** Marks every response of a sandbox, including errors and console pages, with a header. */
+/**
+ * Adds a header to every response, including errors and console pages, if the server is a sandbox, which only simulates
+ * its clusters.
+ */
 @Singleton
 public class SandboxHeaderFilter {
 
     public static final String HEADER = "Convoy-Simulation";
 
-    /** The filter runs before every filter that may end a request. */
+    /** This priority makes the filter run before every filter that may end a request. */
     private static final int FILTER_PRIORITY = 2_000;
 
     void registerFilter(@Observes Filters filters, SandboxMode sandbox) {

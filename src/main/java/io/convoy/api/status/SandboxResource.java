@@ -11,7 +11,10 @@ import java.time.Instant;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 
-/** Tells clients whether the server is a sandbox, and what time it is there. */
+/**
+ * Tells clients whether the server is a sandbox, which simulates its clusters on a fast clock, and what time the
+ * server's clock shows.
+ */
 @Path("/api/v1/sandbox")
 @Tag(name = "For automation")
 @Blocking

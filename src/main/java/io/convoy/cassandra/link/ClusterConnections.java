@@ -65,7 +65,10 @@ public final class ClusterConnections implements AutoCloseable {
         });
     }
 
-    /** Returns the result of a read from the first node that responds to it, in the order of {@link #connectToAnyNode}. */
+    /**
+     * Runs a read on one node after another, in the order of {@link #connectToAnyNode}, and returns the result from the
+     * first node that responds.
+     */
     public <T> T readFromAnyNode(Function<CqlNode, T> read) {
         Map<Endpoint, String> failures = new LinkedHashMap<>();
         return readFromFirstResponsive(contactPoints.listCandidates(), read, failures)

@@ -75,8 +75,9 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
     }
 
     /**
-     * Returns the step with the address that its node has now, if the step knows the node by its host id. The result is
-     * empty if the node has left and a node of another datacenter has taken over its address.
+     * Returns the step with its node's current address, which is looked up by host id. The step is returned unchanged
+     * if it has no host id or the host id is not in the ring. The exception is a node that has left and whose address
+     * now belongs to a node of another datacenter: the result is then empty.
      */
     static Optional<DecommissionNode> withCurrentAddress(DecommissionNode step, Ring ring) {
         if (step.hostId().isEmpty()) {
@@ -116,8 +117,8 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
 
     /**
      * Returns whether Cassandra would refuse a decommission without {@code --force}, because a keyspace would be left
-     * with more replicas than nodes in the datacenter. This affects the last node to leave. That may not be the plan's
-     * last node, because dead nodes are removed first. All keyspaces count, even those whose loss an operator has
+     * with more replicas than nodes in the datacenter. This affects the last node to leave, which may not be the last
+     * one in the plan, because down nodes are removed first. All keyspaces count, even those whose loss an operator has
      * accepted.
      */
     private static boolean wouldBeRefused(String datacenter, Ring ring, CqlNode node) {

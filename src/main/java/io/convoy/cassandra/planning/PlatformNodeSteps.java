@@ -94,7 +94,10 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
         return steps;
     }
 
-    /** Returns a step that gives the new nodes the roles without any JMX call to them. */
+    /**
+     * Returns a step that copies the CQL roles to the new nodes by repairing system_auth from the old datacenter. It
+     * makes no JMX call to the new nodes, because they refuse JMX logins until they have the roles.
+     */
     private StepDraft draftRoleRepair() {
         List<String> datacenters = Stream.concat(
                         Stream.of(firstMigration.source()), firstMigration.newDatacenters().stream())

@@ -82,8 +82,10 @@ final class RetirementPhase {
     }
 
     /**
-     * Once detached, k8ssandra-operator removes all old datacenters from the system keyspaces that it manages. A step that kept one of them
-     * would put it back, and the two would overwrite each other.
+     * Returns the keyspace's replication without the old datacenter. A system keyspace that k8ssandra-operator manages
+     * loses all of the plan's old datacenters at once, because the operator removes them all once they are detached
+     * from the new K8ssandraCluster. If the step kept one of them, Convoy and the operator would keep overwriting each
+     * other's replication.
      */
     private Replication findWithdrawnReplication(KeyspaceMigration keyspace) {
         Replication replication = keyspace.finalReplication();

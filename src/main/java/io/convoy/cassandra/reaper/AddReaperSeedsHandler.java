@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Adds the new nodes to Reaper's seeds before the old ones leave, because Reaper accepts new seeds only while an old
- * one answers.
+ * Adds the new nodes to the seed hosts of Reaper, Cassandra's repair scheduler. This must happen before the old nodes
+ * leave, because Reaper accepts new seeds only while an old one responds.
  */
 @Singleton
 final class AddReaperSeedsHandler implements StatelessHandler<AddReaperSeeds> {

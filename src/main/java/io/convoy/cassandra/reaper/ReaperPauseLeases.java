@@ -32,8 +32,8 @@ class ReaperPauseLeases extends LeaseRestorer {
     private static final String LEASE_LOCATION = "reaper";
 
     /**
-     * Separates the job from the run in a lease's {@code setting}, which is unique. Earlier releases stored only the
-     * job.
+     * Separates the Reaper job from the id of the migration run in a lease's {@code setting}. The setting must be
+     * unique, and several runs may pause the same job. Leases from earlier releases contain only the job.
      */
     private static final String RUN_SEPARATOR = " for run ";
 
@@ -99,7 +99,10 @@ class ReaperPauseLeases extends LeaseRestorer {
         return activeJobs.size();
     }
 
-    /** Ends a run's pause of schedules and repairs, resumes those that no other run has paused, and returns their number. */
+    /**
+     * Releases a migration run's leases on Reaper jobs, and resumes the jobs that no other run has also paused. Returns
+     * the number of resumed jobs.
+     */
     int resumePausedJobs(Cluster cluster, RunId run, ReaperClient reaper) {
         Map<Boolean, List<Lease>> leasesByOwnership = selectOwnLeases(leases.listLeases(cluster.name())).stream()
                 .collect(Collectors.partitioningBy(lease -> lease.run().equals(run)));

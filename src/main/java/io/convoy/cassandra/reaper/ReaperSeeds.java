@@ -16,11 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Points Reaper at the nodes of a datacenter, and checks the result. Reaper accepts a new seed but ignores it if its
- * dynamic seed list is off, as it is on K8ssandra.
+ * Sets the seed hosts through which Reaper, Cassandra's repair scheduler, connects to a cluster, and checks the result.
+ * Reaper accepts a new seed but ignores it if its dynamic seed list is off, as it is on K8ssandra.
  *
  * @param clusterName Reaper's name for the cluster
- * @param newSide where the cluster has moved to on Kubernetes; empty in a rollback, and for other clusters
+ * @param newSide the Kubernetes cluster and namespace that the cluster has moved to; empty in a rollback, or if the
+ *     target is not on Kubernetes
  */
 record ReaperSeeds(ReaperClient reaper, String clusterName, Optional<KubernetesAccess> newSide) {
 
@@ -41,15 +42,15 @@ record ReaperSeeds(ReaperClient reaper, String clusterName, Optional<KubernetesA
                 .toList();
     }
 
-    /** Offers a node to Reaper, and returns the seeds that it has afterwards. */
+    /** Asks Reaper to use this node as a seed, and returns Reaper's seeds afterwards, which may be unchanged. */
     List<String> offer(String address, int jmxPort) {
         reaper.updateSeedHost(clusterName, address, jmxPort);
         return reaper.listSeedHosts(clusterName);
     }
 
     /**
-     * Makes sure that Reaper has a seed that still leads to the cluster. The outcome is done if it has, or if Convoy
-     * cannot tell, and otherwise asks the operator to replace the seeds.
+     * Makes sure that Reaper has a seed that still leads to the cluster. The outcome is {@code Done} if Reaper has such
+     * a seed or if Convoy cannot tell. Otherwise the outcome asks the operator to replace the seeds.
      *
      * @param liveNodes the datacenter's nodes that are up; at least one
      */

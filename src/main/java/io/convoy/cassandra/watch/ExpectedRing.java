@@ -118,8 +118,9 @@ final class ExpectedRing {
     }
 
     /**
-     * Returns the address under which the plan knows this node, or its host id if it has the former address of a pod in
-     * another rack.
+     * Returns the key by which to look up this node in the plan, which is its address at planning time. If the node has
+     * taken over the former address of a pod in another rack, its host id is returned instead, so that it is not
+     * mistaken for that pod.
      */
     private String plannedAddressOf(Peer peer) {
         boolean hasReusedAddress = plannedAddresses.containsValue(peer.address())

@@ -26,7 +26,7 @@ import java.util.Map;
  */
 public final class ApiResponses {
 
-    /** Holds a mapper that is created only when there is something to read. */
+    /** Holds the mapper, which is slow to create, so that it is created only on first use. */
     private static final class Mapper {
         private static final JsonSetter.Value EMPTY_IF_MISSING = JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY);
         static final ObjectMapper JSON = JsonMapper.builder()

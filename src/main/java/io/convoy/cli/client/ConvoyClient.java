@@ -46,7 +46,10 @@ public final class ConvoyClient {
                 Optional.ofNullable(environment.get("CONVOY_TOKEN")));
     }
 
-    /** Returns a client that calls the listener for each response that comes from a sandbox. */
+    /**
+     * Returns a client that calls the listener for each response that comes from a sandbox, a server that only
+     * simulates its clusters.
+     */
     public ConvoyClient withSandboxListener(Runnable listener) {
         return new ConvoyClient(baseUrl, token, listener);
     }
@@ -142,7 +145,10 @@ public final class ConvoyClient {
         }
     }
 
-    /** Returns the time from which a duration such as {@code 8h} counts: a sandbox's own time, or else this machine's. */
+    /**
+     * Returns the current time, to which commands add a duration such as {@code 8h}. If the server is a sandbox, whose
+     * clock runs fast, this is the server's time. Otherwise it is this machine's.
+     */
     public Instant readNow() {
         Response response = send(newCall("GET", "/me", JSON));
         return response.findHeader(SandboxHeaderFilter.HEADER).isPresent()
@@ -200,7 +206,7 @@ public final class ConvoyClient {
         }
     }
 
-    /** Holds a mapper that is created only when a command sends a body. */
+    /** Holds the mapper, which is slow to create, so that it is created only when a command sends a body. */
     private static final class RequestMapper {
         static final ObjectMapper INSTANCE = new ObjectMapper();
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * One HTTP request. It uses {@link HttpURLConnection}, because {@code java.net.http.HttpClient} sets up TLS and several
- * threads even for a plain request, which takes longer than all the rest of a short command.
+ * threads even for a plain request, which takes longer than everything else that a short CLI command does.
  */
 final class HttpCall {
 

@@ -11,7 +11,10 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 
-/** Parses JSON into a tree without an {@code ObjectMapper}, whose creation would be a quarter of a short command's time. */
+/**
+ * Parses JSON into a tree without an {@code ObjectMapper}, because creating one would take a quarter of a short CLI
+ * command's run time.
+ */
 final class JsonTrees {
 
     private static final JsonFactory FACTORY = new JsonFactory();

@@ -35,7 +35,10 @@ final class TerminalSanitizer {
                         : Matcher.quoteReplacement(escape.group()));
     }
 
-    /** Returns whether a text has no control character and no escape. The patterns take far longer to find that out. */
+    /**
+     * Returns whether a text has no control character and no escape. This loop is a fast path: the regular expressions
+     * are far slower.
+     */
     private static boolean isPlain(String json) {
         for (int index = 0; index < json.length(); index++) {
             char character = json.charAt(index);

@@ -44,7 +44,10 @@ final class BulkApprovalClient {
         this.dryRun = dryRun;
     }
 
-    /** Reads the plans that a dry run would have approved. Those that it refused were never offered for approval. */
+    /**
+     * Reads the JSON output of an earlier dry run, and returns the plans that it would have approved. The plans that it
+     * refused are left out, because the reviewer did not expect them to be approved.
+     */
     static List<ReviewedPlan> readPreview(Path file) throws IOException {
         if (!Files.isReadable(file)) {
             throw new IllegalStateException("There is no readable file " + file);
@@ -66,7 +69,9 @@ final class BulkApprovalClient {
         }
     }
 
-    /** Returns the exit code: 1 if a plan is refused. */
+    /**
+     * Sends the plans in batches and prints the results. Returns the exit code: 1 if a plan is refused, otherwise 0.
+     */
     int approve(List<ReviewedPlan> plans) {
         ArrayNode responses = JsonNodeFactory.instance.arrayNode();
         Deque<ReviewedPlan> remaining = new ArrayDeque<>(plans);
@@ -97,7 +102,10 @@ final class BulkApprovalClient {
         return count(results, ApprovalOutcome.REFUSED) == 0 ? 0 : 1;
     }
 
-    /** Scripts get one object for one cluster, as when it is named. */
+    /**
+     * Prints the approvals for scripts. A single selected cluster gives an object instead of a list, as {@code convoy
+     * approve CLUSTER} does.
+     */
     private void printApprovals(ArrayNode approvals, int clusters) {
         if (clusters == 1 && approvals.size() == 1) {
             session.printResult(approvals.get(0), ApproveCommand.COLUMNS, List.of());
@@ -106,7 +114,10 @@ final class BulkApprovalClient {
         }
     }
 
-    /** Returns the results of the attempted plans, and adds the others to {@code remaining}. */
+    /**
+     * Sends one batch and returns the server's results. Plans that the server did not reach before its timeout are
+     * added to {@code remaining} instead.
+     */
     private List<JsonNode> send(List<ReviewedPlan> batch, Deque<ReviewedPlan> remaining) {
         List<JsonNode> attempted = new ArrayList<>();
         JsonNode page = session.client()

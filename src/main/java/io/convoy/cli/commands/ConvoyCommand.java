@@ -73,8 +73,9 @@ final class ConvoyCommand implements Runnable {
     }
 
     /**
-     * Creates a command line that can execute these arguments. If they name one of the commands above, only that one is set
-     * up, because picocli takes half a second to inspect all of them.
+     * Creates a command line that can execute these arguments. If the first argument names a subcommand from this
+     * class's {@code @Command} annotation, only that subcommand is set up, because picocli takes half a second to
+     * inspect all of them.
      */
     static CommandLine createCommandLineFor(String... arguments) {
         for (Class<?> type : ConvoyCommand.class.getAnnotation(Command.class).subcommands()) {

@@ -37,7 +37,7 @@ final class PlanCommand implements Callable<Integer> {
 
     private static final int EXIT_BLOCKED = 2;
 
-    /** With more clusters, only those that are blocked get a line of their own. */
+    /** If more clusters than this are planned, only those with a blocked plan get a line of their own. */
     private static final int MAX_LISTED_PLANS = 20;
 
     static final List<Column> STEP_COLUMNS = List.of(
@@ -97,7 +97,10 @@ final class PlanCommand implements Callable<Integer> {
         return blockers.isEmpty() ? 0 : EXIT_BLOCKED;
     }
 
-    /** Prints one line for each blocked or failed cluster, and then a summary. */
+    /**
+     * Plans the clusters, and prints one line for each and then a summary. Beyond {@link #MAX_LISTED_PLANS} clusters,
+     * only the blocked or failed ones get a line.
+     */
     private int planManyClusters(List<String> names) {
         List<PlanOutline> plans = new ArrayList<>();
         int exitCode = ClusterSelectionOptions.runForEach(session, names, PLAN_COLUMNS, cluster -> {
