@@ -67,8 +67,9 @@ public class PageSupport {
     }
 
     /**
-     * Creates the layout data for a page, including a token for the current state against which live updates detect
-     * changes. Call this before reading the page's content, so that a change in between still triggers a refresh.
+     * Creates the layout data for a page. It includes a change token, which live updates compare with the server's
+     * current token to detect that the page is out of date. Call this before reading the page's content, so that a
+     * change in between still triggers a refresh.
      */
     public PageView createView(Section section, String title) {
         return buildView(

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param signedIn whether the user has presented an access token
  * @param zone the user's time zone
  * @param theme {@code light}, {@code dark}, or empty for the system's theme
- * @param pulse a token for the state at rendering time, from which {@code /ui/live} detects changes; empty disables
- *     live updates
+ * @param pulse the change token at rendering time, which {@code /ui/live} compares with the current one to detect that
+ *     the page is out of date; empty disables live updates
  * @param said the flash message about the user's last action; empty if there is none
  * @param hold the banner about active holds; null if there is none
  */
@@ -101,7 +101,7 @@ public record PageView(
                 "moment");
     }
 
-    /** Removes the advice to type a command from an explanation, for pages that offer a button instead. */
+    /** Returns the explanation without its hints to run a CLI command, for pages that offer a button instead. */
     public String withoutCommands(String explanation) {
         return CommandAdvice.removeFrom(explanation);
     }

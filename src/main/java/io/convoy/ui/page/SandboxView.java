@@ -8,7 +8,10 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Gives templates the state of a sandbox, as {@code inject:sandbox}. */
+/**
+ * Tells templates, as {@code inject:sandbox}, whether this server is a sandbox, which simulates every cluster on an
+ * accelerated clock.
+ */
 @Named("sandbox")
 @Singleton
 public class SandboxView {
@@ -31,7 +34,10 @@ public class SandboxView {
         return sandbox.speed();
     }
 
-    /** Shifts a real time, such as that of a node's last probe, so that a page shows its true distance from now. */
+    /**
+     * Converts a wall-clock time, such as that of a node's last probe, to the sandbox's accelerated clock, keeping its
+     * distance from now. Pages compute texts like {@code 5 s ago} against that clock.
+     */
     public Instant onServerClock(Instant wallTime) {
         return sandbox.isEnabled()
                 ? wallTime.plus(Duration.between(wallClock.instant(), serverClock.instant()))

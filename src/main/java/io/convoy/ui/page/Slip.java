@@ -3,7 +3,7 @@ package io.convoy.ui.page;
 import java.time.Duration;
 
 /**
- * How much later than in the baseline something ends, in whole days.
+ * How much later a migration ends than in the baseline (the saved schedule), in whole days.
  *
  * @param days negative if it ends sooner
  */

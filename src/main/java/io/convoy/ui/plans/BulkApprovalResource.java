@@ -27,7 +27,10 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the preview of approving many plans, and approves exactly the digests that the preview has shown. */
+/**
+ * Serves the preview of a bulk approval of plans, and handles its form. The form carries each plan's digest, so only
+ * the content that was previewed can be approved.
+ */
 @Path("/ui/plans/approval")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

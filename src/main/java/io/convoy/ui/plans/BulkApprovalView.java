@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * The preview or the result of a bulk approval.
  *
- * @param omitted the number of plans that did not fit into one approval
+ * @param omitted the number of plans left out because one bulk approval takes at most {@code BulkApprovals.MAX_PLANS}
  */
 record BulkApprovalView(List<ApprovalResult> results, String comment, int omitted) {
 

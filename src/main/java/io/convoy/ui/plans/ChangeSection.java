@@ -5,7 +5,7 @@ import io.convoy.plan.compare.PlanChange;
 import java.util.List;
 
 /**
- * The differences of one kind, for templates.
+ * One category of differences between change plans, shown under its own heading.
  *
  * @param important whether the differences change what a migration does, so that they are shown unfolded
  */

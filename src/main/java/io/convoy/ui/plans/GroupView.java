@@ -9,13 +9,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A group of alike plans, prepared for its page.
+ * A group of similar change plans, prepared for its page. The reviewer reads one plan, the reference, and sees only how
+ * the others differ from it.
  *
  * @param focus the only cluster whose differences are shown; empty for all
  */
 record GroupView(ReviewGroupDetail detail, String focus, ConsoleUrl url) {
 
-    /** One plan of the group. {@code names} leaves out the first replaced name, which is the cluster's own. */
+    /**
+     * One plan of the group.
+     *
+     * @param names the datacenter names that this plan uses in place of those in the reference plan
+     */
     record MemberRow(QueueRow row, String names, int differences, boolean reference, String focusUrl) {}
 
     public ReviewGroup group() {

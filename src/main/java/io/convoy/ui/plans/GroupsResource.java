@@ -23,7 +23,7 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the list of the groups of alike plans, and the page that compares one group's plans. */
+/** Serves the page that lists groups of similar change plans, and the page that compares the plans of one group. */
 @Path("/ui/plans/groups")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -55,7 +55,10 @@ class GroupsResource {
                 page, groups.listGroups(wave), url.value("wave"), url.at("").toString());
     }
 
-    /** The page does not update itself, so that its form keeps the digests of the plans that the reviewer has seen. */
+    /**
+     * Shows one group. Live updates are off, so that the approval form keeps the digests of the plans that the reviewer
+     * has seen.
+     */
     @GET
     @Path("/{id}")
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)

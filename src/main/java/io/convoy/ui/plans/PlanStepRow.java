@@ -9,7 +9,7 @@ import java.time.Duration;
  * One step of a migration plan on the review page.
  *
  * @param text the step with its descriptions for reviewers
- * @param changed whether another revision is approved in which the step is different or missing
+ * @param changed whether this step is new or different compared with the approved revision of the plan
  */
 record PlanStepRow(StepText text, boolean changed, int openComments) {
 

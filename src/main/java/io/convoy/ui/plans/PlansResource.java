@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the review queue, and handles its forms for missing plans and reviewers. */
+/** Serves the queue of plans to review, and handles its forms that create missing plans and assign reviewers. */
 @Path("/ui/plans")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -88,7 +88,10 @@ class PlansResource {
                         pages.currentUrl()));
     }
 
-    /** Plans one wave or, if {@code scope} is {@code fleet}, all of them. A form that names neither contacts no cluster. */
+    /**
+     * Creates the missing plans of one wave or, if {@code scope} is {@code fleet} and no wave is given, of the whole
+     * fleet. Planning contacts every affected cluster, so a form with neither value is rejected.
+     */
     @POST
     @Path("/missing")
     @RequiresPermission(value = Permission.PLAN_MAKE, anywhere = true)
@@ -121,7 +124,7 @@ class PlansResource {
                 message);
     }
 
-    /** Assigns all clusters that match the filter. An empty name removes their reviewers. */
+    /** Assigns a reviewer to all clusters that match the filter. An empty name removes their reviewers. */
     @POST
     @Path("/reviewer")
     @RequiresPermission(value = Permission.PLAN_COMMENT, anywhere = true)

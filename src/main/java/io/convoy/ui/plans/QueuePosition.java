@@ -10,11 +10,11 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a plan is in the filtered review queue. A plan that no longer matches the filter, as after its approval, keeps
- * its neighbours.
+ * A plan's position in the filtered review queue, for the previous and next links of its page. The plan keeps those
+ * links even if it no longer matches the filter, for example after its approval.
  *
  * @param number the plan's place among the matching plans, from 1; 0 if it does not match
- * @param alike the number of other unapproved plans in its group
+ * @param alike the number of other unapproved plans in the same group of similar plans
  */
 record QueuePosition(
         QueueRow row,

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One cluster of the review queue, for templates. A missing text is empty. */
+/** One cluster of the review queue, for templates. Methods return an empty string for an absent text. */
 record QueueRow(ReviewItem item) {
 
     static StateStyle styleOf(ReviewState state) {
@@ -49,7 +49,10 @@ record QueueRow(ReviewItem item) {
         return item.reviewer().orElse("");
     }
 
-    /** Returns the path of the revision that matters: the one to decide on, or else the approved one. */
+    /**
+     * Returns the URL path of the cluster's latest plan revision, or of the approved revision if no decision is
+     * pending. A cluster without a plan gets the path of its own page.
+     */
     public String path() {
         Optional<Integer> approved =
                 item.approval().filter(approval -> !item.state().needsAction()).map(ApprovalBody::revision);
@@ -72,7 +75,7 @@ record QueueRow(ReviewItem item) {
                 .orElse("");
     }
 
-    /** Returns the value with which a form names this plan. */
+    /** Returns the value that identifies this plan in the bulk approval form. */
     public String formValue() {
         return ApprovalForm.formatPlan(ReviewedPlan.of(item));
     }

@@ -23,7 +23,13 @@ final class QueueView {
     private final ReviewFilter filter;
     private final ConsoleUrl url;
 
-    /** Creates the view from all visible items and the filter's conditions other than the state. */
+    /**
+     * Creates the view.
+     *
+     * @param all every item that the user may see
+     * @param otherConditions the filter without its condition on the review state, so that each state's tab can count
+     *     its own matches
+     */
     QueueView(List<ReviewItem> all, Predicate<ReviewItem> otherConditions, ReviewFilter filter, ConsoleUrl url) {
         this.all = all;
         this.filter = filter;
@@ -36,7 +42,8 @@ final class QueueView {
     record StateTab(String label, String colour, long count, String href, boolean current) {}
 
     /**
-     * The shown rows of one wave. The counts are those of the whole wave, as are the actions.
+     * The section of one wave. {@code rows} holds only the clusters that match the filter, whereas the counts and the
+     * section's buttons cover the whole wave.
      *
      * @param name the wave's name, or {@code -} for the clusters in no wave
      */

@@ -29,7 +29,10 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Handles the forms of a plan's page. Each takes the review queue's filter, only to pass it on to that page. */
+/**
+ * Handles the forms of a plan's review page. Each method declares the review queue's filter without using it: the
+ * redirect carries those query parameters back to the page.
+ */
 @Path("/ui/clusters/{name}/plans/{revision}")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

@@ -3,10 +3,10 @@ package io.convoy.ui.plans;
 import io.convoy.plan.review.PlanRevision;
 import io.convoy.ui.page.ConsoleUrl;
 
-/** The URLs of a plan's page, which keep the filter of the review queue. */
+/** Builds the URLs on a plan's review page, preserving the review queue's filter in their query strings. */
 record ReviewLinks(ConsoleUrl url, PlanRevision plan) {
 
-    /** Returns the path of this revision, below which its forms are. */
+    /** Returns the URL path of this revision, which is also the prefix of its forms' action URLs. */
     public String base() {
         return "/ui/clusters/" + plan.cluster() + "/plans/" + plan.revision();
     }

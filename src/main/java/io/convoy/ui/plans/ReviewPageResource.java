@@ -30,7 +30,10 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the review page of a plan. The query keeps the queue's filter, for the previous and next plans. */
+/**
+ * Serves the review page of a plan. The query string carries the review queue's filter, which determines the links to
+ * the previous and next plans.
+ */
 @Path("/ui/clusters/{name}/plans/{revision}")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -91,7 +94,10 @@ class ReviewPageResource {
                 new ReviewLinks(pages.currentUrl(), review.revision()));
     }
 
-    /** Returns the requested revision, or else the approved one, or else the previous one if it can be read. */
+    /**
+     * Returns the revision with which the shown one is compared: the one named by {@code against}, or else an earlier
+     * approved one, or else the preceding one. The result is empty if that default does not exist or cannot be read.
+     */
     private Optional<PlanRevision> findBase(PlanReview review, @Nullable String against) {
         PlanRevision shown = review.revision();
         if (against != null && !against.isBlank()) {

@@ -97,7 +97,10 @@ final class ReviewView {
         return review.comments().stream().filter(comment -> !comment.isOpen()).toList();
     }
 
-    /** Returns the id of the comment's step in this revision, whose number may have changed; empty if there is none. */
+    /**
+     * Returns the id, in this revision, of the step that a comment refers to, or an empty string if there is no such
+     * step. Ids are matched without their leading number, which can change between revisions.
+     */
     public String stepOf(PlanComment comment) {
         return plan().steps().stream()
                 .map(PlannedStep::id)

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * The revisions of a cluster's plan, and how the shown one differs from one of the others.
  *
  * @param others the numbers of the other revisions, newest first
- * @param against the revision that it is compared with; 0 if there is none
+ * @param against the revision with which the shown one is compared; 0 if there is none
  */
 record RevisionHistory(int latest, List<Integer> others, int against, List<ChangeSection> changes) {
 

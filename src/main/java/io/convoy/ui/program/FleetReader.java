@@ -9,7 +9,7 @@ import jakarta.transaction.Transactional;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the fleet as the scheduling rules see it. */
+/** Reads the clusters' scheduling properties and waves for the web console, each in a transaction. */
 @Singleton
 public class FleetReader {
 
@@ -24,7 +24,7 @@ public class FleetReader {
         return rosters.listFleet();
     }
 
-    /** Returns the wave that would list or select the cluster under the given program. */
+    /** Returns the name of the wave to which the given program assigns the cluster, by name or by selector. */
     @Transactional
     public Optional<String> findWaveOf(ClusterName cluster, Program program) {
         return rosters.buildRoster(program).findMember(cluster).map(member -> member.wave()

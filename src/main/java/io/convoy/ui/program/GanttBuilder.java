@@ -27,7 +27,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Builds the console's Gantt chart of a schedule. */
+/**
+ * Builds the console's Gantt chart of a schedule. The chart normally compares the schedule with its baseline. In a
+ * preview, it compares the schedule of an unsaved draft of the program with that of the saved program.
+ */
 public final class GanttBuilder {
 
     private static final int MAX_CLUSTERS_PER_WAVE = 200;
@@ -44,8 +47,9 @@ public final class GanttBuilder {
     /**
      * The chart's data.
      *
-     * @param saved for the preview of a draft's {@code schedule}, that of the saved program
-     * @param timeline supplies the lanes, the states of the waves and, except in a preview, the P90 and the critical chain
+     * @param saved the schedule of the saved program if {@code schedule} previews a draft; empty otherwise
+     * @param timeline supplies the maintenance windows, change freezes and wave states; outside a preview, it also
+     *     supplies the P90 end times and the critical chain (the clusters that determine the program's end)
      */
     public record Input(
             ProgramSchedule schedule,
@@ -53,7 +57,7 @@ public final class GanttBuilder {
             Timeline timeline,
             Function<ClusterName, MigrationState> states) {
 
-        /** Returns a range that shows everything, with a margin on both sides. */
+        /** Returns a time range that covers all dates of the chart, with a margin on both sides. */
         public Span fullRange() {
             Stream<Instant> dates = Stream.concat(Stream.of(schedule), saved.stream())
                     .flatMap(version -> version.clusters().stream())
@@ -181,7 +185,10 @@ public final class GanttBuilder {
                 open);
     }
 
-    /** A draft may add clusters to a finished wave, so a preview does not call it finished. */
+    /**
+     * Returns the label of a wave's state. A preview never labels a wave as finished, because the draft may add
+     * clusters to it.
+     */
     private String describeState(Timeline.Wave wave) {
         return saved.isPresent() ? wave.state().name().toLowerCase(Locale.ROOT) : WaveActionButton.describeState(wave);
     }
@@ -232,7 +239,7 @@ public final class GanttBuilder {
         return start.flatMap(from -> end.map(to -> new Span(from, to)));
     }
 
-    /** What has started and has no end is drawn up to the current time. */
+    /** Returns the span of a bar. A bar that has a start but no end extends to the current time. */
     private Optional<Span> toOpenSpan(Optional<Instant> start, Optional<Instant> end) {
         return start.map(from -> new Span(from, end.orElse(from.isAfter(timeline.now()) ? from : timeline.now())));
     }

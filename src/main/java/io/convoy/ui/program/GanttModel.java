@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lanes the rows of the maintenance windows and freezes
  * @param states the states that occur, for the legend
- * @param preview whether the chart compares a draft with the saved program, instead of that with its baseline
- * @param compared whether there is anything to compare with
+ * @param preview true if the chart compares a draft with the saved program; false if it compares the saved program with
+ *     its baseline
+ * @param compared whether there are dates to compare with, from the baseline or, in a preview, from the saved program
  */
 public record GanttModel(
         RawString axis,
@@ -50,7 +51,7 @@ public record GanttModel(
     /**
      * A wave with its clusters.
      *
-     * @param clusters the first of its {@code size} clusters
+     * @param clusters the rows to show; a large wave has fewer rows than its {@code size}
      * @param open whether the clusters are shown initially
      */
     public record WaveRow(Cells cells, String state, long moved, int size, List<ClusterRow> clusters, boolean open) {}

@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The use of one limit. A limit that applies to each value of a property, such as each region, shows its fullest value.
+ * A gauge that shows how much of one concurrency limit is in use. For a limit that applies separately to each region,
+ * team or similar group, it shows the group with the highest usage.
  *
  * @param title for example {@code Clusters per region}
  * @param amount for example {@code 3 of 4}
- * @param note which value is shown, and how often the limit was reached; may be empty
+ * @param note which group is shown, and how often the limit was reached; may be empty
  */
 record LimitMeter(String title, long used, long most, String amount, String note) {
 
@@ -56,7 +57,11 @@ record LimitMeter(String title, long used, long most, String amount, String note
                 String.join(" · ", notes));
     }
 
-    /** Uses and samples identify their limit only by its description, which ends with the value. */
+    /**
+     * Returns whether a {@code LimitUse} or {@code LimitSample} belongs to the given limit. Both identify their limit
+     * only by a description. For a per-region limit, for example, that description ends with the region's name, so only
+     * its prefix is compared.
+     */
     private static boolean isOf(LimitBound bound, String description) {
         return isPerValue(bound)
                 ? description.startsWith(bound.describe(""))

@@ -58,7 +58,7 @@ class ProgramResource {
     /**
      * The template of the program's page.
      *
-     * @param latest the P90 of the program's end; null while it is unknown
+     * @param latest the 90th-percentile forecast of the program's end; null while it is unknown
      * @param held whether the whole program is on hold
      * @param unscheduled the number of clusters that are in no wave
      * @param wholeFleet whether the user may read the whole program

@@ -50,7 +50,10 @@ class ProgramSummary {
                 : 0;
     }
 
-    /** Returns the wave's position in the program, by which the editor addresses it; -1 if the user may not open that. */
+    /**
+     * Returns the wave's index in the program, which the program editor uses to identify it. Returns -1 if there is no
+     * such wave or the user may not see the whole program.
+     */
     int findWaveIndex(String name) {
         return isVisible()
                 ? programs.readProgram().program().waves().stream()

@@ -97,14 +97,17 @@ class WaveResource {
     /**
      * The template of the wave page, with its clusters and available actions.
      *
-     * @param index the wave's position in the editor; -1 if the user may not open that
+     * @param index the wave's index in the program, for the link to the editor; -1 if the user may not open the editor
      */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record WavePage(
             PageView page, WaveHeader wave, int index, List<WaveClusterRow> clusters, List<WaveActionButton> actions)
             implements TemplateInstance {}
 
-    /** Shows a wave. The timeline's range only determines which maintenance windows it includes, and none are shown. */
+    /**
+     * Shows a wave. The timeline is loaded for a range of one second, because the range only selects maintenance
+     * windows, which this page does not show.
+     */
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)

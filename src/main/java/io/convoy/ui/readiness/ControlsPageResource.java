@@ -31,7 +31,10 @@ import org.jboss.resteasy.reactive.RestForm;
 import org.jboss.resteasy.reactive.multipart.FileUpload;
 import org.jspecify.annotations.Nullable;
 
-/** The page with the readiness controls, and its forms. */
+/**
+ * Serves the page of readiness controls, which are prerequisites that must be met before clusters migrate, and handles
+ * the forms that import them and set their state.
+ */
 @Path("/ui/controls")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

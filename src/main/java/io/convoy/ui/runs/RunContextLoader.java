@@ -44,12 +44,12 @@ class RunContextLoader {
     }
 
     /**
-     * The surroundings of a run.
+     * The data about a run's cluster and the user's permissions that the run's page needs.
      *
-     * @param drawing the old and new nodes; null once the run has ended
-     * @param buttons what can be done with the cluster, if this is its latest run and has ended
-     * @param whoMayAnswer empty unless the run asks a question
-     * @param mayAnswer whether the user has the permission to answer for this cluster
+     * @param drawing the diagram of the old and new nodes; null once the run has ended
+     * @param buttons the actions offered for the cluster; empty unless this is its latest run and ended without success
+     * @param whoMayAnswer describes who may answer the question that the run asks an operator; empty if it asks none
+     * @param mayAnswer whether the user may answer the questions of this cluster's runs
      */
     record RunContext(
             @Nullable MoveDrawing drawing, List<ActionButton> buttons, String whoMayAnswer, boolean mayAnswer) {}

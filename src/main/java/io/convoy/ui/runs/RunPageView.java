@@ -47,7 +47,7 @@ record RunPageView(
             return text.contains(title) ? text : title;
         }
 
-        /** Returns the text, or an empty string if the heading already has it. */
+        /** Returns the question's text, or an empty string if {@link #heading} already contains it. */
         public String detail() {
             return heading().contains(text) ? "" : text;
         }
@@ -143,12 +143,18 @@ record RunPageView(
         return status.position().orElse(null);
     }
 
-    /** Returns whether the current step is a planned gate, which the question's form describes. */
+    /**
+     * Returns whether the current step does nothing but ask the operator a question. The page then shows the answer
+     * form in place of the step's progress.
+     */
     public boolean isOnlyAsking() {
         return question != null && status.isAtGate();
     }
 
-    /** Returns the reason below the heading, or an empty string if the question or the current step already gives it. */
+    /**
+     * Returns the sentence under the page title that explains why the run is in its state. It is empty if it would
+     * repeat the question to the operator or the current step's progress, which the page also shows.
+     */
     public String lead() {
         boolean repeatsQuestion = question != null && !question.text().isEmpty() && reason.endsWith(question.text());
         boolean repeatsProgress =
@@ -162,7 +168,7 @@ record RunPageView(
                 && question.step().equals(row.step().id());
     }
 
-    /** Returns the classes of the arrow between the old and the new nodes. */
+    /** Returns the CSS classes of the arrow between the old and the new nodes in the page's diagram. */
     public String arrowClasses() {
         boolean isFlowing = status.state() == MigrationState.MOVING || status.state() == MigrationState.ROLLING_BACK;
         return "tone-" + style().colour() + (isFlowing ? " flowing" : "")

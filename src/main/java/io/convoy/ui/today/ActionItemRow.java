@@ -22,7 +22,10 @@ record ActionItemRow(AgendaBody.Item item) {
     private static final Set<Remedy> ROUTINE_REMEDIES =
             Set.of(Remedy.CREATE_PLAN, Remedy.UNBLOCK_PLAN, Remedy.REVIEW_PLAN, Remedy.START_WAVE);
 
-    /** Returns 0 for what has gone wrong or is held, 2 for routine work on plans and waves, and 1 for the rest. */
+    /**
+     * Returns the sort rank, lowest first: 0 for failures and holds, 2 for routine work on plans and waves, and 1 for
+     * all other items.
+     */
     int urgency() {
         if (ROUTINE_REMEDIES.contains(item.remedy())) {
             return 2;
@@ -145,7 +148,10 @@ record ActionItemRow(AgendaBody.Item item) {
                 consequence);
     }
 
-    /** Returns the URL of the preview that plans all of the item's clusters, or an empty string if the item is not about that. */
+    /**
+     * Returns the URL of the bulk action page on which all of the item's clusters can be planned. It is empty unless
+     * the item concerns several missing or blocked plans.
+     */
     public String planAllAddress() {
         boolean isAboutSeveralPlans =
                 item.count() > 1 && (item.remedy() == Remedy.CREATE_PLAN || item.remedy() == Remedy.UNBLOCK_PLAN);
@@ -181,7 +187,8 @@ record ActionItemRow(AgendaBody.Item item) {
     }
 
     /**
-     * Describes how many clusters cannot start until an operator handles this item. Returns an empty string if no cluster waits for it.
+     * Describes how many clusters cannot start until an operator handles this item. Returns an empty string if no
+     * cluster waits for it.
      */
     public String blockedWork() {
         return item.heldUp() == 0 ? "" : Plurals.format(item.heldUp(), "cluster waits", "clusters wait") + " for this";

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The geometry of the burn-up chart. All coordinates are percentages of the plot, so that it fits any width while its
- * labels keep their size.
+ * The geometry of the burn-up chart, which plots the number of migrated clusters over time. All coordinates are
+ * percentages of the plot area, so that the chart fits any width while its labels keep their size.
  *
  * @param actual the SVG path of the clusters that have moved
  * @param planned the SVG path of the schedule from today on
@@ -38,7 +38,9 @@ record BurnUpChart(
     private static final int MAX_COUNT_TICKS = 5;
     private static final int MAX_DAYS_WITH_DAY_TICKS = 75;
 
-    /** The share of the width at the right edge in which a date has no room for its label. */
+    /**
+     * The fraction of the chart's width, at its right edge, that gets no date ticks because their labels would not fit.
+     */
     private static final double LABEL_MARGIN = 0.06;
 
     private static final DateTimeFormatter DAY_FORMAT = DateTimeFormatter.ofPattern("d MMM", Locale.UK);
@@ -144,7 +146,7 @@ record BurnUpChart(
                 .toList();
     }
 
-    /** Only the first tick of a year names the year. */
+    /** Returns the format of a month's tick. Only the first tick of each year includes the year. */
     private static DateTimeFormatter monthFormat(LocalDate tick, int monthsPerTick) {
         return tick.getMonthValue() <= monthsPerTick ? YEAR_FORMAT : MONTH_FORMAT;
     }

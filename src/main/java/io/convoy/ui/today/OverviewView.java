@@ -32,7 +32,10 @@ record OverviewView(
         ProgramSchedule schedule,
         @Nullable BurnUpChart burnUp) {
 
-    /** A larger program gets one stacked bar per wave, because its tiles would fill several screens. */
+    /**
+     * The largest number of clusters that are shown as one tile each. Above it, the page shows one stacked bar per
+     * wave, because the tiles would fill several screens.
+     */
     private static final int MAX_TILES = 1200;
 
     private static final int MAX_RUNS = 12;
@@ -72,7 +75,7 @@ record OverviewView(
         return count(state -> state == MigrationState.MOVING || state == MigrationState.ROLLING_BACK);
     }
 
-    /** Returns the number of clusters that stay where they are until a person acts. */
+    /** Returns the number of clusters whose migration cannot proceed until a person acts. */
     public long stopped() {
         return count(MigrationState::needsPerson);
     }

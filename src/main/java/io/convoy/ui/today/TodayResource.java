@@ -65,7 +65,10 @@ class TodayResource {
             @Nullable Instant latest,
             @Nullable ForecastShift drift) implements TemplateInstance {}
 
-    /** {@code TenantLandingFilter} reads {@code view}. It is declared here because unknown parameters are rejected. */
+    /**
+     * Shows the start page. The {@code view} parameter only stops {@code TenantLandingFilter} from redirecting a
+     * tenant's user to the customer page. It is declared here because unknown parameters are rejected.
+     */
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(hidden = true)
@@ -73,7 +76,7 @@ class TodayResource {
         PageView page = pages.createView(Section.TODAY, "Overview");
         ProgramSchedule schedule = schedules.load();
         OverviewView view = OverviewView.of(actionItems.loadOverview(schedule), schedule);
-        // The forecast and its history concern the whole fleet.
+        // The forecast and its history cover the whole fleet, so only users who may see every cluster get them.
         Optional<Instant> fleetEnd = schedule.end()
                 .filter(end ->
                         schedule.status() == ProgramSchedule.Status.SCHEDULED && permissions.canSeeAllClusters());

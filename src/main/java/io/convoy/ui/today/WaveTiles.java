@@ -8,20 +8,22 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The clusters of one wave on the start page. */
+/** The clusters of one wave, which the start page shows as one coloured tile each. */
 record WaveTiles(String name, List<Tile> tiles) {
 
     private static final Set<MigrationState> STATES_WITHOUT_ICON =
             Set.of(MigrationState.MOVED, MigrationState.NOT_STARTED);
 
-    /** One cluster. */
     record Tile(MigrationStatus status) {
 
         public StateStyle style() {
             return StateStyle.of(status.state());
         }
 
-        /** The two common states differ in brightness and have no icon, so that the others stand out without colour. */
+        /**
+         * Returns whether the tile shows an icon. The two most common states, moved and not started, have none and
+         * differ in brightness, so that all other states stand out even without colour vision.
+         */
         public boolean hasIcon() {
             return !STATES_WITHOUT_ICON.contains(status.state());
         }
@@ -33,7 +35,7 @@ record WaveTiles(String name, List<Tile> tiles) {
                             .orElse("");
         }
 
-        /** Returns the page of the active run, or else that of the cluster. */
+        /** Returns the URL of the active run's page, or of the cluster's page if no run is active. */
         public String address() {
             return status.run()
                     .filter(run -> !run.state().isFinal())

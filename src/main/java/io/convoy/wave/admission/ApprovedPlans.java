@@ -44,7 +44,7 @@ public class ApprovedPlans {
                 plans.findPlannedClusters(), plans.findActiveApprovals(), plans.findStartObjections());
     }
 
-    /** Reads the cluster and returns why its approved plan is stale, or empty if the plan is up to date. */
+    /** Contacts the live cluster and returns why its approved plan is stale, or empty if the plan is up to date. */
     public Optional<String> findStaleness(ClusterName cluster) {
         try {
             return findApproval(cluster).flatMap(approval -> plans.checkStaleness(cluster, approval.revision())

@@ -16,7 +16,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds out why a run's next step is withheld, as the engine does when it decides about that step. */
+/**
+ * Determines, for display, why a run's next step may not start. It repeats the run engine's checks of holds,
+ * maintenance windows, the agreed cutover date and readiness controls.
+ */
 @ApplicationScoped
 public class NextStepReader {
 
@@ -58,7 +61,10 @@ public class NextStepReader {
                 beginsCutover(steps, current.planned()));
     }
 
-    /** Returns whether the cutover begins with the given step, and that step has never been attempted. */
+    /**
+     * Returns whether the given step is the first of the cutover, in which clients move to the new nodes, and has never
+     * been attempted.
+     */
     static boolean beginsCutover(List<RunReport.StepReport> steps, PlannedStep step) {
         int index = CutoverStep.indexIn(
                 steps,

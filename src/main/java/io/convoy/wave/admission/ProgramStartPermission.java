@@ -21,8 +21,8 @@ import java.util.Optional;
  * maintenance windows. It must also wait before its point of no return if too many other clusters have already passed
  * theirs.
  *
- * <p>These rules come from the program, which is the schedule of the fleet's migration. Its roster lists the scheduled
- * clusters (members).
+ * <p>These rules come from the program, which defines the waves, limits and windows of the fleet's migration. Its
+ * roster lists the scheduled clusters (members).
  */
 @ApplicationScoped
 class ProgramStartPermission implements StartPermission {
@@ -53,7 +53,8 @@ class ProgramStartPermission implements StartPermission {
     public Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
         ProgramRoster roster = rosterCache.current();
         ProgramMember member = rosterCache.memberOf(run, roster);
-        // The run's steps are read only if an agreed date could withhold this one.
+        // A cutover must not begin before the date agreed with the cluster's owners. The run's steps are queried only
+        // while that date is still ahead.
         boolean beginsCutover = !upcomingStep.begun()
                 && member.agreed()
                         .filter(times -> now.isBefore(times.cutover().from()))

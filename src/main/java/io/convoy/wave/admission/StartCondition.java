@@ -6,9 +6,15 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A condition outside the program that a cluster must meet before its run starts, or before it passes its point of no return. */
+/**
+ * A condition that a cluster must meet before its run starts or passes its point of no return, in addition to the
+ * program's waves, limits and windows. Readiness controls are such a condition.
+ */
 public interface StartCondition {
-    /** Reads the stored state once, in the caller's transaction, and returns a function that says why a cluster may not start. */
+    /**
+     * Reads the stored state once, in the caller's transaction, and returns a function that says why a cluster may not
+     * start.
+     */
     Function<ProgramMember, Optional<String>> readObstacles(ProgramRoster roster, Instant now);
 
     /** Returns why a cluster may not pass its point of no return, reading in the caller's transaction. */

@@ -39,7 +39,8 @@ public class WaveReports {
      * One cluster of a wave.
      *
      * @param waitsFor why the cluster has not started; empty if it has
-     * @param migrationState the state that users see, which the API adds; unlike {@code progress}, it tells held, waiting and abandoned runs apart
+     * @param migrationState the state that users see, filled in by the REST layer; unlike {@code progress}, it
+     *     distinguishes held, waiting and abandoned runs
      */
     public record ClusterReport(
             ClusterName cluster, Phase progress, Optional<Waits> waitsFor, Optional<String> migrationState) {

@@ -11,9 +11,10 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
- * A cluster's agreed cutover, compared with the schedule.
+ * The cutover date agreed with a cluster's owners, and whether the schedule meets it. The cutover is when the cluster's
+ * clients move to the new nodes.
  *
- * @param from the cutover does not begin before this time
+ * @param from the earliest time at which the cutover may begin
  * @param until the end of the agreed day
  * @param problem why the date cannot be met, and what to do; empty if it can
  */
@@ -24,7 +25,7 @@ public record AgreedDate(Instant from, Instant until, Status status, Optional<St
     public enum Status {
         ON_TIME,
         LATE,
-        /** The cluster never reaches its cutover as things are. */
+        /** The cluster will not reach its cutover unless an operator intervenes. */
         NEVER,
         /** The cutover has already begun, so the date has no effect any more. */
         PASSED

@@ -14,7 +14,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Saves the current schedule as the baseline, against which the slip of clusters, waves and the program is measured. */
+/**
+ * Saves the current schedule as the baseline, against which the slip of clusters, waves and the program is measured.
+ */
 @ApplicationScoped
 public class BaselineService {
 
@@ -35,7 +37,10 @@ public class BaselineService {
         this.clock = clock;
     }
 
-    /** Replaces the baseline. The request is refused if the program has no end. Call this outside a transaction. */
+    /**
+     * Replaces the baseline with the current schedule. The request is refused if no cluster is scheduled or a cluster
+     * can never finish. Call this outside a transaction.
+     */
     public void saveBaseline(Actor actor) {
         ProgramSchedule schedule = schedules.current();
         Instant now = clock.instant();

@@ -16,8 +16,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * The number of migrated clusters over time.
  *
  * @param clusters the number of clusters to migrate, which leaves out the skipped ones
- * @param points one point for each day (UTC), or for every few days of a program of more than 400 days. The first day,
- *     today and the last day always have one.
+ * @param points one point per day (UTC), or one every few days if the program lasts more than 400 days. The first day,
+ *     today and the last day always have a point.
  */
 public record BurnUp(int clusters, Optional<LocalDate> deadline, List<Point> points) {
 
@@ -26,9 +26,9 @@ public record BurnUp(int clusters, Optional<LocalDate> deadline, List<Point> poi
     /**
      * How many clusters have moved by the end of a day.
      *
-     * @param planned according to the schedule, which equals {@code actual} on past days
-     * @param baseline according to the baseline, if one is saved
-     * @param actual empty after today
+     * @param planned the count according to the schedule, which equals {@code actual} on past days
+     * @param baseline the count according to the baseline, if one is saved
+     * @param actual the real count; empty for days after today
      */
     @Schema(name = "BurnUpPoint")
     public record Point(LocalDate day, int planned, Optional<Integer> baseline, Optional<Integer> actual) {}

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param noReturn when it passes its point of no return; empty once it has
  * @param end when its run ends, or was rolled back; empty if it is skipped or never ends
  * @param slip how much later it ends than in the baseline; negative if it ends sooner
- * @param neverBecause what keeps it from ever ending as things are
+ * @param neverBecause why its migration cannot finish unless an operator intervenes; empty if it can
  */
 public record ClusterDates(
         ClusterName cluster,

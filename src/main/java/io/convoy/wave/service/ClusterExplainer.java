@@ -130,9 +130,9 @@ public class ClusterExplainer {
     }
 
     /**
-     * Explains why the cluster's plan cannot be run: a reviewer must decide again, it has a blocking finding, or no operator has a permission
-     * that it needs. This replaces the generic advice to get the plan approved. The result is empty if none applies,
-     * or if the cluster is not waiting for its plan.
+     * Explains why the cluster's plan cannot be run: a newer revision or an open comment awaits a reviewer, the plan
+     * has a blocking finding, or no operator has a permission that the plan needs. This replaces the generic advice to
+     * get the plan approved. The result is empty if none applies, or if the cluster is not waiting for its plan.
      */
     private Optional<Explanation> explainUnapprovablePlan(ClusterName cluster, WithholdReason withholdReason) {
         return Optional.of(withholdReason)

@@ -10,16 +10,23 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Provides the forecast, which adds percentiles and the critical chain to the schedule. Pages get the last forecast of
- * the current program and inventory, while a new one is computed in the background.
+ * Provides the forecast, which adds to the schedule the percentiles of its end times and its critical chain (the
+ * sequence of clusters that determines the end). A forecast is slow to compute, so pages get the latest one for the
+ * current program and inventory while a new one is computed in the background.
  */
 @ApplicationScoped
 public class ForecastService {
 
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
-    /** Background refreshes are this many computation times apart, so that they take at most 5 % of the time. */
+    /**
+     * The pause between background refreshes is at least this multiple of the last computation's duration, so that
+     * refreshes take at most 5 % of the time.
+     */
     private static final int REFRESH_INTERVAL_FACTOR = 20;
-    /** How long a computation continues after a page has asked for it, because that page will be loaded again. */
+    /**
+     * How long a computation may run with no caller waiting after a page has requested it. The page is expected to
+     * reload and pick up the result.
+     */
     private static final Duration PAGE_LEASE = Duration.ofSeconds(15);
 
     private final ForecastWorker worker;
@@ -45,7 +52,7 @@ public class ForecastService {
     }
 
     /**
-     * Waits for the forecast of a schedule, or of a later one.
+     * Waits for the forecast of the given schedule, or of one that another caller has requested since.
      *
      * @param isCallerGone whether the client has disconnected, which stops the computation unless another caller waits
      */
@@ -53,7 +60,10 @@ public class ForecastService {
         return worker.await(schedule, isCallerGone).orElseThrow(ForecastService::notFinished);
     }
 
-    /** Returns a check for long computations, which throws once the caller is gone or the server shuts down. */
+    /**
+     * Returns a callback that long computations run periodically. It throws a {@code CancellationException} once the
+     * client has disconnected or the server shuts down.
+     */
     public Runnable createCheckpoint(BooleanSupplier isCallerGone) {
         return () -> {
             if (worker.isStopped() || isCallerGone.getAsBoolean()) {
@@ -70,7 +80,10 @@ public class ForecastService {
         return new CancellationException("The simulation was stopped or has failed");
     }
 
-    /** Returns whether a forecast is about the same program and inventory, and agrees on whether the program ends. */
+    /**
+     * Returns whether a forecast still applies to the schedule: it was computed from the same program and inventory,
+     * and the schedule's status (such as {@code NEVER_ENDS}) has not changed since.
+     */
     private static boolean describes(ForecastSnapshot snapshot, ScheduleSnapshot schedule) {
         return snapshot.source().roster() == schedule.roster()
                 && snapshot.source().schedule().status() == schedule.schedule().status();

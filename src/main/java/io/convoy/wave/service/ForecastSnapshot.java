@@ -5,7 +5,8 @@ import io.convoy.simulation.forecast.MonteCarloForecast;
 import java.time.Instant;
 
 /**
- * What takes many simulations to know about a schedule.
+ * The results of simulating a schedule many times: the percentiles of its end times, and its critical chain (the
+ * sequence of clusters that determines the end).
  *
  * @param source the schedule that was simulated
  * @param forecast the percentiles from simulations with random durations and failures
@@ -15,11 +16,11 @@ public record ForecastSnapshot(ScheduleSnapshot source, MonteCarloForecast forec
     private static final long SEED = 1;
     private static final int MAX_SIMULATIONS = 200;
     private static final int MIN_SIMULATIONS = 20;
-    /** The limit on the number of simulations times the number of clusters, which fleets above 2,500 clusters reach. */
+    /** Caps the product of simulations and clusters, so fleets of more than 2,500 clusters get fewer simulations. */
     private static final int SIMULATED_CLUSTER_BUDGET = 500_000;
 
     /**
-     * Simulates a schedule as often as its size allows.
+     * Computes a forecast, with fewer simulations for a larger fleet.
      *
      * @param checkpoint called often; it stops the computation by throwing
      */
@@ -35,7 +36,7 @@ public record ForecastSnapshot(ScheduleSnapshot source, MonteCarloForecast forec
                 CriticalChain.of(source.scenario(), checkpoint));
     }
 
-    /** Returns the time at which the simulations begin. */
+    /** Returns the instant from which the simulations start, which is when the schedule was computed. */
     public Instant startedAt() {
         return source.schedule().computedAt();
     }

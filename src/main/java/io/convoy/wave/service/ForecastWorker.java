@@ -15,8 +15,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes one forecast at a time, always for the schedule that was requested last, and only while it is wanted. A
- * computation stops when no caller waits and no lease is left, when the program changes, or on {@link #stop}.
+ * Computes one forecast at a time, always for the most recently requested schedule. A computation is cancelled when no
+ * caller waits for it and the time granted by {@link #requestInBackground} has run out, when the program or the
+ * inventory changes, or on {@link #stop}.
  */
 final class ForecastWorker {
 
@@ -33,7 +34,10 @@ final class ForecastWorker {
     private volatile @Nullable Result latest;
     private volatile long lastFailedRequest;
 
-    /** A schedule to forecast. The number increases with each different scenario. */
+    /**
+     * A schedule to forecast. Consecutive requests with equal simulation input share a number, unless the computation
+     * has failed; otherwise the number increases.
+     */
     private record Request(long number, ScheduleSnapshot schedule) {}
 
     /** A finished forecast, with the {@link System#nanoTime} at which its computation began and ended. */
@@ -48,7 +52,9 @@ final class ForecastWorker {
         return Optional.ofNullable(latest);
     }
 
-    /** Starts a forecast for a caller that will ask again, and lets it run for the given time without a waiting caller. */
+    /**
+     * Starts a forecast for a caller that will ask again, and lets it run for the given time without a waiting caller.
+     */
     void requestInBackground(ScheduleSnapshot schedule, Duration lease) {
         leaseEndNanos = System.nanoTime() + lease.toNanos();
         register(schedule);
@@ -131,7 +137,7 @@ final class ForecastWorker {
         try {
             task.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
-            // The caller checks for a result and for a failure itself.
+            // The loop in await() checks for a result or a failure, so neither exception needs handling.
             return;
         }
     }

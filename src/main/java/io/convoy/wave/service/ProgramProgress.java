@@ -43,11 +43,12 @@ public class ProgramProgress {
     /**
      * The summary of one wave.
      *
-     * @param states the number of clusters in each migration state; unlike {@code counts}, it tells abandoned from rolled-back ones
-     * @param missing what operators must do before all its clusters can start; empty if nothing
+     * @param states the number of clusters in each migration state; unlike {@code counts}, it distinguishes abandoned
+     *     clusters from rolled-back ones
+     * @param missing what operators must do before all of the wave's clusters can start; empty if nothing is missing
      * @param expectedEnd when the wave ends if steps take their expected time and operators act promptly; empty if it
      *     never does
-     * @param slip how much later it ends than in the baseline; negative if it ends sooner
+     * @param slip how much later the wave ends than in the baseline; negative if it ends sooner
      */
     public record WaveSummary(
             String name,

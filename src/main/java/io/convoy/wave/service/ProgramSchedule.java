@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
- * The dates of the program, its waves and its clusters. Every page, route and command takes its dates from here. They
- * assume that each step takes its expected time, that none fails, and that operators act promptly.
+ * The dates of the program, its waves and its clusters. Every page, REST endpoint and CLI command takes its dates from
+ * here. They assume that each step takes its expected time, that none fails, and that operators act promptly.
  *
  * @param neverBecause why the program cannot end; present only with {@link Status#NEVER_ENDS}
  * @param slip how much later the program ends than in the baseline; negative if it ends sooner
@@ -50,7 +50,8 @@ public record ProgramSchedule(
     /**
      * The program's deadline, compared with its end.
      *
-     * @param margin the time from the program's end to the end of that day (UTC); negative if the program is late
+     * @param margin the time from the program's end to the end of the deadline's day (UTC); negative if the program is
+     *     late
      */
     public record Deadline(
             LocalDate date,
@@ -102,8 +103,9 @@ public record ProgramSchedule(
     }
 
     /**
-     * Returns the schedule of some clusters, with every total computed from them alone. It has no deadline, and the
-     * reasons why clusters never end are replaced, because both concern the whole fleet.
+     * Returns the schedule for a user who may see only some clusters, with every total computed from those clusters
+     * alone. The deadline is dropped and each {@code neverBecause} is replaced with {@code redactedReason}, because
+     * both can reveal facts about the rest of the fleet.
      */
     public ProgramSchedule restrictTo(Predicate<ClusterName> isVisible, String redactedReason) {
         List<ClusterDates> visible = clusters.stream()

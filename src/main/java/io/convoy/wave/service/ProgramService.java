@@ -33,8 +33,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Reads, validates and changes the program, which is the schedule of the fleet's migration with its waves, limits and
- * windows, on behalf of operators.
+ * Reads, validates and changes the program on behalf of operators. The program defines the waves, limits and windows of
+ * the fleet's migration.
  */
 @ApplicationScoped
 public class ProgramService {
@@ -54,9 +54,9 @@ public class ProgramService {
     }
 
     /**
-     * The current migration schedule with its version.
+     * The current program with its version.
      *
-     * @param version increases with every change; 0 if no schedule was stored yet
+     * @param version increases with every change; 0 if no program has been stored yet
      */
     public record VersionedProgram(long version, Program program) {}
 
@@ -73,9 +73,9 @@ public class ProgramService {
     }
 
     /**
-     * Replaces the stored migration schedule. The new one applies immediately to everything that starts from now on.
-     * The change is rejected if the schedule was changed concurrently, if dependencies form a cycle, or if a selector
-     * matches no cluster and {@code allowEmpty} is not set.
+     * Replaces the stored program. The new one applies immediately to everything that starts from now on. The change is
+     * rejected if the program was changed concurrently, if dependencies form a cycle, or if a selector matches no
+     * cluster and {@code allowEmpty} is not set.
      */
     @Transactional
     public VersionedProgram replaceProgram(ProgramChange change, Actor actor) {
@@ -95,8 +95,8 @@ public class ProgramService {
     }
 
     /**
-     * Validates a proposed migration schedule without storing it. This throws if it has invalid webhook subscriptions,
-     * omits a cluster that is migrating, or has a dependency cycle.
+     * Validates a proposed program without storing it. This throws if it has invalid webhook subscriptions, omits a
+     * cluster that is migrating, or has a dependency cycle.
      */
     @Transactional
     public void validateProgram(Program program) {
@@ -111,8 +111,9 @@ public class ProgramService {
     }
 
     /**
-     * Rejects an agreed cutover of a cluster that is in no wave, because it could not be met. One that an import has
-     * left without a wave is accepted, so that it does not block unrelated changes.
+     * Rejects an agreed cutover date for a cluster that is in no wave, because the date could not be met. An already
+     * stored date is tolerated if its cluster has lost its wave through an inventory import, so that it does not block
+     * unrelated changes.
      */
     private void requireAgreedClustersIncluded(ProgramRoster roster) {
         ProgramRoster stored = rosterCache.current();
@@ -176,8 +177,8 @@ public class ProgramService {
     }
 
     /**
-     * Rejects a migration schedule whose waves omit a cluster with an active run, because that run would no longer
-     * count towards the concurrency limits.
+     * Rejects a program whose waves omit a cluster with an active run, because that run would no longer count towards
+     * the concurrency limits.
      */
     private void requireActiveClustersIncluded(ProgramRoster roster) {
         List<ClusterName> droppedClusters = runs.listActive().stream()
@@ -191,7 +192,7 @@ public class ProgramService {
     }
 
     /**
-     * Imports the events of an iCalendar file into the migration schedule.
+     * Imports the events of an iCalendar file into the program.
      *
      * @param asWindow true to import the events as a maintenance window, in which work is allowed; false to import them
      *     as change freezes, in which it is not
@@ -206,8 +207,8 @@ public class ProgramService {
         if (!request.allowEmpty()) {
             request.selector().ifPresent(this::requireMatchingCluster);
         }
-        // Store the schedule without checking that each selector matches a cluster. The calendar's own selector was
-        // handled above, and the rest of the schedule was accepted earlier.
+        // Store the program without checking that each selector matches a cluster. The calendar's own selector was
+        // handled above, and the rest of the program was accepted earlier.
         return replaceProgram(ProgramChange.unconditional(after), actor);
     }
 
@@ -240,7 +241,7 @@ public class ProgramService {
     }
 
     /**
-     * A request to import an iCalendar file into the migration schedule.
+     * A request to import an iCalendar file into the program.
      *
      * @param text the iCalendar document
      * @param name the name of the resulting maintenance window or change freezes

@@ -19,7 +19,10 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Builds a {@link ProgramSchedule} from one simulation of the rest of the program, its past runs and its baseline. */
+/**
+ * Builds a {@link ProgramSchedule}. Future dates come from one simulation of the remaining migrations, past dates from
+ * the runs, and slip from a comparison with the baseline.
+ */
 final class ScheduleBuilder {
 
     private final ProgramRoster roster;
@@ -101,7 +104,10 @@ final class ScheduleBuilder {
         return roster.program().deadline().map(date -> new ProgramSchedule.Deadline(date, met, margin));
     }
 
-    /** Names the first cluster that is blocked by something other than a cluster that is itself blocked. */
+    /**
+     * Explains why the program never ends, or returns empty if it does end. To show the root cause, it prefers a
+     * cluster that is not merely waiting for another blocked cluster.
+     */
     private Optional<String> explainNeverEnding() {
         List<ProgramMember> unfinished = expected.result().unfinished();
         String others =

@@ -26,11 +26,12 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the one schedule of the program. Each call reads the stored state, so the schedule is never out of date.
- * While that state is unchanged, the same dates are returned for a minute; otherwise those that depend on the current
- * time would differ from one page to the next.
+ * Provides the program's schedule, from which all displayed dates come. Each call reads the stored state, so the
+ * schedule is never out of date. While that state is unchanged, the same dates are returned for a minute, so that dates
+ * computed from the current time do not differ from one page to the next.
  *
- * <p>Call it outside a transaction: concurrent callers wait for one of them, which needs a connection of its own.
+ * <p>Call this service outside a transaction. Concurrent callers wait for a single shared computation, which needs a
+ * database connection of its own.
  */
 @ApplicationScoped
 public class ScheduleService {
@@ -83,7 +84,8 @@ public class ScheduleService {
             snapshot = new ScheduleSnapshot(
                     state.situation(), previous.scenario(), state.runStarts(), state.baseline(), previous.schedule());
         } else {
-            // The scenario is kept, so that a new baseline shows no slip merely because seconds have passed.
+            // Only the baseline has changed. Reuse the previous scenario with its start time; otherwise a baseline that
+            // was just saved would already show a few seconds of slip.
             snapshot = ScheduleSnapshot.of(state.situation(), previous.scenario(), state.runStarts(), state.baseline());
         }
         latest = snapshot;
@@ -115,7 +117,10 @@ public class ScheduleService {
         return new ProgramSituation(progress, situation.waves(), situation.holds(), situation.now());
     }
 
-    /** The roster is compared by identity, because it stays the same instance until the program or inventory changes. */
+    /**
+     * Returns whether the previous snapshot's dates can be reused, because it is recent and its inputs are unchanged.
+     * The roster is compared by identity: it stays the same instance until the program or the inventory changes.
+     */
     private static boolean isUnchanged(ScheduleSnapshot previous, StoredState state) {
         Scenario before = previous.scenario();
         Scenario after = state.scenario();

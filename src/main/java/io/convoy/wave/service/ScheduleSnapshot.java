@@ -14,7 +14,8 @@ import java.util.Optional;
 /**
  * The schedule together with the state from which it was computed.
  *
- * @param situation the stored state; unlike that of the scenario, it assumes no approval and no start of a wave
+ * @param situation the actual state of clusters, waves and holds; in contrast, {@code scenario} assumes that operators
+ *     approve all plans and start all waves
  * @param runStarts the start of each cluster's latest run
  */
 public record ScheduleSnapshot(
@@ -24,7 +25,7 @@ public record ScheduleSnapshot(
         List<BaselineEntry> baseline,
         ProgramSchedule schedule) {
 
-    /** Simulates a scenario. */
+    /** Creates a snapshot whose schedule is computed by simulating the scenario. */
     public static ScheduleSnapshot of(
             ProgramSituation situation,
             Scenario scenario,

@@ -90,7 +90,10 @@ public final class FleetStatus {
 
     private record ExplainedState(MigrationState state, String reason) {}
 
-    /** Returns the state of a cluster that is skipped or has yet to start, or empty if its latest run determines the state. */
+    /**
+     * Returns the state of a cluster that is skipped or has yet to start, or empty if its latest run determines the
+     * state.
+     */
     private Optional<ExplainedState> findStateBeforeRun(ProgramMember member, PlanState plan) {
         return switch (situation.progressOf(member).phase()) {
             case SKIPPED -> Optional.of(new ExplainedState(MigrationState.SKIPPED, ""));
@@ -111,7 +114,10 @@ public final class FleetStatus {
                 reason.map(WithholdReason::description).orElse(""));
     }
 
-    /** Finds what keeps a cluster from ever starting. Missing plans, approvals and wave starts are routine and do not count. */
+    /**
+     * Returns the obstacle, if any, that makes an unstarted cluster {@code BLOCKED}. Waiting for a plan, for its first
+     * approval or for the wave to be started is routine and is not an obstacle.
+     */
     private Optional<String> findObstacle(ProgramMember member, PlanState plan) {
         if (!member.subject().isImported()) {
             return situation.progressOf(member).planProblem();
@@ -135,7 +141,7 @@ public final class FleetStatus {
                         .map(WithholdReason::description));
     }
 
-    /** Returns the clusters on which a cluster depends and which have ended without moving. */
+    /** Returns the clusters that the given cluster depends on but that were skipped, rolled back or abandoned. */
     public List<ProgramMember> listDroppedPrerequisites(ProgramMember member) {
         return member.after().stream()
                 .map(roster.members()::get)

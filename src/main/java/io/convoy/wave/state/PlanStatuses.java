@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What is known about the plans of all clusters, without reading any plan.
+ * The review status of every cluster's change plan. It does not hold the plans' content.
  *
  * @param planned the clusters that have a plan
  * @param blocked the clusters whose latest revision has a blocking finding
  * @param approved the clusters that have an active approval
  * @param objections what a reviewer must decide before an approved plan may start
- * @param failedChecks why the last check before a cluster's start rejected its approved plan
+ * @param failedChecks for each cluster whose approved plan failed the check made just before a run starts, the reason
  */
 public record PlanStatuses(
         Set<ClusterName> planned,
@@ -24,7 +24,8 @@ public record PlanStatuses(
     /**
      * Returns the state of a cluster's plan.
      *
-     * @param isWithheld whether the plan keeps the cluster from starting, which an approved one does while a reviewer must decide
+     * @param isWithheld whether the plan's status keeps the cluster from starting; for an approved plan, this means
+     *     that a newer revision or an open comment awaits a reviewer
      */
     PlanState stateOf(ClusterName cluster, boolean isWithheld) {
         if (!planned.contains(cluster)) {

@@ -18,7 +18,7 @@ import java.util.function.Function;
  * @param position empty if the run is not at a step, or its plan cannot be read
  * @param isAtGate whether the current step asks an operator for an answer
  * @param request what the current step needs an operator to do
- * @param withholdReason the hold or closed window that stops the current step
+ * @param withholdReason why the current step may not proceed, such as a hold or a closed maintenance window
  * @param attemptStartedAt when the open attempt at the current step began
  */
 public record RunStatus(
@@ -88,7 +88,8 @@ public record RunStatus(
         if (waitsForControl()) {
             return MigrationState.BLOCKED;
         }
-        // A gate asks its question only once its window is open.
+        // A gate does not ask its question until the maintenance window opens. Once it has asked, the run waits for a
+        // person even if the window closes again.
         if (isAtGate && (withholdReason.isEmpty() || attemptStartedAt.isPresent())) {
             return MigrationState.WAITING_FOR_PERSON;
         }

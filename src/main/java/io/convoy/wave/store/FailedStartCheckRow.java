@@ -5,7 +5,10 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** The reason why the last check before a cluster's start rejected its approved plan. */
+/**
+ * Records why a cluster's approved plan failed the check made just before a run starts, for example because the plan is
+ * stale.
+ */
 @Entity
 @Table(name = "failed_start_check")
 class FailedStartCheckRow {

@@ -10,8 +10,8 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /**
- * Stores why approved plans failed the check before their start, for example because they are stale. The check contacts
- * the cluster, so lists and other instances read its result here.
+ * Stores why approved plans failed the check made just before a run starts, for example because they are stale. That
+ * check contacts the cluster, so list pages and other Convoy instances read the stored result instead of repeating it.
  */
 @ApplicationScoped
 @Transactional

@@ -16,8 +16,9 @@ import java.util.stream.Stream;
  * The past and forecast schedule of the fleet's migration.
  *
  * @param now when the clusters' states were read
- * @param forecastAt when the P90 ends and the critical chain were simulated; empty while they are being computed.
- *     All other times come from the schedule, which is always available.
+ * @param forecastAt when the forecast was computed that supplies the 90th-percentile (P90) ends and the
+ *     {@code critical} flags; empty while it is being computed. All other times come from the schedule, which is always
+ *     available.
  * @param end when the whole migration is expected to end
  * @param windows the maintenance windows within the requested time range
  * @param freezes the change freezes
@@ -51,13 +52,16 @@ public record Timeline(
     /**
      * An estimated end time.
      *
-     * @param likely the time in the schedule; empty if it never comes
+     * @param likely the end according to the schedule; empty if the migration never ends
      * @param latest the 90th percentile (P90); empty while it is being computed
      */
     public record Outcome(Optional<Instant> likely, Optional<Instant> latest) {
 
         public static final Outcome UNKNOWN = new Outcome(Optional.empty(), Optional.empty());
-        /** Returns the latest of several ends. A time is empty if it is empty for one of them, or if there are none. */
+        /**
+         * Returns the latest of several ends, taking the maximum of {@code likely} and of {@code latest} separately.
+         * Each maximum is empty if the list is empty or any of its ends lacks that value.
+         */
         public static Outcome latestOf(List<Outcome> ends) {
             return new Outcome(latestOf(ends, Outcome::likely), latestOf(ends, Outcome::latest));
         }

@@ -38,9 +38,9 @@ import java.util.stream.Collectors;
  * Builds a {@link Timeline} from the schedule and its forecast.
  *
  * <p>The timeline is shown as a Gantt chart. A {@code Bar} is one cluster's migration, and a {@code Lane} is one
- * maintenance window or change freeze. An {@code Outcome} is an end time, with its scheduled time ({@code likely}) and 90th
- * percentile ({@code latest}). The roster lists the scheduled clusters (members), and the situation is a snapshot of
- * their progress.
+ * maintenance window or change freeze. An {@code Outcome} is an end time, with its scheduled time ({@code likely}) and
+ * 90th percentile ({@code latest}). The roster lists the scheduled clusters (members), and the situation is a snapshot
+ * of their progress.
  */
 final class TimelineBuilder {
 
@@ -140,7 +140,10 @@ final class TimelineBuilder {
         };
     }
 
-    /** Pairs a scheduled end with its P90. The P90 is never shown as earlier, which an older forecast might make it. */
+    /**
+     * Pairs a scheduled end with its P90. The forecast may be older than the schedule, so a P90 that lies before the
+     * scheduled end is raised to that end.
+     */
     private static Outcome toOutcome(Optional<Instant> end, boolean hasEnded, Optional<TimePercentiles> percentiles) {
         Optional<Instant> p90 = percentiles.map(TimePercentiles::p90).filter(time -> !time.equals(Instant.MAX));
         return new Outcome(

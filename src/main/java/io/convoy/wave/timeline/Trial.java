@@ -21,16 +21,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The predicted effect on end times of a proposed change to the fleet's migration schedule. Nothing is stored.
+ * The predicted effect on end times of a proposed change to the program (its waves, limits and windows). Nothing is
+ * stored.
  *
- * @param changes the diff of the schedule, with a few lines of context
+ * @param changes the diff of the program as YAML, with a few lines of context
  * @param end the shift of the whole migration's end
- * @param waves the shift of each wave that is in the current or the proposed schedule
+ * @param waves the shift of each wave that is in the current or the proposed program
  * @param clusters the clusters whose end changes, largest shift first
  * @param never the clusters that would never migrate, each with the reason
  * @param schedule all dates under the proposed change
  * @param boundBy the rules that determine the end under the proposed change, the most important first
- * @param note names the rule that binds if the change leaves the end where it is
+ * @param note if the change does not move the program's end, a sentence that names the rule or cluster that determines
+ *     it
  */
 public record Trial(
         List<LineChange> changes,
@@ -47,8 +49,8 @@ public record Trial(
 
     /**
      * The forecast end of the whole migration, a wave or a cluster, before ({@code now}) and after ({@code then}) a
-     * proposed change to the schedule. An end is unknown if the migration would never finish, or if the wave or cluster
-     * is not part of that version of the schedule.
+     * proposed change to the program. An end is unknown if the migration would never finish, or if the wave or cluster
+     * is not part of that version of the program.
      */
     public record Shift(String name, Outcome now, Outcome then) {
 
@@ -60,7 +62,10 @@ public record Trial(
             return now.likely().flatMap(before -> then.likely().map(after -> Duration.between(before, after)));
         }
 
-        /** Returns whether the shift is large enough to report. The OpenAPI document lists this name, so it must not change. */
+        /**
+         * Returns whether the shift is large enough to report. Do not rename this method: the published OpenAPI
+         * document derives the property {@code noticed} from it.
+         */
         boolean isNoticed() {
             return later().map(shift -> shift.abs().compareTo(MIN_SIGNIFICANT_SHIFT) >= 0)
                     .orElse(now.likely().isPresent() != then.likely().isPresent());
@@ -133,7 +138,7 @@ public record Trial(
         return timeline.clusters().collect(Collectors.toMap(bar -> bar.cluster().value(), Timeline.Bar::end));
     }
 
-    /** Returns the diff of two schedules as YAML, with two lines of context. */
+    /** Returns the diff of two programs as YAML, with two lines of context. */
     static List<LineChange> diffPrograms(Program current, Program proposed) {
         return LineChange.keepChangesWithContext(
                 LineChange.between(ProgramSerializer.toYaml(current), ProgramSerializer.toYaml(proposed)), 2);

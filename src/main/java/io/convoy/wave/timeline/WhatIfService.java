@@ -22,7 +22,9 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Predicts the effect of changes to the program, and proposes programs. Nothing is stored. */
+/**
+ * Predicts how changes to the program would affect its dates, and proposes waves and cluster orders. Nothing is stored.
+ */
 @ApplicationScoped
 public class WhatIfService {
 
@@ -87,7 +89,7 @@ public class WhatIfService {
         });
     }
 
-    /** Returns the stored program with waves that are proposed for the whole inventory. */
+    /** Returns a copy of the stored program with proposed waves that cover the whole inventory. */
     public Program proposeProgram() {
         List<SchedulingSubject> fleet = listFleet();
         if (fleet.isEmpty()) {

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param reason the reason in one sentence
  * @param instructions the full manual instructions; usually empty
  * @param command the command that resolves it, or that shows what to check first
- * @param since since when it has been waiting; empty if unknown
+ * @param since when the wait for the operator began; empty if unknown
  */
 public record ActionItem(
         Remedy remedy,
@@ -52,10 +52,7 @@ public record ActionItem(
         WAVE,
         /** A hold (a pause of migrations) has no end time, so it lasts until an operator releases it. */
         HOLD,
-        /**
-         * Some clusters can never start unless an operator changes the migration schedule, for example by raising a
-         * limit.
-         */
+        /** Some clusters can never start unless an operator changes the program, for example by raising a limit. */
         PROGRAM,
         /** Events cannot be delivered to a webhook. */
         WEBHOOK

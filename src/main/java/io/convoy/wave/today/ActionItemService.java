@@ -113,7 +113,10 @@ public class ActionItemService {
                         subscriber.oldest()));
     }
 
-    /** Reports that the instance which answers the request runs no scheduled work, because its clock is wrong. */
+    /**
+     * Returns an item if this instance's clock differs so much from the database's that the instance has stopped
+     * starting and continuing runs.
+     */
     static Optional<ActionItem> findClockItem(Duration localClockOffset) {
         return Optional.of(localClockOffset.abs())
                 .filter(offset -> offset.compareTo(DatabaseClock.MAX_LOCAL_OFFSET) >= 0)

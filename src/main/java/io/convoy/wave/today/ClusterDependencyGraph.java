@@ -24,8 +24,8 @@ import java.util.stream.IntStream;
  * <p>The graph has one vertex per cluster and two per wave, which stand for "the wave's pilots have migrated" and "the
  * wave has ended".
  *
- * <p>A cluster's vertex is its index in the schedule ({@code member.place()}). The waves' vertices follow those of the
- * clusters.
+ * <p>A cluster's vertex is its index in the roster, the ordered list of clusters to migrate ({@code member.place()}).
+ * The waves' vertices follow those of the clusters.
  */
 final class ClusterDependencyGraph {
 
@@ -92,8 +92,8 @@ final class ClusterDependencyGraph {
     }
 
     /**
-     * Returns unstarted clusters that wait for each other, or an empty list. An import can create such a cycle after the
-     * program was checked, and so can a pilot that depends on another cluster of its wave.
+     * Returns unstarted clusters that wait for each other, or an empty list. An inventory import can create such a
+     * cycle after the program was validated, and so can a pilot that depends on another cluster of its wave.
      */
     List<ProgramMember> findDeadlock() {
         List<List<Integer>> openEdges = IntStream.range(0, successors.size())

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Creates the action items for missing, blocked and unapproved plans. They are grouped by wave, because operators review a
- * wave's plans together.
+ * Creates the action items for missing, blocked and unapproved plans. They are grouped by wave, because operators
+ * review a wave's plans together.
  */
 final class PlanActionItems {
 

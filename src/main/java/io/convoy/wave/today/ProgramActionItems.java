@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 final class ProgramActionItems {
 
     /**
-     * The templates by the kind of withhold reason, or by the wave's state if the wave is not running. A reason has no
-     * template if it ends by itself or is reported elsewhere.
+     * The item templates, keyed by {@code WithholdReason.kind()}, or by the name of the wave's state if the cluster
+     * waits because its wave is not running. Reasons that end without an operator, or that other code reports, have no
+     * template.
      */
     private static final Map<String, ItemTemplate> TEMPLATES = Map.of(
             "JOINED_LATER", new ItemTemplate(Remedy.START_WAVE, "Start wave %s again", "wave start %s"),
@@ -73,7 +74,7 @@ final class ProgramActionItems {
                 .flatMap(items -> items);
     }
 
-    /** Returns an item for each hold without an end that stops a run or covers a cluster that has yet to start. */
+    /** Returns an item for each hold that has no end time and covers a migrating or unstarted cluster. */
     private Stream<ActionItem> listHoldItems() {
         return fleet.situation().holds().stream()
                 .filter(hold -> hold.until().isEmpty())
@@ -110,7 +111,8 @@ final class ProgramActionItems {
 
     private Stream<ActionItem> listWithheldItems() {
         Map<String, List<Withheld>> byReason = unstarted.stream()
-                // The clusters of a later wave would have to wait anyway.
+                // Skip clusters whose wave still waits for an earlier wave: acting on them now would not let them
+                // start.
                 .filter(member -> member.wave().after().stream().noneMatch(unfinishedWaves::contains))
                 .flatMap(member ->
                         fleet.findWithholdReason(member.cluster()).map(reason -> new Withheld(member, reason)).stream())
@@ -140,7 +142,10 @@ final class ProgramActionItems {
                 dependencyGraph);
     }
 
-    /** Returns an item for each skipped cluster on which a cluster that has yet to start depends. The skipped cluster is listed first. */
+    /**
+     * Returns an item for each skipped cluster that an unstarted cluster depends on. The item lists the skipped cluster
+     * first, followed by its dependents.
+     */
     private Stream<ActionItem> listSkippedPrerequisiteItems() {
         Map<Integer, List<ProgramMember>> dependentsByPlace = new TreeMap<>();
         unstarted.forEach(member -> fleet.listDroppedPrerequisites(member).stream()

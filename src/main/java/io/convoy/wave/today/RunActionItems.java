@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Creates the action items for runs that wait for an operator, and for runs that ended without moving their cluster. */
+/**
+ * Creates the action items for runs that wait for an operator, and for runs that ended without moving their cluster.
+ */
 final class RunActionItems {
 
     private final FleetStatus fleet;
@@ -67,7 +69,8 @@ final class RunActionItems {
         if (status.hasUnreadablePlan()) {
             return createItem(status, Remedy.REMOVE_OBSTACLE, "Correct what blocks " + cluster, "explain");
         }
-        // A readiness control has its own item.
+        // An unmet readiness control gets its item from another source. Any other run that is still BLOCKED here has no
+        // maintenance window long enough for its next step.
         return status.state() == MigrationState.BLOCKED && !status.waitsForControl()
                 ? createItem(status, Remedy.CHANGE_PROGRAM, "Add a longer window for " + cluster, "explain")
                 : Optional.empty();
@@ -99,7 +102,8 @@ final class RunActionItems {
                         .map(OperatorRequest::instructions)
                         .orElse(List.of()),
                 "./convoy " + command + " " + run.cluster(),
-                // Every poll changes a run, so a wait for a person is measured from the start of its step.
+                // Every poll updates run.changedAt(), so a wait for a person is measured from the start of the step's
+                // current attempt instead.
                 Optional.of(status.attemptStartedAt()
                         .filter(start -> remedy == Remedy.ANSWER_GATE || remedy == Remedy.WORK_ON_NODES)
                         .orElse(run.changedAt())),
