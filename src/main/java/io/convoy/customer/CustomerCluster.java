@@ -13,14 +13,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One cluster's migration as its customer sees it. No field can mention another cluster.
+ * One cluster's migration as shown to the customer whose applications use the cluster. No field may mention another
+ * cluster, which could belong to another customer.
  *
- * @param status the state in the customer's words
+ * @param status the migration's state, worded for the customer
  * @param movesTo the new datacenters
  * @param cutover when the applications switch to the new servers; empty once they have
- * @param agreedCutover the beginning of the day or time that was agreed for the switch
- * @param noReturn after this time the move cannot be undone
- * @param daysLate by how many whole days the end is later than in the baseline
+ * @param agreedCutover the time, or the beginning of the day, that was agreed for the cutover
+ * @param noReturn the time after which the migration cannot be rolled back
+ * @param daysLate by how many whole days the migration ends later than in the baseline, a saved copy of the schedule
  */
 public record CustomerCluster(
         ClusterName cluster,
@@ -42,10 +43,10 @@ public record CustomerCluster(
     }
 
     /**
-     * Describes a cluster.
+     * Builds the customer's view of a cluster.
      *
-     * @param strategy the strategy of its plan, or else of its target
-     * @param question what its run asks now
+     * @param strategy the name of the migration method, which determines the customer's tasks
+     * @param question the question that must be answered before the migration continues, if any
      */
     static CustomerCluster of(
             Cluster cluster,
@@ -54,7 +55,7 @@ public record CustomerCluster(
             Optional<ClusterDates> dates,
             Optional<String> question) {
         MigrationState state = status.state();
-        // The dates of a move that was undone or given up are history, and would read like a promise.
+        // Hide the dates of a rolled-back, abandoned or skipped migration: the customer would take them for a plan.
         Optional<ClusterDates> valid = dates.filter(any -> state == MigrationState.MOVED || !isOver(state));
         return new CustomerCluster(
                 cluster.name(),

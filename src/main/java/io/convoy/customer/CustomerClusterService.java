@@ -22,11 +22,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Describes clusters for their customers, with the states and dates that operators see. */
+/** Builds the customers' view of their clusters from the same migration states and schedule that operators see. */
 @ApplicationScoped
 public class CustomerClusterService {
 
-    /** Clusters that need an answer come first, then unfinished ones by their start. */
+    /** Sorts clusters with a task that is due now first and migrated clusters last, and otherwise by start time. */
     private static final Comparator<CustomerCluster> ORDER = Comparator.comparing(
                     (CustomerCluster cluster) -> !cluster.hasTaskDueNow())
             .thenComparing(cluster -> cluster.migrationState() == MigrationState.MOVED)
@@ -52,7 +52,7 @@ public class CustomerClusterService {
         this.runs = runs;
     }
 
-    /** Lists the selected clusters. Call it outside a transaction, as the schedule requires. */
+    /** Lists the selected clusters. Call it outside a transaction, as {@link ScheduleService} requires. */
     public List<CustomerCluster> listClusters(Predicate<Cluster> isSelected) {
         Map<ClusterName, ClusterDates> dates = schedules.current().byCluster();
         FleetStatus fleet = statuses.readAll();
@@ -71,6 +71,10 @@ public class CustomerClusterService {
                 .toList();
     }
 
+    /**
+     * Returns the name of the cluster's migration strategy. If the inventory leaves the choice for a Kafka cluster to
+     * Convoy ({@code PROPOSED_KAFKA}), the strategy comes from the cluster's latest plan, if there is one.
+     */
     private String findStrategy(Cluster cluster) {
         String strategy = cluster.target().map(MigrationTarget::strategy).orElse(MigrationTarget.PROPOSED_KAFKA);
         return cluster.kind() == ClusterKind.KAFKA && strategy.equals(MigrationTarget.PROPOSED_KAFKA)

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Lists what remains to be done for the applications of a cluster whose migration has not ended. */
+/**
+ * Lists what a customer must still do for their applications while their cluster's migration has not ended. The
+ * <em>switch</em>, or cutover, is when the applications move to the new servers.
+ */
 record CustomerTasks(Cluster cluster, String strategy, MigrationStatus status, Optional<ClusterDates> dates) {
 
     private static final Set<String> SWITCH_PHASES = Set.of("cutover", "consumers", "producers");
@@ -32,7 +35,8 @@ record CustomerTasks(Cluster cluster, String strategy, MigrationStatus status, O
                 .isPresent();
 
         boolean hasStarted = status.run().filter(run -> !run.state().isFinal()).isPresent();
-        // The schedule drops the cutover once it has begun, and all dates while the cluster cannot end.
+        // A missing cutover date normally means that the cutover has begun. But the schedule also omits the date if the
+        // migration cannot currently finish, for the reason in neverBecause.
         boolean isSwitchAhead = !hasStarted
                 || dates.filter(known -> known.cutover().isPresent()
                                 || known.neverBecause().isPresent())

@@ -4,7 +4,10 @@ import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
 import java.time.Clock;
 
-/** Chooses between the database's clock and the simulated clock of a sandbox. */
+/**
+ * Produces the server's clocks. An ordinary server uses the database's time throughout. A sandbox, which simulates a
+ * fleet, uses a fast simulated clock except where {@link WallTime} is requested.
+ */
 @Singleton
 class ClockProducer {
 

@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 
 /**
- * Says whether this server is a sandbox, which simulates every cluster on a fast clock. The {@code sandbox} command sets
- * the properties; they are not settings for an ordinary server.
+ * Says whether this server is a sandbox, which simulates every cluster on a fast clock. The {@code sandbox} command
+ * sets the properties; they are not settings for an ordinary server.
  */
 @Singleton
 public class SandboxMode {
@@ -18,7 +18,7 @@ public class SandboxMode {
     /** The mode of an ordinary server. */
     public static final SandboxMode OFF = new SandboxMode(Optional.empty(), false);
 
-    /** The shortest real pause between two polls of a run, so that a fast clock does not cause a busy loop. */
+    /** The minimum real time between two polls of a running migration, so that the fast clock causes no busy loop. */
     private static final Duration MIN_POLL_DELAY = Duration.ofSeconds(1);
 
     private final Optional<Integer> speed;

@@ -8,7 +8,10 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** The clock of a sandbox. It stands still while the sandbox's history is written, and then runs fast. */
+/**
+ * The clock of a sandbox, a server that simulates a fleet. The clock is stopped while the sandbox generates its past
+ * weeks of migrations at startup, and afterwards runs faster than real time.
+ */
 @Singleton
 @Typed(SimulatedClock.class)
 public class SimulatedClock extends Clock {

@@ -13,8 +13,11 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes single SQL statements, in the caller's transaction if there is one. It serves tables without an entity, and the statements of
- * every poll of a run, for which Hibernate costs several times as much CPU. It does not flush Hibernate's pending changes.
+ * Executes single SQL statements over JDBC, in the caller's transaction if there is one. It does not flush Hibernate's
+ * pending changes.
+ *
+ * <p>Use it for tables without an entity, and for statements that are executed at every poll of a running migration,
+ * where Hibernate would cost several times as much CPU.
  */
 public record Sql(DataSource database) {
 

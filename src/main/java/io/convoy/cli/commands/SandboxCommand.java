@@ -44,7 +44,10 @@ final class SandboxCommand implements Callable<Integer> {
     private static final int MAX_WEEKS = 104;
     private static final int SAMPLE_WEEKS = 3;
 
-    /** A user's fleet gets a week of history for this many clusters, so that a small one has not finished moving. */
+    /**
+     * For a user's inventory, the default of {@code --weeks} is one week per this many clusters, up to
+     * {@link #SAMPLE_WEEKS}. A small fleet would otherwise be fully migrated when the sandbox opens.
+     */
     private static final int CLUSTERS_PER_WEEK = 3;
 
     private static final ByteSize MAX_INVENTORY_SIZE = ByteSize.parse("16MiB");
@@ -167,7 +170,11 @@ final class SandboxCommand implements Callable<Integer> {
         return settings;
     }
 
-    /** Names the files for the server. The user's files are parsed here first, so that a mistake is reported at once. */
+    /**
+     * Adds the settings that give the server its inventory file, its program file (the migration's waves and limits)
+     * and the weeks of history to simulate. The user's files are parsed here first, so that a mistake is reported
+     * before the server starts.
+     */
     private void addFleetSettings(Map<String, String> settings) throws IOException {
         int defaultWeeks = SAMPLE_WEEKS;
         if (inventory == null) {

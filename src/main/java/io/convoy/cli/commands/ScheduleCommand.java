@@ -24,7 +24,11 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code schedule} command, which shows the program's dates and sets those against which they are measured. */
+/**
+ * The {@code schedule} command, which shows the expected dates of the fleet's migration. Its subcommands set the
+ * baseline (a saved copy of the schedule), the deadline and the agreed cutover dates, with which the expected dates are
+ * compared.
+ */
 @Command(
         name = "schedule",
         description =
@@ -162,7 +166,10 @@ final class ScheduleCommand implements Callable<Integer> {
         return Optional.ofNullable(date);
     }
 
-    /** Stores a value, or deletes it if there is none, and then summarises the schedule. */
+    /**
+     * Sends the value to the path with PUT, or sends DELETE if the value is empty. Then prints the lines from
+     * {@code firstLines} and a summary of the resulting schedule.
+     */
     private static int putOrDelete(
             CommandSession session,
             String path,

@@ -91,7 +91,10 @@ final class StatusCommand implements Callable<Integer> {
                 session.isHumanReadable() ? withStateLabels(Listing.CLUSTERS.columns()) : Listing.CLUSTERS.columns());
     }
 
-    /** Shows the states that the summary counts. Output for programs keeps the state of the latest run. */
+    /**
+     * Makes the {@code state} column show each cluster's migration state, with the same labels as the summary line
+     * above the table. Machine-readable output keeps the original column, the state of the cluster's latest run.
+     */
     private static List<Column> withStateLabels(List<Column> columns) {
         return columns.stream()
                 .map(column ->

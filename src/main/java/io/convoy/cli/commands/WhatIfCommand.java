@@ -25,7 +25,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code schedule what-if} command, which shows what would slip under a changed program. */
+/**
+ * The {@code schedule what-if} command, which shows how the expected end dates would shift if the program (the waves,
+ * limits and windows of the fleet's migration) were changed.
+ */
 @Command(
         name = "what-if",
         description = "Show what would slip under a changed program. Nothing is stored.",

@@ -57,7 +57,10 @@ public final class CommandSession {
                 .withSandboxListener(this::warnOfSimulation);
     }
 
-    /** Says once that the server is a sandbox. The line goes to standard error, so that output for programs stays clean. */
+    /**
+     * Warns once that the server is a sandbox. The warning goes to standard error, so that it does not corrupt
+     * machine-readable output.
+     */
     private void warnOfSimulation() {
         if (!hasWarnedOfSimulation.getAndSet(true)) {
             err().println("Simulation: this server is a sandbox, and none of its clusters is real.");

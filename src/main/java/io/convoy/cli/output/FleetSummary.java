@@ -29,7 +29,10 @@ public final class FleetSummary {
         return line.toString();
     }
 
-    /** Returns the label of a cluster's state, or the state's name if the server is of another release. */
+    /**
+     * Returns the label of a cluster's migration state. If this client does not know the state, because the server runs
+     * another release, the name that the server sent is returned.
+     */
     public static String describeState(JsonNode cluster) {
         String name =
                 cluster.path("migrationState").asText(cluster.path("state").asText());

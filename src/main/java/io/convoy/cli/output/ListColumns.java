@@ -90,7 +90,7 @@ final class ListColumns {
             Column.computed("from", calendar -> TimestampFormatter.formatToMinute(calendar.path("from"))),
             Column.computed("until", calendar -> TimestampFormatter.formatToMinute(calendar.path("until"))));
 
-    /** The columns for the stored versions of the fleet's migration schedule. */
+    /** The columns for the stored versions of the program: the waves, limits and windows of the fleet's migration. */
     static final List<Column> VERSIONS = List.of(
             Column.fromPointer("version", "/version"),
             Column.computed("written", version -> TimestampFormatter.formatToMinute(version.path("at"))),
@@ -115,7 +115,10 @@ final class ListColumns {
             Column.fromPointer("group", "/plan/group").wideOnly(),
             Column.fromPointer("reason", "/reason").wideOnly());
 
-    /** The columns for groups of alike plans. {@code reference} is the cluster whose plan the reviewer reads. */
+    /**
+     * The columns for groups of similar plans, which are reviewed together. {@code reference} is the cluster whose plan
+     * the reviewer reads; the group's other plans are compared with it.
+     */
     static final List<Column> GROUPS = List.of(
             Column.fromPointer("group", "/id"),
             Column.fromPointer("strategy", "/strategy"),

@@ -27,7 +27,7 @@ public final class PlanDifferenceFormatter {
         if (!difference.inWords().isEmpty()) {
             return formatTopics(ChangeTopic.ofOnePlan(difference.inWords()), variant -> variant.text());
         }
-        // A server of an older release sends no sentences.
+        // A server of an older release does not send inWords, the differences as sentences, so format the raw changes.
         List<String> lines = new ArrayList<>();
         addFields(lines, "~ ", difference.fields());
         difference.steps().forEach(step -> {
@@ -44,7 +44,9 @@ public final class PlanDifferenceFormatter {
         return lines;
     }
 
-    /** Formats how the plans of a group differ from its reference. */
+    /**
+     * Formats how a group of similar plans differs from its reference plan, the one that the reviewer reads in full.
+     */
     public static List<String> formatGroup(ReviewGroupDetail group) {
         List<String> lines = new ArrayList<>(List.of(
                 Plurals.format(group.members().size(), "plan") + " compared with that of "

@@ -9,7 +9,10 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Formats the schedule for the command line. */
+/**
+ * Formats the schedule of the fleet's migration for the command line. The <em>baseline</em> is a saved copy of the
+ * schedule, and <em>slip</em> is the delay against it.
+ */
 public final class ScheduleText {
 
     public static final List<Column> WAVE_COLUMNS = List.of(
@@ -34,7 +37,10 @@ public final class ScheduleText {
 
     private ScheduleText() {}
 
-    /** Summarises the end, the baseline, the deadline and the agreed dates that cannot be met. */
+    /**
+     * Returns summary lines for the migration's expected end, the baseline's end, the deadline, and each agreed cutover
+     * date that cannot be met.
+     */
     public static List<String> summarize(ProgramSchedule schedule) {
         List<String> lines = new ArrayList<>();
         String end = schedule.end()

@@ -63,7 +63,10 @@ public final class TextTable {
         return lines;
     }
 
-    /** Narrows the columns to their longest words first, and cuts words only if the table is then still too wide. */
+    /**
+     * Returns column widths that fit the given table width if possible. Columns first shrink to the length of their
+     * longest word; only if the table is still too wide do they shrink further, which splits words.
+     */
     private int[] computeColumnWidths(int width) {
         int[] widths = new int[rows.get(0).size()];
         int[] wordWidths = new int[widths.length];

@@ -16,7 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code controls} command, which lists, imports and decides readiness controls. */
+/**
+ * The {@code controls} command, which lists readiness controls, imports them or sets the state of one. A control is a
+ * requirement that a person confirms, and for which the migration of selected clusters can wait.
+ */
 @Command(
         name = "controls",
         description = "List the readiness controls, replace them with a file, or set the state of one.",

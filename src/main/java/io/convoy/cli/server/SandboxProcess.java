@@ -12,14 +12,15 @@ import java.util.concurrent.TimeUnit;
 import org.apache.commons.io.FileUtils;
 
 /**
- * The server of a sandbox. It is a separate process with an empty environment and a temporary working directory, so that
- * no setting, secret or database of the user's real server can reach it.
+ * The server of a sandbox, a throwaway Convoy with a simulated fleet. It is a separate process with an almost empty
+ * environment and a temporary working directory, so that it cannot pick up a setting, secret or database of the user's
+ * real server.
  */
 public final class SandboxProcess {
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(40);
 
-    /** The variables that the JVM and PostgreSQL need. */
+    /** The only environment variables that the server inherits. The JVM and PostgreSQL need them. */
     private static final List<String> INHERITED_VARIABLES =
             List.of("PATH", "LANG", "LC_ALL", "LC_CTYPE", "TZ", "TMPDIR");
 
@@ -51,7 +52,7 @@ public final class SandboxProcess {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:MetaspaceSize=256m",
                 "-Xms384m"));
-        // A dollar sign would start an expression in a setting's value.
+        // Quarkus would expand "${" in a value as a property expression, so it is escaped.
         settings.forEach((key, value) -> command.add("-D" + key + "=" + value.replace("${", "$${")));
         command.addAll(List.of("-jar", findServerJar().toString(), "up"));
         return command;

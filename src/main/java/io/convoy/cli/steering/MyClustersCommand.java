@@ -17,7 +17,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The {@code my-clusters} command, which prints what the customer's page in the console shows. */
+/**
+ * The {@code my-clusters} command, which shows a customer the status and migration dates of their clusters and the
+ * tasks that they must do. The web console has a page with the same content.
+ */
 @Command(
         name = "my-clusters",
         description = "Show your clusters, their dates and what you must do.",

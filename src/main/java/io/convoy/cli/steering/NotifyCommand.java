@@ -16,7 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code notify} command, which manages notification routes and the on-call rota. */
+/**
+ * The {@code notify} command, which manages the on-call rota and notification routes. A route is a rule that sends
+ * notices about selected events and clusters to people.
+ */
 @Command(
         name = "notify",
         description = "Set up and test notifications by e-mail, Slack, Teams and PagerDuty.",

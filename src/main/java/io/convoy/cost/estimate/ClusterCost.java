@@ -19,12 +19,19 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** What one cluster costs, with the dates of its move if it is in a wave. */
+/**
+ * What one cluster costs before, during and after its migration. The wave and the migration's start and end are present
+ * only if the cluster is scheduled.
+ */
 public record ClusterCost(
         ClusterName cluster, Optional<String> wave, Optional<Instant> start, Optional<Instant> end, Costs costs) {
     private static final double MONTHS_PER_WEEK = 7 * 24 / PriceList.HOURS_PER_MONTH;
 
-    /** Estimates the costs of a cluster whose entry still describes both sides of its migration. */
+    /**
+     * Estimates the costs of a cluster.
+     *
+     * @param cluster the inventory entry as it was before the migration, with both the old datacenters and the target
+     */
     public static ClusterCost estimate(Cluster cluster, Optional<MoveDates> dates, PriceList prices, Instant now) {
         List<TargetDatacenter> targets =
                 cluster.target().map(MigrationTarget::datacenters).orElse(List.of());
@@ -58,7 +65,12 @@ public record ClusterCost(
                         hasEnded || dates.isEmpty() ? Amount.ZERO : delayed.times(MONTHS_PER_WEEK)));
     }
 
-    /** Prices the machines, and attached disks just large enough for the data of the nodes that have no local disk. */
+    /**
+     * Returns the monthly price of a datacenter's machines and attached disks. Only nodes without a local disk get an
+     * attached one, which is sized for today's data without room for growth.
+     *
+     * @param source the existing datacenter whose data is stored; {@code datacenter} itself unless that is a new one
+     */
     private static Amount priceDatacenter(Cluster cluster, Datacenter datacenter, Datacenter source, PriceList prices) {
         Location location = Location.of(datacenter);
         List<Node> nodes = datacenter.nodes(cluster.name());
@@ -78,7 +90,11 @@ public record ClusterCost(
         return machines.plus(disks.times((double) withoutDisk / nodes.size()));
     }
 
-    /** A Cassandra rebuild copies every replica. A Kafka partition crosses once, and a drain-out copies nothing. */
+    /**
+     * Returns the price of the network traffic that copies the data to a new datacenter. A Cassandra rebuild transfers
+     * every replica, whereas Kafka is assumed to transfer one replica of each partition. The strategy
+     * {@code kafka-drain-out} copies nothing, because consumers read the old cluster until it is drained.
+     */
     private static Amount priceTransfer(Cluster cluster, TargetDatacenter target, PriceList prices) {
         if (cluster.target()
                 .filter(found -> found.strategy().equals("kafka-drain-out"))
@@ -108,7 +124,7 @@ public record ClusterCost(
                 .plus(costs.after().times(monthsBetween(moveEnd, until)));
     }
 
-    /** Returns the cost of the transfer if the move starts in the period. */
+    /** Returns the whole cost of copying the data if the migration starts in the period, and zero otherwise. */
     Amount priceTransferIn(Instant from, Instant until) {
         return start.filter(time -> !time.isBefore(from) && time.isBefore(until))
                         .isPresent()

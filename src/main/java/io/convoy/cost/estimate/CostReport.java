@@ -15,9 +15,9 @@ import java.util.stream.Stream;
 /**
  * What the fleet costs before, during and after its migration.
  *
- * @param oldestPrice the date of the oldest price in the catalogue
- * @param pricedClusters the number of clusters whose nodes and disks have known prices on both sides
- * @param unknown everything that is missing from the sums
+ * @param oldestPrice the date of the oldest price in the catalogue of machine types
+ * @param pricedClusters the number of clusters for which the prices of all old and new nodes and disks are known
+ * @param unknown the missing prices, data sizes and other inputs that leave the sums incomplete
  */
 public record CostReport(
         Optional<LocalDate> oldestPrice,
@@ -34,7 +34,7 @@ public record CostReport(
     /** The bill of one calendar month in UTC, such as {@code 2027-03}. */
     public record MonthCost(String month, Amount nodes, Amount transfer, Amount total) {}
 
-    /** Adds up the clusters. Waves appear in the order of their first cluster. */
+    /** Sums the clusters' costs in total, by wave and by month. Waves appear in the order of their first cluster. */
     public static CostReport of(List<ClusterCost> clusters, Optional<LocalDate> oldestPrice, Instant now) {
         Map<String, List<ClusterCost>> byWave = new LinkedHashMap<>();
         clusters.forEach(
@@ -58,7 +58,10 @@ public record CostReport(
                         .unknown()));
     }
 
-    /** Lists the months from the first start, or the current month, to the month after the last end. */
+    /**
+     * Prices each month from the start of the first migration to the month after the end of the last one. The range is
+     * extended, if necessary, to include the current month and the next.
+     */
     private static List<MonthCost> listMonths(List<ClusterCost> clusters, Instant now) {
         List<YearMonth> dates = Stream.concat(
                         Stream.of(now),

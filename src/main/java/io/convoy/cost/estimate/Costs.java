@@ -11,10 +11,10 @@ import java.util.function.Function;
  * @param during the monthly cost while old and new nodes both run
  * @param after the monthly cost once the old nodes are retired
  * @param saving {@code before} minus {@code after}; negative if the new nodes cost more
- * @param overlap the cost of the new nodes from the start of the move to its end
- * @param transfer the cost of copying the data
- * @param weekOfDelay what it costs if all that remains happens a week later: a waiting cluster loses its saving, and a moving one keeps
- *     its old nodes
+ * @param overlap the one-time cost of running the new nodes from the start of the migration to its end
+ * @param transfer the one-time cost of copying the data
+ * @param weekOfDelay the cost of delaying the rest of the migration by a week: a cluster that has not started loses a
+ *     week of its saving, and one that is being migrated pays for its old nodes a week longer
  */
 public record Costs(
         Amount before,

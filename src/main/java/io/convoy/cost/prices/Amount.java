@@ -9,8 +9,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * An amount in US dollars, of which parts may be unknown. An unknown price is never counted as zero: it makes every sum that contains it
- * incomplete.
+ * An amount in US dollars, of which parts may be unknown. An unknown price is never counted as zero: it makes every sum
+ * that contains it incomplete.
  *
  * @param knownUsd the sum of the parts that are known
  * @param unknown what is missing, such as "price of i3.large in aws/eu-west-1"
@@ -49,7 +49,10 @@ public record Amount(double knownUsd, SortedSet<String> unknown) {
         return sum(Stream.of(this, other));
     }
 
-    /** Returns the difference. It has no known part unless both amounts are complete, because two partial sums cannot be compared. */
+    /**
+     * Subtracts the other amount. If either amount has an unknown part, the whole result is unknown, because the
+     * difference between partial sums would be misleading.
+     */
     public Amount minus(Amount other) {
         Amount both = plus(other);
         return both.unknown.isEmpty() ? of(knownUsd - other.knownUsd) : new Amount(0, both.unknown);

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The machine types that Convoy knows. A type has the same hardware in all regions of its provider, but a price in each. */
+/**
+ * The machine types that Convoy knows. A type has the same hardware in all regions of its provider, but a price in
+ * each.
+ */
 public final class Catalogue {
     private static final List<String> REQUIRED_COLUMNS =
             List.of("provider", "region", "type", "vcpu", "memory_gib", "on_demand_usd_per_hour");
@@ -100,14 +103,20 @@ public final class Catalogue {
         }
     }
 
-    /** Returns the type's row for the region, or else a row of another region, whose price does not apply. */
+    /**
+     * Finds a machine type in the given region, or else in another region of the same provider. In the second case the
+     * hardware is the same but the price does not apply, so check the result's location before using its price.
+     */
     public Optional<MachineType> findType(Location location, String name) {
         return Optional.ofNullable(byLocation.getOrDefault(location, Map.of()).get(name))
                 .or(() -> Optional.ofNullable(
                         byProvider.getOrDefault(location.provider(), Map.of()).get(name)));
     }
 
-    /** Lists the region's types. If the catalogue lacks the region, this lists the types of the provider's other regions. */
+    /**
+     * Lists the region's types. If the catalogue lacks the region, this lists the types of the provider's other
+     * regions.
+     */
     public Collection<MachineType> listTypes(Location location) {
         return List.copyOf(byLocation
                 .getOrDefault(location, byProvider.getOrDefault(location.provider(), Map.of()))

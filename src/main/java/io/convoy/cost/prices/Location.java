@@ -2,7 +2,7 @@ package io.convoy.cost.prices;
 
 import io.convoy.inventory.model.Datacenter;
 
-/** A provider's region. */
+/** A cloud provider and one of its regions, such as {@code aws/eu-west-1}. */
 public record Location(String provider, String region) {
     public static Location of(Datacenter datacenter) {
         return new Location(datacenter.provider(), datacenter.region());

@@ -1,6 +1,6 @@
 package io.convoy.cost.prices;
 
-/** Answers what machines, disks and traffic cost. A GB is 10^9 bytes, and a month is 730 hours. */
+/** Computes the prices of machines, disks and network traffic. A GB is 10^9 bytes, and a month is 730 hours. */
 public record PriceList(Catalogue catalogue, Rates rates) {
     public static final double HOURS_PER_MONTH = 730;
     public static final double BYTES_PER_GB = 1e9;

@@ -25,7 +25,10 @@ public enum PriceTable {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the number of rows in a version of this table, or throws a {@code Refusal} that lists its problems. */
+    /**
+     * Parses CSV text as this table and returns its number of rows, or throws a {@code Refusal} that lists the
+     * problems.
+     */
     public int validate(String text) {
         return this == CATALOGUE
                 ? Catalogue.parse(text).size()

@@ -11,7 +11,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Discounts, and the prices of attached disks and of traffic. Of the rows that apply, the most specific one counts. */
+/**
+ * The table of discounts on machines, and of prices for attached disks and network traffic. If several rows match a
+ * location, the most specific one is used: a region's row before its provider's, and that before {@code *}.
+ */
 public final class Rates {
     private static final String ANYWHERE = "*";
 
@@ -21,7 +24,13 @@ public final class Rates {
         TRANSFER
     }
 
-    /** A place is {@code *}, a provider, {@code provider/region}, or for a discount {@code provider/region/type}. */
+    /**
+     * Identifies a rate.
+     *
+     * @param where {@code *}, a provider or {@code provider/region}; a discount may also name
+     *     {@code provider/region/type}
+     * @param to the destination of a transfer, in the same form; {@code *} for the other kinds
+     */
     private record Key(Kind kind, String where, String to) {}
 
     private final Map<Key, Double> amounts = new HashMap<>();

@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Estimates the fleet's costs from the inventory, the prices and the schedule. Call it outside a transaction. */
+/**
+ * Estimates the fleet's costs from the inventory, the prices and the schedule. Call it outside a transaction, as
+ * {@link ScheduleService} requires.
+ */
 @ApplicationScoped
 public class CostService {
     private final InventoryStore inventory;
@@ -66,7 +69,10 @@ public class CostService {
         return CostReport.of(costs, prices.catalogue().findOldestPriceDate(), now);
     }
 
-    /** The dates of a run that was rolled back are not those of a move: the cluster still runs on its old nodes. */
+    /**
+     * Returns when the cluster's migration starts and ends. A migration that was rolled back gets no dates, so that the
+     * cluster continues to be priced with its old nodes.
+     */
     private static MoveDates toMoveDates(ClusterDates dates) {
         return dates.phase() == Phase.ROLLED_BACK
                 ? new MoveDates(dates.wave(), Optional.empty(), Optional.empty())

@@ -38,7 +38,10 @@ public class PriceStore {
                 .orElseGet(table::readBuiltIn);
     }
 
-    /** Replaces a table and returns its number of rows. If the file has problems, this throws a {@code Refusal} and stores nothing. */
+    /**
+     * Replaces a table and returns its number of rows. If the file has problems, this throws a {@code Refusal} and
+     * stores nothing.
+     */
     @Transactional
     public int replace(PriceTable table, byte[] file, Actor actor) {
         TextDecoder.checkSize(file.length, MAX_SIZE);
@@ -56,7 +59,7 @@ public class PriceStore {
         return rows;
     }
 
-    /** Returns to the built-in table. */
+    /** Deletes the user's version of the table, so that the built-in one applies again. */
     @Transactional
     public void reset(PriceTable table, Actor actor) {
         if (sql.execute("delete from price_table where name = ?", table.id()) > 0) {

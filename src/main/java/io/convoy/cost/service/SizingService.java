@@ -10,7 +10,10 @@ import io.convoy.inventory.store.InventoryImporter;
 import jakarta.enterprise.context.ApplicationScoped;
 import org.jspecify.annotations.Nullable;
 
-/** Sizes clusters with the stored prices, and writes proposals into the inventory. */
+/**
+ * Proposes the machine type and number of a cluster's new nodes from the stored prices, and writes such proposals into
+ * the inventory.
+ */
 @ApplicationScoped
 public class SizingService {
     private final PriceStore priceStore;
@@ -21,7 +24,12 @@ public class SizingService {
         this.importer = importer;
     }
 
-    /** Creates a sizer for a headroom in percent as a user wrote it, or for the default headroom. */
+    /**
+     * Creates a sizer that uses the stored prices.
+     *
+     * @param headroom the growth of data and load to allow for, as a percentage that the user typed; null for the
+     *     default
+     */
     public ClusterSizer createSizer(@Nullable String headroom) {
         if (headroom != null && !headroom.matches("\\d{1,3}")) {
             throw Refusal.invalidAt("/headroom", "The headroom is a whole percentage from 0 to 999, such as 20");
@@ -31,7 +39,10 @@ public class SizingService {
                 headroom == null ? ClusterSizer.DEFAULT_HEADROOM_PERCENT : Integer.parseInt(headroom));
     }
 
-    /** Makes the proposal the cluster's target. As after an import, the cluster must then be planned again. */
+    /**
+     * Sizes the cluster and writes the proposed nodes into its migration target. Because this changes its inventory
+     * entry, the cluster's migration must then be planned again.
+     */
     public Sizing apply(ClusterName name, @Nullable String headroom, Actor actor) {
         ClusterSizer sizer = createSizer(headroom);
         return sizer.size(

@@ -22,15 +22,21 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Proposes the cheapest machine type that meets the {@link SizingRules}, with the same number of nodes in each rack. Of the types that
- * cost almost the same, it takes the one whose number of nodes is nearest to today's.
+ * Proposes the machine type and number of a cluster's new nodes: the cheapest combination that meets the
+ * {@link SizingRules}, with the same number of nodes in each rack. Among the types that cost at most 3 % more than the
+ * cheapest, it prefers the one whose node count is nearest to the current one.
+ *
+ * @param headroomPercent the growth of data and load to allow for
  */
 public record ClusterSizer(PriceList prices, int headroomPercent) {
     public static final int DEFAULT_HEADROOM_PERCENT = 20;
     private static final double PRICE_TOLERANCE = 1.03;
     private static final int MAX_ALTERNATIVES = 3;
 
-    /** A choice and the price by which it is ranked. In a region without prices, that is the price in another region. */
+    /**
+     * A possible machine type and node count, with the monthly price by which it is ranked. If the catalogue lacks the
+     * target region, that price comes from another region of the provider.
+     */
     private record Candidate(MachineChoice choice, Amount rankingPrice) {}
 
     /** Sizes each target datacenter. A cluster without a target is sized in the regions and racks that it has. */
@@ -89,6 +95,7 @@ public record ClusterSizer(PriceList prices, int headroomPercent) {
                 List.copyOf(notes));
     }
 
+    /** Returns the machine type of each existing node, or an empty list if the type of any node is unknown. */
     private List<MachineType> findOldNodes(Datacenter source) {
         List<MachineType> types = source.nodeSizes()
                 .flatMap(name -> prices.catalogue().findType(Location.of(source), name).stream())
@@ -153,6 +160,7 @@ public record ClusterSizer(PriceList prices, int headroomPercent) {
                 priceIn.apply(type.location()));
     }
 
+    /** Returns a warning about the loss of a zone if the datacenter has exactly two racks. */
     private static Optional<String> describeLayout(SizingRules rules) {
         int replicas = rules.workload().replicas();
         if (rules.racks() != 2) {

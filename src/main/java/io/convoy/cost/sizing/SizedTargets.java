@@ -18,11 +18,16 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Writes a sizing into a cluster's target. Only the types and numbers of the new nodes change. */
+/**
+ * Writes the nodes that a {@link Sizing} proposes into a cluster's migration target. Only the types and numbers of the
+ * new nodes change.
+ */
 public final class SizedTargets {
     private SizedTargets() {}
 
-    /** Returns the cluster with the proposed nodes, or throws a {@code Refusal} if a datacenter has no usable proposal. */
+    /**
+     * Returns the cluster with the proposed nodes, or throws a {@code Refusal} if a datacenter has no usable proposal.
+     */
     public static Cluster apply(Cluster cluster, Sizing sizing) {
         MigrationTarget target = cluster.target()
                 .filter(found -> !found.datacenters().isEmpty())

@@ -30,10 +30,10 @@ public record Sizing(ClusterName cluster, int headroomPercent, List<DatacenterSi
             List<String> notes) {}
 
     /**
-     * A number of nodes of one type that meets every rule.
+     * A machine type, with a number of nodes that meets every {@link SizingRule}.
      *
-     * @param attachedDiskBytes the disk that each node needs; empty if the type has local disks
-     * @param monthly the cost of all nodes and disks; empty for a caller who may not see prices
+     * @param attachedDiskBytes the size of the disk that each node needs; empty if the type has local disks
+     * @param monthly the monthly cost of all nodes and disks; empty for a caller who may not see prices
      * @param decidedBy the rule that needs the most nodes
      */
     public record MachineChoice(
@@ -53,7 +53,7 @@ public record Sizing(ClusterName cluster, int headroomPercent, List<DatacenterSi
         }
     }
 
-    /** A requirement, and the number of nodes of one type that it needs. */
+    /** One requirement, such as disk space or CPU, and how many nodes of a given machine type it takes to meet it. */
     public record SizingRule(String name, int nodes, String reason) {}
 
     public Sizing withoutPrices() {

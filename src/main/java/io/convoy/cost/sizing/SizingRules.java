@@ -36,6 +36,7 @@ record SizingRules(Workload workload, List<MachineType> oldNodes, int oldCount, 
                 && (workload.architecture().isEmpty() || workload.architecture().equals(type.architecture()));
     }
 
+    /** Returns the number of nodes of this type that each requirement needs. The caller takes the maximum. */
     List<SizingRule> listRules(MachineType type) {
         List<SizingRule> rules = new ArrayList<>();
         rules.add(new SizingRule(
@@ -109,7 +110,10 @@ record SizingRules(Workload workload, List<MachineType> oldNodes, int oldCount, 
                 String.format(Locale.ROOT, "Each vCPU that is needed gets %.1f GiB", memoryPerVcpu)));
     }
 
-    /** Returns the share of the nodes that is left when one rack is down. With two racks, each must carry the whole load. */
+    /**
+     * Returns the share of the nodes that is left when one rack is down. With two racks, each must carry the whole
+     * load.
+     */
     private double survivingShare() {
         return racks == 1 ? 1 : (racks - 1.0) / racks;
     }

@@ -11,13 +11,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * What one datacenter of a cluster stores and serves. The cluster's data and traffic are divided among its datacenters by their numbers of
- * nodes. Measured load comes from the cluster's labels.
+ * What one datacenter of a cluster stores and serves. The cluster's data and traffic are divided among its datacenters
+ * in proportion to their node counts. Measured load comes from labels in the cluster's inventory entry.
  *
- * @param dataBytes the size of all replicas
- * @param peakCpuShare the busy share of the old nodes' processors at the peak, from 0 to 1
+ * @param dataBytes the size of the datacenter's data, including all replicas
+ * @param peakCpuShare the peak CPU utilisation of the old nodes, from 0 to 1
  * @param peakNetworkBytes the bytes that all nodes together send per second at the peak
- * @param problems the labels that could not be read, which count as not measured
+ * @param architecture the processor architecture that the new nodes must have; empty if any will do
+ * @param problems a message for each label that could not be parsed and was therefore ignored
  */
 public record Workload(
         ClusterKind kind,
@@ -80,12 +81,15 @@ public record Workload(
         return Double.parseDouble(text.replace("%", "")) / 100;
     }
 
-    /** Returns how full a disk may be. Cassandra's compaction needs as much free space as it rewrites. */
+    /**
+     * Returns the share of a disk that data may fill. It is lower for Cassandra, whose compaction needs as much free
+     * space as the data that it rewrites.
+     */
     public double maxDiskShare() {
         return kind == ClusterKind.CASSANDRA ? 0.5 : 0.7;
     }
 
-    /** Returns the total size of the disks that hold today's data without headroom. */
+    /** Returns the total disk capacity that today's data needs, given {@link #maxDiskShare()} and no growth. */
     public Optional<Double> diskBytes() {
         return dataBytes.map(bytes -> bytes / maxDiskShare());
     }

@@ -21,7 +21,8 @@ import java.util.UUID;
 import javax.sql.DataSource;
 
 /**
- * Stores the triggers that schedule each run's next poll in Quartz's tables.
+ * Stores the Quartz triggers that schedule the next poll of each run. A run is one execution of a cluster's migration
+ * plan, and a poll is one short call that advances its current step.
  *
  * <p>The writes are deferred until just before the commit. A transaction thus takes Quartz's cluster-wide lock last,
  * after the locks on the run's row and on the audit log. It holds that lock only briefly, so a slow transaction cannot

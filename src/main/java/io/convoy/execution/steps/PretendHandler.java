@@ -17,7 +17,10 @@ import java.util.OptionalDouble;
 @Singleton
 public class PretendHandler implements StatelessHandler<Pretend> {
 
-    /** The cluster label with the message with which the first attempt at the copy fails halfway. */
+    /**
+     * The cluster label that simulates a failure. If it is set, the first attempt at the step that copies the data
+     * fails halfway, with the label's value as the error message.
+     */
     private static final String FAILURE_LABEL = "pretend-failure";
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -52,12 +55,16 @@ public class PretendHandler implements StatelessHandler<Pretend> {
                 remaining.compareTo(POLL_INTERVAL) < 0 ? remaining : POLL_INTERVAL);
     }
 
-    /** Returns the evidence of a finished step. */
+    /** Returns the text that the migration's report records for a finished simulated step. */
     public static String describeDone(Pretend step) {
         return "Pretended: " + step.work();
     }
 
-    /** Returns the progress of the copy and of each new node when the given share of the step's time has passed. */
+    /**
+     * Returns the progress of the simulated data copy, overall and for each new node.
+     *
+     * @param fraction the share of the step's duration that has passed
+     */
     public static Progress describeCopy(Pretend step, Cluster cluster, double fraction) {
         List<Progress.Part> parts = cluster.newDatacenters().stream()
                 .flatMap(datacenter -> datacenter.nodeNames(cluster.name()).stream())

@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads and writes what every poll stores about a step: its attempts and its handler's memory. */
+/**
+ * Reads and writes two tables about the steps of a migration run: {@code step_attempt}, with one row for each attempt
+ * at a step, and {@code step_memory}, with the JSON state that a step's handler keeps between its calls.
+ */
 final class StepTables {
     private static final String STEP_CONDITION = " where run = ? and step = ? and direction = ?";
 

@@ -76,7 +76,8 @@ public class HookSender {
     }
 
     /**
-     * Posts an unsigned JSON document in a receiver's own format, under the same restrictions as an event.
+     * Posts JSON that the caller has already formatted for the receiving service, such as Slack. Unlike an event, the
+     * request is not signed, but the same limits on addresses, time and response size apply.
      *
      * @param url the URL, which may be a secret
      */

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class SchemaPermissions {
 
-    /** A query for one string that changes whenever any result of {@link #readChangeTokens} does. */
+    /**
+     * An SQL query that combines the tokens of {@link #readChangeTokens} into one string, which changes whenever any
+     * cluster's schema freezes do.
+     */
     public static final String CHANGE_TOKEN_SQL =
             "select string_agg(freezes::text, ' ') from (" + FreezeStore.CHANGE_TOKENS_SQL + ") freezes";
 
@@ -52,8 +55,8 @@ public class SchemaPermissions {
     }
 
     /**
-     * Returns {@link #permissionFor} for each of the clusters. Only those with a freeze or a run are read
-     * one by one.
+     * Returns a function that gives the result of {@link #permissionFor} for each of the clusters. To save queries,
+     * only clusters with a schema freeze or an active run are checked individually; all others allow schema changes.
      */
     @Transactional
     public Function<ClusterName, SchemaPermission> readPermissions(Set<ClusterName> clusters) {

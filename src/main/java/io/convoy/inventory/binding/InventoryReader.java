@@ -53,7 +53,7 @@ public final class InventoryReader {
         return read(sources, fleetName, new ProblemCollector());
     }
 
-    /** Returns the columns of the tables among the files, even if the files have problems. */
+    /** Returns the columns of those files that are tables, such as CSV files, even if the files cannot be imported. */
     public List<TableColumn> listTableColumns(ImportSources sources) {
         ProblemCollector problems = new ProblemCollector();
         try {

@@ -17,12 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Completes the migration targets of an inventory file, which the operator corrects before importing it. A proposed
- * target replaces the cluster's first datacenter with one that has the same number of racks and nodes.
+ * Adds proposed migration targets to the clusters of an inventory file that have none. The operator corrects the file
+ * before importing it. A proposed target replaces the cluster's first datacenter with one that has the same number of
+ * racks and nodes.
  *
  * @param destination where the clusters without a target are migrated to
- * @param strategy the strategy of the proposed targets; empty for the default for Cassandra or Kafka. {@code pretend}
- *     applies to every cluster of the file and removes its addresses and credentials, so that the file is only a rehearsal.
+ * @param strategy the migration method of the proposed targets; empty to use the default for Cassandra or Kafka. The
+ *     value {@code pretend} is special: it applies to every cluster in the file and removes the clusters' node
+ *     addresses and credentials, so that their migrations are only simulated.
  */
 public record ProposedTargets(Optional<Destination> destination, String strategy) {
 
@@ -40,9 +42,11 @@ public record ProposedTargets(Optional<Destination> destination, String strategy
             .build();
 
     /**
-     * Parses a destination such as {@code gcp/us-east1}, which may be empty.
+     * Parses the operator's choice of destination and strategy.
      *
-     * @throws IllegalArgumentException if the destination is malformed, or the strategy could not apply without one
+     * @param destination a provider and region such as {@code gcp/us-east1}, or an empty string
+     * @throws IllegalArgumentException if the destination is malformed, or if it is empty although a strategy other
+     *     than {@code pretend} is given
      */
     public static ProposedTargets parse(String destination, String strategy) {
         if (destination.isEmpty()) {

@@ -23,7 +23,10 @@ public final class ImportNotes {
 
     private final Map<String, TableColumn> columns = new LinkedHashMap<>();
 
-    /** Notes a column of a table. A mapping treats the columns of one header alike, so only the first is kept. */
+    /**
+     * Notes a column of an imported table. If several columns have the same header, ignoring case, only the first is
+     * kept, because the operator maps columns to inventory fields by header.
+     */
     public void addColumn(TableColumn column) {
         columns.putIfAbsent(column.header().toLowerCase(Locale.ROOT), column);
     }

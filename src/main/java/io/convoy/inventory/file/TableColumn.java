@@ -3,10 +3,10 @@ package io.convoy.inventory.file;
 import java.util.List;
 
 /**
- * One column of an imported table, for a form in which the operator corrects the mapping.
+ * One column of an imported table, as shown in the form in which the operator maps columns to inventory fields.
  *
- * @param target how the column is read, or Convoy's proposal if the table was refused: the name of an inventory column,
- *     {@code label} or {@code ignore}
+ * @param target what the column is imported as: the name of an inventory column, {@code label} or {@code ignore}. If
+ *     the table could not be imported, this may be Convoy's guess.
  * @param samples the first few distinct values
  */
 public record TableColumn(String header, String target, List<String> samples) {

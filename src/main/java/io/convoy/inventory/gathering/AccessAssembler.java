@@ -33,6 +33,7 @@ final class AccessAssembler {
     private final Map<String, SourceItem> zooKeeperServers = new LinkedHashMap<>();
 
     private final Map<String, Entry> kubernetes = new LinkedHashMap<>();
+    /** Where each datacenter runs on Kubernetes and on what storage, by the datacenter's name. */
     private final Map<String, Entry> placements = new LinkedHashMap<>();
 
     AccessAssembler(String subject, ProblemCollector problems) {

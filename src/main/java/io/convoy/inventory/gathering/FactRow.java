@@ -21,9 +21,10 @@ public final class FactRow {
     private final Map<String, Scalar> labels = new LinkedHashMap<>();
     private final Set<Column> guessedColumns = EnumSet.noneOf(Column.class);
 
-    /** The keys of {@code access.kubernetes}, and those of the row's datacenter in it. */
+    /** The values for the {@code access.kubernetes} section of the cluster's inventory entry. */
     private final Map<String, Scalar> kubernetesKeys = new LinkedHashMap<>();
 
+    /** The values for this row's datacenter under {@code access.kubernetes.datacenters}. */
     private final Map<String, Scalar> placementKeys = new LinkedHashMap<>();
 
     private FactRow(SourceLocation location, boolean fromTable) {
@@ -101,10 +102,10 @@ public final class FactRow {
     }
 
     /**
-     * Records where the row's cluster and datacenter are on Kubernetes.
+     * Records where the row's cluster and datacenter run on Kubernetes.
      *
-     * @param cluster the keys of the inventory's {@code access.kubernetes}
-     * @param placement the keys of the datacenter's entry in it
+     * @param cluster the values for the inventory's {@code access.kubernetes} section
+     * @param placement the values for the datacenter's entry under {@code access.kubernetes.datacenters}
      */
     public FactRow withKubernetes(Map<String, String> cluster, Map<String, String> placement) {
         cluster.forEach((key, text) -> kubernetesKeys.put(key, new Scalar(location, text)));

@@ -85,8 +85,8 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
     }
 
     /**
-     * Returns the datacenters that the migration retires. For Kafka, a new datacenter without a {@code replaces} setting
-     * replaces the cluster's first datacenter.
+     * Returns the datacenters that the migration retires. For Kafka, a new datacenter without a {@code replaces}
+     * setting replaces the cluster's first datacenter.
      */
     default List<Datacenter> replacedDatacenters() {
         Optional<String> implicitlyReplaced =
@@ -100,7 +100,10 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
                 .toList();
     }
 
-    /** Returns the datacenter whose data a new one receives: the one that it replaces, or else the first. */
+    /**
+     * Returns the existing datacenter from which a new datacenter gets its data: the one that it replaces, or else the
+     * cluster's first datacenter.
+     */
     default Datacenter findSourceOf(MigrationTarget.TargetDatacenter planned) {
         return planned.replaces()
                 .flatMap(this::findDatacenter)

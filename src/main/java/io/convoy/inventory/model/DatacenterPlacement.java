@@ -3,10 +3,11 @@ package io.convoy.inventory.model;
 import java.util.Optional;
 
 /**
- * Where one Cassandra datacenter runs on Kubernetes, and on what storage. For a target, each value overrides the
- * default for the new datacenter.
+ * Where one Cassandra datacenter runs on Kubernetes, and on what storage. In a migration target, each value that is
+ * present overrides the default for the new datacenter.
  *
- * @param k8sContext k8ssandra-operator's name for the data plane, or {@link #LOCAL} for the control plane itself
+ * @param k8sContext k8ssandra-operator's name for the Kubernetes cluster that runs the datacenter (the data plane), or
+ *     {@link #LOCAL} for the Kubernetes cluster that holds the K8ssandraCluster resource (the control plane)
  * @param resource the name of the CassandraDatacenter resource
  * @param storage the size of each node's data volume as a Kubernetes quantity, for example {@code 500Gi}
  */

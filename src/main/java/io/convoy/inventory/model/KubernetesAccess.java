@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
  * @param template the reference to a file with settings for a new resource beyond those that Convoy generates, such as
  *     its storage class
  * @param standardRebuild whether new nodes choose their own streaming sources, as with {@code nodetool rebuild}
- * @param contexts the kubeconfig context of each data plane, by the {@code k8sContext} under which k8ssandra-operator
- *     knows it
- * @param datacenters the placement of single datacenters, by their names in Cassandra
+ * @param contexts maps k8ssandra-operator's name ({@code k8sContext}) for each Kubernetes cluster that runs datacenters
+ *     to that cluster's context in the kubeconfig
+ * @param datacenters where individual datacenters run and on what storage, keyed by their names in Cassandra
  */
 public record KubernetesAccess(
         Optional<SecretReference> kubeconfig,

@@ -4,7 +4,10 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Derives names and label values from Cassandra's names by the same rules as cass-operator. */
+/**
+ * Converts Cassandra's cluster and datacenter names to Kubernetes resource names and label values, by the same rules as
+ * cass-operator.
+ */
 public final class OperatorNames {
 
     private static final Pattern DNS_LABEL = Pattern.compile("[a-z]([-a-z0-9]*[a-z0-9])?");
@@ -13,8 +16,9 @@ public final class OperatorNames {
     private OperatorNames() {}
 
     /**
-     * Returns the prefix of the resources that are named after a cluster. Underscores become hyphens, and only the
-     * pieces that begin with a letter are kept.
+     * Returns the prefix that cass-operator gives to the names of a cluster's Kubernetes resources. The name is
+     * converted to lower case, underscores become hyphens, and only the substrings that are DNS labels beginning with a
+     * letter are kept.
      */
     public static String toResourceName(String name) {
         return joinMatches(DNS_LABEL, name.toLowerCase(Locale.ROOT).replace('_', '-'));

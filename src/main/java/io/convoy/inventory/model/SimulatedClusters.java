@@ -8,7 +8,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Turns inventory entries into simulated ones, which have the strategy {@code pretend} and no address. */
+/**
+ * Turns inventory entries into simulated ones. A simulated entry has no node addresses or access settings, and its
+ * migration strategy is {@code pretend}, whose steps only wait and touch no cluster.
+ */
 public final class SimulatedClusters {
 
     public static final String STRATEGY = "pretend";
@@ -16,8 +19,8 @@ public final class SimulatedClusters {
     private SimulatedClusters() {}
 
     /**
-     * Returns whether the cluster's nodes are simulated. A cluster that Convoy can reach is real even if its migration is
-     * only rehearsed, so its clients get the true status.
+     * Returns whether the cluster's nodes are simulated. The strategy {@code pretend} alone is not enough: a cluster
+     * with node addresses or access settings is real, and Convoy must report the true status of its nodes.
      */
     public static boolean isSimulated(Cluster cluster) {
         return isUnreachable(cluster)
@@ -42,7 +45,10 @@ public final class SimulatedClusters {
                 fleet.clusters().stream().map(SimulatedClusters::simulate).toList());
     }
 
-    /** Removes everything with which Convoy could reach another system: access settings, node addresses, webhooks and provisioners. */
+    /**
+     * Returns a simulated copy of the cluster, without the settings that would let Convoy reach another system: access
+     * settings, node addresses, webhooks and provisioners.
+     */
     public static Cluster simulate(Cluster cluster) {
         return withTarget(cluster, cluster.target().map(target -> pretendTarget(target.datacenters())));
     }

@@ -83,14 +83,14 @@ public class InventoryImporter {
         return buildResult(readSources(sources, fleetName), removal, true);
     }
 
-    /** Returns the columns of the tables among the files, even if the files have problems. */
+    /** Returns the columns of those files that are tables, such as CSV files, even if the files cannot be imported. */
     public List<TableColumn> listTableColumns(ImportSources sources) {
         return reader.listTableColumns(sources);
     }
 
     /**
-     * Parses the files into a fleet of the clusters that have not been migrated yet. They are completed with the stored values
-     * that the files cannot express.
+     * Parses the files into a fleet of the clusters that have not been migrated yet. They are completed with the stored
+     * values that the files cannot express.
      */
     @Transactional
     public Fleet readUnmigratedClusters(ImportSources sources, Optional<String> fleetName) {
@@ -140,10 +140,11 @@ public class InventoryImporter {
         return importFleet(actor, ImportSources.of(file, format), fleetName, RemovalPolicy.NONE);
     }
 
-    /** Parses the files. A sandbox makes every cluster a simulated one, so that it never stores a way to reach a real one. */
     /**
-     * Changes one stored cluster as an import of its changed entry would, and returns the result. No other import can happen between
-     * reading and writing it.
+     * Applies a change to one stored cluster by importing the changed entry, so that it is validated and audited like
+     * any import. A table lock keeps other imports out between the read and the write.
+     *
+     * @return the changed cluster
      */
     @Transactional
     public Cluster updateCluster(Actor actor, ClusterName name, UnaryOperator<Cluster> change) {
@@ -155,6 +156,10 @@ public class InventoryImporter {
         return changed;
     }
 
+    /**
+     * Parses the files. On a sandbox server, every cluster is converted to a simulated one, so that the sandbox never
+     * stores the node addresses or access settings of a real cluster.
+     */
     private ReadResult readSources(ImportSources sources, Optional<String> fleetName) {
         ReadResult read = reader.readWithReport(sources, fleetName.orElse(Fleet.DEFAULT_NAME));
         return sandbox.isEnabled()
@@ -249,7 +254,10 @@ public class InventoryImporter {
         return result;
     }
 
-    /** Lists the simulated clusters that the update gives access settings, so that a step would reach real nodes. */
+    /**
+     * Lists the clusters that are stored as simulated and to which the update adds access settings. A migration of such
+     * a cluster could then reach real nodes.
+     */
     private List<ClusterName> listNoLongerSimulated(FleetUpdate update) {
         List<Cluster> reachable = update.changed().stream()
                 .map(PendingCluster::cluster)

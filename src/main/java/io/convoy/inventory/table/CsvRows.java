@@ -14,8 +14,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Reads a CSV file whose columns have fixed names, such as a price list. Problems are collected with their line and the number of their
- * column. Columns with other names are ignored, unless they resemble a missing one.
+ * Reads a CSV file whose columns have fixed names, such as a price list. Problems are collected with their line and
+ * column numbers. An unknown column is ignored, unless its name looks like a misspelling of an expected column that is
+ * missing; that is reported as a problem.
  */
 public final class CsvRows {
     private static final int MAX_TYPO_DISTANCE = 3;
@@ -38,7 +39,10 @@ public final class CsvRows {
                     .filter(cell -> !cell.isEmpty());
         }
 
-        /** Parses a cell that may be blank. An {@code IllegalArgumentException} of the parser is collected as a problem. */
+        /**
+         * Parses a cell that may be blank. If the parser throws an {@code IllegalArgumentException}, a problem is
+         * recorded and the result is empty.
+         */
         public <T> Optional<T> find(String column, Function<String, T> parser) {
             return findText(column).flatMap(text -> problems.tryParse(locate(column), () -> parser.apply(text)));
         }

@@ -37,9 +37,11 @@ final class MappingProposal {
     }
 
     /**
-     * Returns the table's named columns, each with the target that the mapping or its header gives it.
+     * Returns the table's columns that have a header, each with what it is imported as. The mapping file decides that
+     * first; otherwise a header that names an inventory column is imported as that column.
      *
-     * @param guess whether to guess the target of the other columns, instead of reading them as labels
+     * @param guess whether to guess an inventory column for each unrecognised header, instead of importing it as a
+     *     label
      */
     static List<TableColumn> listColumns(TableLine header, List<TableRow> rows, SourceMapping mapping, boolean guess) {
         Set<Column> assignedColumns = EnumSet.noneOf(Column.class);

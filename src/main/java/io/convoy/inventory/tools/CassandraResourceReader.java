@@ -39,7 +39,8 @@ final class CassandraResourceReader implements DocumentFormatReader {
         String resourceName = document.getPath("metadata", "name").text();
         if (document.get("kind").text().equals("CassandraDatacenter")) {
             String clusterName = spec.get("clusterName").text();
-            // The place of a datacenter that belongs to a K8ssandraCluster says nothing about its control plane.
+            // Access settings are derived only from a standalone CassandraDatacenter. One that belongs to a
+            // K8ssandraCluster may be in another namespace or Kubernetes cluster than that resource.
             boolean isPlain = !document.getPath("metadata", "labels").has("k8ssandra.io/cluster-name");
             Map<String, String> access =
                     isPlain ? describeAccess(document, OperatorNames.toResourceName(clusterName)) : Map.of();
@@ -59,7 +60,10 @@ final class CassandraResourceReader implements DocumentFormatReader {
         }
     }
 
-    /** Returns the keys of {@code access.kubernetes}; none unless the resource has a valid namespace and name. */
+    /**
+     * Returns the values for the inventory's {@code access.kubernetes} section, or an empty map unless both the
+     * resource's namespace and the cluster's name are valid Kubernetes names.
+     */
     private static Map<String, String> describeAccess(DocumentNode document, String cluster) {
         Map<String, String> keys = new LinkedHashMap<>();
         putIfValid(
@@ -90,7 +94,10 @@ final class CassandraResourceReader implements DocumentFormatReader {
         return keys;
     }
 
-    /** Keeps the first valid value. A manifest from a repository may have none, or a placeholder of its templating tool. */
+    /**
+     * Adds the value if it is valid and the key has none yet. Invalid values are skipped, because a manifest from a
+     * source repository may omit a value or contain a template placeholder instead.
+     */
     private static void putIfValid(Map<String, String> keys, String key, String text, UnaryOperator<String> validator) {
         try {
             keys.putIfAbsent(key, validator.apply(text));

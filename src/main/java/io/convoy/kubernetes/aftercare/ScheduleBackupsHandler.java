@@ -17,7 +17,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Creates the MedusaBackupSchedules of a new datacenter in its data plane. A schedule that exists is left unchanged. */
+/**
+ * Creates the MedusaBackupSchedule resources for a new Cassandra datacenter, in the Kubernetes cluster and namespace in
+ * which it runs. An existing schedule of the same name is left unchanged.
+ */
 @Singleton
 final class ScheduleBackupsHandler implements StatelessHandler<ScheduleBackups> {
 

@@ -39,7 +39,7 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
 
-    /** The number of resources in one response, which must arrive within the request timeout. */
+    /** The maximum number of resources per page of a list request, so that each page arrives within the timeout. */
     private static final long PAGE_SIZE = 100;
 
     private final String displayName;
@@ -255,8 +255,9 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
     }
 
     /**
-     * Returns whether a retry would fail again. Applying a manifest that violates its schema returns a 500 that is
-     * permanent, 429 asks for a retry, and after a conflict the resource is read again.
+     * Returns whether a retry would fail again. Client errors are permanent, except 429 (too many requests) and 409
+     * (conflict), after which the caller reads the resource again. Server errors are temporary, except the 500 that the
+     * API server returns for a manifest that violates its schema.
      */
     private static boolean isPermanentError(int code, String serverMessage) {
         return (code < 500 && code != 429 && code != CONFLICT)

@@ -21,7 +21,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/** Looks up the nodes of a K8ssandra cluster, and its superuser secret, on both the old and the new side. */
+/**
+ * Looks up the nodes and the superuser secret of a K8ssandra cluster in Kubernetes, in both the source and the target
+ * of its migration.
+ */
 @Singleton
 final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
 
@@ -73,7 +76,11 @@ final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
 
     private record Pod(KubernetesSide side, K8ssandraDatacenter datacenter, PodNode node) {}
 
-    /** Reads the superuser's secret in the control plane, or else beside a datacenter, where plain cass-operator has it. */
+    /**
+     * Returns the superuser's login as {@code user:password}. The secret is sought first in the K8ssandraCluster's
+     * namespace, and then in each datacenter's namespace, where cass-operator keeps it when it runs without
+     * k8ssandra-operator.
+     */
     private static Optional<String> findSuperuser(FoundCluster found) {
         KubernetesSide side = found.side();
         Stream<Place> dataPlanes = found.cluster().datacenters().stream()
@@ -115,7 +122,10 @@ final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
                         .map(found -> new FoundCluster(side, found)));
     }
 
-    /** Runs one request, so that a Kubernetes cluster that does not answer hides nothing of the others. */
+    /**
+     * Runs a request and returns an empty stream if it fails, so that one unreachable Kubernetes cluster does not
+     * prevent the lookups in the others.
+     */
     private static <T> Stream<T> tryRead(Supplier<Stream<T>> request) {
         try {
             return request.get();
