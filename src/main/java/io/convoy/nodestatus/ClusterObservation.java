@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param asOf when the probe started, or empty if the cluster was never probed
  * @param failure why the probe failed, if it did
  * @param nodes the observed nodes, or the previously known ones after a failure
- * @param simulated present if the nodes are simulated. It is omitted otherwise, so that older releases can read the rest.
+ * @param simulated true if the nodes are simulated, and otherwise empty. An empty value is left out of the stored JSON,
+ *     so that older Convoy releases, which do not know the field, can still parse it.
  */
 record ClusterObservation(
         Optional<Instant> asOf,

@@ -85,7 +85,10 @@ class ClusterStatusCache {
         return statuses;
     }
 
-    /** Stores the results of probes, and updates the statuses that are cached, which saves reading them again. */
+    /**
+     * Stores probe results in the database, and puts the resulting statuses into the existing cache entries, which
+     * saves reading them back.
+     */
     void writeThrough(List<ProbeResult> results) {
         long readAt = System.nanoTime();
         evaluator.recordResults(results).forEach(status -> findEntry(status.cluster())
@@ -159,8 +162,9 @@ class ClusterStatusCache {
     }
 
     /**
-     * Evicts idle entries, reads the statuses that may be outdated again, and marks the others as confirmed. All are read
-     * twice within their time to live, which also renews the stored time of their last request.
+     * Evicts idle entries, reloads the statuses that may be outdated, and marks the others as confirmed. Twice per time
+     * to live, it reloads even unchanged statuses. The database records each reload as a request, so that
+     * {@link StatusMonitor} keeps probing these clusters.
      */
     private void refreshEntries(StatusChangeFeed.Snapshot stored, long startedAt) {
         Duration idleTime = config.timeToLive();

@@ -56,7 +56,10 @@ class ClusterStatusEvaluator {
         this.clock = clock;
     }
 
-    /** A stored status with its current verdict. {@code stored} has the version under which that verdict is reported. */
+    /**
+     * A stored status and the verdict that applies to it now. If the verdict has changed, {@code stored} already has
+     * the next version number, which may not be saved yet.
+     */
     private record Evaluation(StoredStatus stored, Verdict verdict) {}
 
     /** Returns the clusters' statuses and records the request, which keeps the clusters monitored for a few minutes. */
@@ -99,7 +102,10 @@ class ClusterStatusEvaluator {
         });
     }
 
-    /** Changes the stored statuses under a lock, so that each version stands for one verdict on every instance. */
+    /**
+     * Changes and re-evaluates the stored statuses under row locks, so that two instances never give the same version
+     * number to different verdicts.
+     */
     private List<ClusterStatus> update(Set<ClusterName> clusters, UnaryOperator<StoredStatus> change) {
         List<StoredStatus> locked = store.lockAll(clusters);
         Function<ClusterName, SchemaPermission> permissionOf = permissions.readPermissions(clusters);

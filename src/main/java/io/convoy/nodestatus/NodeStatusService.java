@@ -51,8 +51,8 @@ public class NodeStatusService {
     }
 
     /**
-     * Returns the current statuses of several clusters, in their order. The database is not queried if all are cached, and the
-     * probes of all stale ones are awaited together.
+     * Returns the current statuses of several clusters, in their order. The database is not queried if all are cached,
+     * and the probes of all stale ones are awaited together.
      */
     public List<ClusterStatus> readCurrent(List<Cluster> clusters) {
         List<ClusterStatus> cached = clusters.stream()

@@ -7,8 +7,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
- * Stores the results of concurrent probes together: while one transaction is being written, the next results queue up and
- * then share the next one. A lone result is written at once.
+ * Stores the results of concurrent probes in batches (group commit). Results that arrive during one transaction are
+ * queued and written together in the next. If no transaction is in progress, a result is written at once.
  */
 @Singleton
 class ProbeResultWriter {
@@ -21,8 +21,8 @@ class ProbeResultWriter {
     }
 
     /**
-     * Returns when the result's transaction has ended. If that fails, only the thread that wrote it gets the exception.
-     * Two results of one cluster must not be written at the same time.
+     * Blocks until the transaction that contains this result has ended. If the transaction fails, only the thread that
+     * ran it gets the exception. Callers must not write two results of the same cluster concurrently.
      */
     void write(ProbeResult result) {
         pending.add(result);

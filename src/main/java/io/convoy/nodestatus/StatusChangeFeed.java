@@ -11,20 +11,29 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds out cheaply whether stored statuses have changed. Most calls read a single token for the whole fleet. It is not
- * thread-safe, because only the cache's polling task uses it.
+ * Finds out cheaply whether the stored cluster statuses have changed. Most polls read only one change token for the
+ * whole fleet. This class is not thread-safe; only the polling task of {@link ClusterStatusCache} uses it.
  */
 @Singleton
 class StatusChangeFeed {
 
-    /** How soon a new probe that another instance has stored is noticed if it has not changed the status. */
+    /**
+     * How often each cluster's version and probe time are read while the fleet's change token stays the same. A probe
+     * that finds an unchanged status does not change that token, so its newer time would otherwise go unnoticed.
+     */
     private static final long HEADER_INTERVAL_NANOS = Duration.ofMillis(250).toNanos();
 
-    /** The state of the database at the last poll that read it in full. */
+    /**
+     * The most recently read values from which the cache tells whether a status is outdated.
+     *
+     * @param freezeTokens for each cluster, a token that changes with its schema freeze
+     */
     record Snapshot(
             long inventoryVersion, Map<ClusterName, StatusHeader> headers, Map<ClusterName, String> freezeTokens) {
 
-        /** Returns a token that changes whenever more than the age of the cluster's status may have changed. */
+        /**
+         * Returns a token that changes with the cluster's status version or schema freeze, but not with the probe time.
+         */
         String tokenOf(ClusterName cluster) {
             StatusHeader header = headers.get(cluster);
             return header == null ? "" : header.version() + " " + freezeTokens.getOrDefault(cluster, "");

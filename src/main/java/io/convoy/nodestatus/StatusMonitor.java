@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Periodically queues a probe of the clusters that are being migrated or whose status was recently requested. It does not
- * wait for the probes, so that one slow cluster does not delay the others.
+ * Periodically queues a probe of the clusters that are being migrated or whose status was recently requested. It does
+ * not wait for the probes, so that one slow cluster does not delay the others.
  */
 @ApplicationScoped
 class StatusMonitor {
@@ -50,10 +50,12 @@ class StatusMonitor {
     }
 
     /**
-     * Selects every migrating cluster, and the least recently probed half of the others. Up to {@code minimum} of the
-     * others are all selected, because probing them in every round costs little.
+     * Selects the clusters to probe in this round: every migrating cluster, and the least recently probed half of the
+     * other requested clusters.
      *
      * @param requested the recently requested clusters, least recently probed first
+     * @param minimum how many of the other requested clusters are selected even if that is more than half, because
+     *     probing a few clusters in every round costs little
      */
     static List<Cluster> selectDue(
             Set<ClusterName> migrating, List<ClusterName> requested, Map<ClusterName, Cluster> inventory, int minimum) {

@@ -51,10 +51,13 @@ class StatusProbeRunner {
         this.tasks = tasksFactory.create("Checking the nodes of cluster");
     }
 
-    /** Starts a probe of the cluster at once, or joins the running one. The future completes when the result is stored. */
+    /**
+     * Starts a probe of the cluster at once, or joins the running one. The future completes when the result is stored.
+     */
     CompletableFuture<Void> probeNow(Cluster cluster) {
         CompletableFuture<Void> completion = tasks.submitOrJoin(cluster.name(), () -> probeAndStore(cluster));
-        // A probe that has ended or was rejected already is not chained, which would recurse through the whole queue.
+        // If the probe has already ended or was rejected, thenRun would call startQueuedProbes on this thread. That
+        // method calls this one, so the two would recurse through the whole queue.
         return completion.isDone() ? completion : completion.thenRun(this::startQueuedProbes);
     }
 

@@ -19,8 +19,9 @@ import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 /**
- * Stores each cluster's last observation and the version of the status that clients see, so that all instances report
- * the same. Every statement serves many clusters, and joins the caller's transaction if there is one.
+ * Stores each cluster's last observation and the version of the status that clients see, so that all Convoy instances
+ * report the same status. Each SQL statement handles many clusters at once, and joins the caller's transaction if there
+ * is one.
  */
 @ApplicationScoped
 class StatusStore {
@@ -79,7 +80,9 @@ class StatusStore {
             return new StoredStatus(cluster, version, observation, fingerprint, Optional.of(now));
         }
 
-        /** Returns the status with the next version if the fingerprint is a new one. */
+        /**
+         * Returns a copy with this fingerprint and the next version, or this status if the fingerprint is unchanged.
+         */
         StoredStatus withFingerprint(String current) {
             return current.equals(fingerprint)
                     ? this

@@ -13,13 +13,15 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads kubeconfig files, and rejects two mistakes that the Kubernetes client hides: it replaces an unknown context with the current
- * one, and it continues anonymously if the user's login command fails.
+ * Loads kubeconfig files, and rejects two mistakes that the Kubernetes client hides: it replaces an unknown context
+ * with the current one, and it continues anonymously if the user's login command fails.
  */
 final class Kubeconfigs {
     private Kubeconfigs() {}
 
-    /** Loads the named context, or the current one. This runs the user's login command, if there is one. */
+    /**
+     * Loads the named context, or the current one. This runs the user's login command ({@code exec} plugin), if any.
+     */
     static Config load(File file, Optional<String> contextName) {
         var kubeconfig = KubeConfigUtils.parseConfig(file);
         String name = contextName

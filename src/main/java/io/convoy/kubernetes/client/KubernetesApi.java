@@ -37,7 +37,7 @@ public interface KubernetesApi {
     /** Creates or updates a resource by server-side apply. Fields that the manifest omits stay unchanged. */
     void apply(ResourceKind kind, Resource manifest);
 
-    /** Has the API server validate the manifest, also with its admission webhooks, without storing it. */
+    /** Asks the API server and its admission webhooks to validate the manifest without storing it. */
     void dryRunApply(ResourceKind kind, Resource manifest);
 
     /** Applies a JSON merge patch, in which a null value removes a key. */
@@ -49,10 +49,15 @@ public interface KubernetesApi {
      */
     void delete(ResourceKind kind, String namespace, String name);
 
-    /** Requests the deletion of a resource, and fails with a retriable exception if it has changed since it was read. */
+    /**
+     * Requests the deletion of a resource, and fails with a retriable exception if it has changed since it was read.
+     */
     void deleteIfUnchanged(ResourceKind kind, Resource resource);
 
-    /** Lists resources if Convoy may; the result is empty if it may not, or if the cluster does not serve the kind. */
+    /**
+     * Like {@link #list}, but returns an empty list if Convoy lacks the permission or the cluster does not serve the
+     * kind.
+     */
     default List<Resource> listIfPossible(ResourceKind kind, String namespace, Map<String, String> labels) {
         try {
             return list(kind, namespace, labels);

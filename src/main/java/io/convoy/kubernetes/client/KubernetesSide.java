@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The old or the new side of a migration: a control plane, which holds the K8ssandraCluster, and the data planes, in which
- * its datacenters run. One Kubernetes cluster can be both.
+ * Gives access to the Kubernetes clusters on the old (source) or the new (target) side of a migration. A side has a
+ * control plane, which holds the K8ssandraCluster, and data planes, in which its datacenters run. One Kubernetes
+ * cluster can be both.
  */
 public record KubernetesSide(KubernetesAccess location, KubernetesClients clients) {
 
@@ -55,12 +56,18 @@ public record KubernetesSide(KubernetesAccess location, KubernetesClients client
         return find(ResourceKind.K8SSANDRA_CLUSTER, location.cluster()).map(K8ssandraCluster::new);
     }
 
-    /** Finds the K8ssandraCluster, or else the equivalent of the datacenters that plain cass-operator manages. */
+    /**
+     * Finds the K8ssandraCluster. If there is none, looks for CassandraDatacenters that cass-operator manages without
+     * k8ssandra-operator ("plain" datacenters), and presents them as an equivalent K8ssandraCluster.
+     */
     public Optional<K8ssandraCluster> findClusterOrPlainDatacenters() {
         return findCluster().or(this::findPlainDatacenters);
     }
 
-    /** Searches the cluster's namespace, and those of its datacenters, in every context that the inventory names. */
+    /**
+     * Searches for plain datacenters in the namespaces that the inventory gives for the cluster and its datacenters, in
+     * every kubeconfig context that it names.
+     */
     private Optional<K8ssandraCluster> findPlainDatacenters() {
         List<Optional<String>> k8sContexts = new ArrayList<>(List.of(Optional.empty()));
         location.contexts().keySet().forEach(name -> k8sContexts.add(Optional.of(name)));
@@ -68,8 +75,8 @@ public record KubernetesSide(KubernetesAccess location, KubernetesClients client
         location.datacenters()
                 .values()
                 .forEach(placement -> placement.namespace().ifPresent(namespaces::add));
-        // If two contexts lead to the same Kubernetes cluster, the name of a data plane wins over the side's own
-        // context.
+        // The control plane and a data plane may be the same Kubernetes cluster, so a datacenter can be found twice.
+        // The later entry, which has the data plane's k8sContext, then replaces the earlier one.
         Map<String, PlainDatacenterConverter.Member> members = new TreeMap<>();
         for (Optional<String> k8sContext : k8sContexts) {
             for (String namespace : namespaces) {
@@ -139,8 +146,9 @@ public record KubernetesSide(KubernetesAccess location, KubernetesClients client
     }
 
     /**
-     * Describes a datacenter of this cluster whose resource name another cluster has taken. k8ssandra-operator finds a
-     * CassandraDatacenter by name alone, and would delete the other cluster's together with this one.
+     * Returns a description of the conflict if a CassandraDatacenter that this cluster names already belongs to another
+     * cluster. k8ssandra-operator finds a CassandraDatacenter by name alone, so deleting this cluster would also delete
+     * the other cluster's datacenter.
      */
     public Optional<String> findNameConflict(K8ssandraCluster cluster) {
         return cluster.datacenters().stream()
@@ -179,7 +187,7 @@ public record KubernetesSide(KubernetesAccess location, KubernetesClients client
                         .toList();
     }
 
-    /** Lists the datacenter's pods in any state; none if Convoy may not. */
+    /** Lists the datacenter's pods in any state. The list is empty if Convoy lacks the permission to list pods. */
     public List<Resource> listPodResources(DatacenterLocation datacenter) {
         return selectMembers(
                 apiAt(datacenter.place())

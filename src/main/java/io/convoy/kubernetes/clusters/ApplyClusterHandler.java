@@ -26,8 +26,8 @@ import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 
 /**
- * Applies the new K8ssandraCluster and waits until its operators report every node as ready. Their status messages are
- * shown in the step's progress.
+ * Applies the new K8ssandraCluster and waits until k8ssandra-operator and cass-operator report every node as ready.
+ * Their status messages are shown in the step's progress.
  */
 @Singleton
 final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyClusterHandler.AppliedManifest> {
@@ -82,7 +82,10 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
         });
     }
 
-    /** Repeats a planning check, because a migration that overlaps with this one may have taken a name since. */
+    /**
+     * Checks that no other cluster uses the resource name of one of the new datacenters. Planning checked this too, but
+     * a concurrent migration may have taken a name since.
+     */
     private static Optional<String> findConflict(K8ssandraCluster cluster, KubernetesSide side) {
         return side.findNameConflict(cluster)
                 .or(

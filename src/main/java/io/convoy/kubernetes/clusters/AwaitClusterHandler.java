@@ -15,13 +15,19 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
-/** Waits until k8ssandra-operator has completed a pass over the new K8ssandraCluster, now that the old nodes have left. */
+/**
+ * Waits until k8ssandra-operator has reconciled the new K8ssandraCluster without an error. Reconciliation is expected
+ * to fail until the old nodes have left the ring, so this step runs after that.
+ */
 @Singleton
 final class AwaitClusterHandler implements StatelessHandler<AwaitCluster> {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    /** A changed annotation starts a pass at once. After the expected errors, the operator's backoff can be 16 minutes. */
+    /**
+     * Changing this annotation makes k8ssandra-operator reconcile at once. Otherwise its backoff after the earlier
+     * failures could delay the next attempt by up to 16 minutes.
+     */
     private static final String TRIGGER_ANNOTATION = "convoy.io/reconcile-requested-by";
 
     private final KubernetesClients kubernetesClients;

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Waits until the old side's operators have removed the cluster's datacenters, and then deletes the volume claims that
- * an earlier step had protected. A claim must have the labels of both the cluster and the datacenter.
+ * Waits until the Kubernetes operators have removed the old cluster's datacenters, and then deletes the volume claims
+ * that an earlier step had protected. Only claims with the labels of both the cluster and the datacenter are deleted.
  */
 @Singleton
 final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
@@ -63,8 +63,9 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
                             side.api(),
                             InstalledOperator.K8SSANDRA_OPERATOR,
                             side.location().namespace());
-            // Once the datacenters are gone, the run does not wait for other migrations to end, because its backups and
-            // repairs come next.
+            // Other migrations may keep k8ssandra-operator paused, so that it cannot remove the K8ssandraCluster yet.
+            // Once the datacenters are gone, this run does not wait for that, because its next steps set up the new
+            // cluster's backups and repairs.
             boolean isRemovalDeferred = step.locations().isPresent()
                     && !pausingClusters.isEmpty()
                     && cluster.filter(Resource::isBeingDeleted).isPresent();
@@ -95,8 +96,8 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
     }
 
     /**
-     * Locates the datacenters of a plan of an earlier release, which has only the names of resources. Claims whose
-     * labels hold other names are left in place.
+     * Guesses the datacenters' locations for a plan from an earlier Convoy release, which stores only resource names.
+     * The guess assumes that the volume claims are labelled with these names; other claims are left in place.
      */
     private static List<DatacenterLocation> guessLocations(ClearCluster step, KubernetesSide side) {
         return step.datacenters().stream()

@@ -9,7 +9,7 @@ import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.plan.model.KubernetesStep.CopyResources;
 import jakarta.inject.Singleton;
 
-/** Copies the resources that the new cluster needs in its data planes, and its MedusaConfiguration. */
+/** Copies the MedusaConfiguration, and the Secrets and ConfigMaps that the new pods need, to the migration's target. */
 @Singleton
 final class CopyResourcesHandler implements StatelessHandler<CopyResources> {
 

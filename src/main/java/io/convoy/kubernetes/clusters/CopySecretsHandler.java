@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Copies Secrets from the namespace of the old K8ssandraCluster to that of the new one, in the control planes. */
+/**
+ * Copies Secrets from the old K8ssandraCluster's namespace to the new one's, which may be in another Kubernetes
+ * cluster.
+ */
 @Singleton
 final class CopySecretsHandler implements StatelessHandler<CopySecrets> {
 

@@ -22,10 +22,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Deletes the new K8ssandraCluster and waits until its Kubernetes operators have removed it and its datacenters.
+ * In a rollback, deletes the new K8ssandraCluster and waits until its Kubernetes operators have removed it and its
+ * datacenters.
  *
- * <p>The handler stores a {@code BegunDeletion} marker with the run. The checks against data loss run at every poll,
- * and the marker tells them that the nodes are expected to be down.
+ * <p>The handler stores a {@code BegunDeletion} marker in the run notes. The guard that protects a deletion against
+ * data loss runs before every poll of this step, and the marker tells it that the nodes are expected to be down.
  */
 @Singleton
 final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
@@ -84,8 +85,9 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
     }
 
     /**
-     * Waits for the pods and deletes the volume claims. Both outlive a datacenter whose finalizer k8ssandra-operator
-     * has just dropped in an update, and a later attempt must not start with the old data.
+     * Waits until the pods are gone, and then deletes any remaining volume claims, so that a later migration does not
+     * start with their data. Pods and claims outlive a CassandraDatacenter that is deleted without its finalizer, which
+     * an update by k8ssandra-operator can briefly remove.
      */
     private static Outcome removeLeftovers(DeleteCluster step, KubernetesSide side) {
         // This cluster's datacenters are gone. One that still exists under the same name is another cluster's, and so

@@ -9,7 +9,9 @@ import io.convoy.kubernetes.client.KubernetesSides;
 import io.convoy.plan.model.KubernetesStep.DeleteCopies;
 import jakarta.inject.Singleton;
 
-/** Deletes the resources that Convoy copied to the new side, unless another cluster uses them. */
+/**
+ * In a rollback, deletes the resources that Convoy copied to the migration's target, unless another cluster uses them.
+ */
 @Singleton
 final class DeleteCopiesHandler implements StatelessHandler<DeleteCopies> {
 

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 /**
  * Removes the old datacenters and their seeds from the new K8ssandraCluster.
  *
- * <p>It does not wait for {@code status.observedGeneration}, which k8ssandra-operator sets only after a pass without an
- * error. From now on every pass tries to remove the old datacenters from {@code system_auth}, and Cassandra 4.1 and
- * later refuse that until their nodes have left.
+ * <p>The handler does not wait for {@code status.observedGeneration}, because k8ssandra-operator sets it only after it
+ * has reconciled without an error. After this change, every reconciliation tries to remove the old datacenters from the
+ * replication of {@code system_auth}, which Cassandra 4.1 and later refuse until the old nodes have left the ring.
  */
 @Singleton
 final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
@@ -56,7 +56,8 @@ final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
             }
             Resource cluster = existing.get();
             List<Resource> datacenters = cluster.listAt("spec", "cassandra", "datacenters");
-            // The manifests of earlier releases switch the creation of roles off for good.
+            // Earlier Convoy releases put an annotation into the manifest that permanently stops cass-operator from
+            // creating Cassandra roles. The patch below removes that annotation too.
             List<Map<String, Object>> withUserCreation = datacenters.stream()
                     .map(DatacenterSpecBuilder::withUserCreation)
                     .toList();

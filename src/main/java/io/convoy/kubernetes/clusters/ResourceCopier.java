@@ -20,15 +20,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Copies Secrets and other resources from the old side to the new one, and deletes the copies in a rollback. Their
- * contents are never stored or logged.
+ * Copies Secrets and other resources from a migration's source to its target, and deletes the copies in a rollback.
+ * Convoy never stores or logs their contents.
  *
- * <p>Several clusters can share a copy, such as the key of a backup bucket. Each of them adds a label to it, and the
- * last one to roll back deletes it. A resource that Convoy did not create is never changed.
+ * <p>Several migrated clusters can share a copy, such as the key of a backup bucket. The copy has one label for each
+ * cluster that uses it, and is deleted when the last of them is rolled back. A resource that Convoy did not create is
+ * never changed.
  */
 record ResourceCopier(KubernetesSides sides) {
 
-    /** The label on the resources that Convoy has created. Its value names the cluster for which it first did so. */
+    /** The label that marks a resource as Convoy's copy. Its value names the cluster for which the copy was made. */
     private static final String COPY_LABEL = "convoy.io/copied-for";
 
     /** The prefix of the labels that name the clusters that use a copy. */
@@ -36,7 +37,7 @@ record ResourceCopier(KubernetesSides sides) {
 
     private static final List<String> CONTENT_KEYS = List.of("data", "binaryData", "spec");
 
-    /** Makes one copy, and returns a line of evidence. */
+    /** Makes one copy, and returns a line for the run's report. */
     String copy(ResourceCopy copy) {
         ResourceKind kind = ResourceKind.named(copy.kind());
         Optional<Resource> existing = sides.target().find(kind, copy.to(), copy.name());
@@ -72,7 +73,10 @@ record ResourceCopier(KubernetesSides sides) {
                 + (otherUsers.isEmpty() ? " was copied" : " is shared with " + String.join(", ", otherUsers));
     }
 
-    /** Withdraws this cluster from a copy, deletes the copy if no other cluster uses it, and returns a line of evidence. */
+    /**
+     * Deletes a copy, or only removes this cluster's label from it if other clusters use it. Returns a line for the
+     * run's report.
+     */
     String release(ResourceCopy copy) {
         ResourceKind kind = ResourceKind.named(copy.kind());
         Optional<Resource> existing =
@@ -102,7 +106,10 @@ record ResourceCopier(KubernetesSides sides) {
         return CONTENT_KEYS.stream().allMatch(key -> first.childAt(key).equals(second.childAt(key)));
     }
 
-    /** Lists the other clusters that use a copy. One that an earlier release made has only the label of its creator. */
+    /**
+     * Lists the other clusters that use a copy. A copy made by an earlier Convoy release has only {@link #COPY_LABEL},
+     * so the cluster in that label counts as its user.
+     */
     private Set<String> listOtherUsers(Resource copy) {
         Set<String> users = copy.childAt("metadata", "labels").tree().keySet().stream()
                 .filter(key -> key.startsWith(USER_LABEL_PREFIX))

@@ -20,10 +20,11 @@ import java.util.Optional;
 
 /**
  * Requests the deletion of the old K8ssandraCluster and its datacenters, provided that all its nodes have left the
- * ring. Their operators are paused. When these run again, they see the deletion first and do not restart the nodes.
+ * ring. The old Kubernetes operators are paused at this point. When they resume, they see the deletion first and do not
+ * restart the nodes.
  *
- * <p>The datacenters are marked as well, because cass-operator resumes at once, whereas other migrations may keep
- * k8ssandra-operator paused for days.
+ * <p>Each CassandraDatacenter is deleted explicitly, because k8ssandra-operator, which would normally do that, may stay
+ * paused for days for other migrations. cass-operator resumes at once, and would restart the nodes in the meantime.
  */
 @Singleton
 final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
@@ -82,7 +83,10 @@ final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
         });
     }
 
-    /** A new pod may have taken an old pod's address. Without addresses, the guard looks for members of the old datacenter. */
+    /**
+     * Drops the nodes' addresses, because a new pod may have taken an old pod's address. Without addresses,
+     * {@link NodeDeletionGuard} checks whether the ring still has any member in the old datacenter.
+     */
     private static List<PlannedNode> withoutAddresses(List<PlannedNode> nodes) {
         return nodes.stream()
                 .map(node ->

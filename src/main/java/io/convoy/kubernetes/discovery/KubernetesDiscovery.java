@@ -28,8 +28,7 @@ import java.util.stream.Stream;
 
 /**
  * Discovers the clusters that K8ssandra, cass-operator and Strimzi run in one Kubernetes cluster. The inventory entry
- * of each
- * K8ssandra cluster records the kubeconfig, context and namespace with which it was found.
+ * of each K8ssandra cluster records the kubeconfig, context and namespace with which it was found.
  */
 @Singleton
 final class KubernetesDiscovery implements PlatformDiscovery {
@@ -92,7 +91,10 @@ final class KubernetesDiscovery implements PlatformDiscovery {
         return new Fleet(Fleet.DEFAULT_NAME, discovered);
     }
 
-    /** Returns one list of CassandraDatacenters for each cluster that plain cass-operator manages. */
+    /**
+     * Returns a Kubernetes {@code List} of CassandraDatacenters for each cluster that cass-operator manages without
+     * k8ssandra-operator.
+     */
     private static Stream<Map<String, Object>> listPlainClusters(KubernetesApi api, String namespace) {
         return api.listIfPossible(ResourceKind.CASSANDRA_DATACENTER, namespace, Map.of()).stream()
                 .map(CassandraDatacenter::new)
@@ -123,7 +125,10 @@ final class KubernetesDiscovery implements PlatformDiscovery {
         });
     }
 
-    /** Maps each {@code k8sContext} to the kubeconfig's context of the same name, from which it is normally derived. */
+    /**
+     * Builds the inventory's access settings for a cluster. Each datacenter's {@code k8sContext} is assumed to be the
+     * name of a context in the kubeconfig, because it is normally derived from one.
+     */
     private static KubernetesAccess toKubernetesAccess(
             Map<String, String> accessOptions,
             String namespace,

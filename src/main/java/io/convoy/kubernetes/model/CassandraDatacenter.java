@@ -20,7 +20,7 @@ public record CassandraDatacenter(Resource resource) {
     /** The label on the resources that cass-operator creates for a datacenter. */
     public static final String DATACENTER_LABEL = "cassandra.datastax.com/datacenter";
 
-    /** The label with the Cassandra cluster's name on the same resources. */
+    /** The label with the Cassandra cluster's name on the resources that cass-operator creates. */
     public static final String CLUSTER_LABEL = "cassandra.datastax.com/cluster";
 
     private static final int MANAGEMENT_PORT = 8080;
@@ -28,8 +28,9 @@ public record CassandraDatacenter(Resource resource) {
     /**
      * A pod with a Cassandra node that has an address.
      *
-     * @param address the address by which the ring knows the node
-     * @param managementApi the pod's own address, which differs with NodePorts, and the port of its Management API
+     * @param address the address by which the ring knows the node; with NodePorts, this is the address of the pod's
+     *     host
+     * @param managementApi the pod's own IP address and the port of its Management API
      */
     public record PodNode(String pod, String address, String rack, Endpoint managementApi) {
 

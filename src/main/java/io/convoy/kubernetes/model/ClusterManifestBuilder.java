@@ -54,7 +54,7 @@ public record ClusterManifestBuilder(
                                 findDatacenterTemplate(
                                         template, datacenter.planned().name())))
                         .toList());
-        // The old cluster's rebuild source names an old datacenter, which the new operator would wait for.
+        // The copied rebuild.sourceDc names an old datacenter, which the new k8ssandra-operator would wait for.
         if (cassandra.get("rebuild") instanceof Map<?, ?> rebuild) {
             cassandra.put("rebuild", MergePatch.apply(rebuild, Collections.singletonMap("sourceDc", null)));
         }
@@ -113,7 +113,10 @@ public record ClusterManifestBuilder(
         return spec == null ? Map.of() : Map.of("spec", spec);
     }
 
-    /** Returns the template's changes to one datacenter, if it has a mapping by name in place of the list of datacenters. */
+    /**
+     * Returns the template's overrides for one datacenter. The template can have these only if it writes
+     * {@code datacenters} as a mapping by name instead of a list.
+     */
     private static Map<?, ?> findDatacenterTemplate(Resource template, String datacenter) {
         return template.valueAt("spec", "cassandra", "datacenters", datacenter).orElse(Map.of())
                         instanceof Map<?, ?> changes
@@ -122,8 +125,9 @@ public record ClusterManifestBuilder(
     }
 
     /**
-     * Returns the form of a manifest from which a plan's binding digest is computed. It has the annotation and the
-     * limit of three seeds of earlier releases, so that the plans that they approved stay valid.
+     * Normalises a manifest before it is hashed into a plan's digest. The result has at most three seeds, and the
+     * {@code skip-user-creation} annotation on every datacenter. Earlier Convoy releases built manifests that way, so
+     * plans that were approved under them keep their digest and stay valid.
      */
     public static Resource toDigestForm(Resource manifest) {
         Resource cassandra = manifest.childAt("spec", "cassandra");

@@ -61,15 +61,16 @@ public record DatacenterSpecBuilder(K8ssandraDatacenter replaced, Datacenter pla
         Map<String, Object> claim = new LinkedHashMap<>();
         placement.storageClass().ifPresent(name -> claim.put("storageClassName", name));
         placement.storage().ifPresent(size -> claim.put("resources", Map.of("requests", Map.of("storage", size))));
-        // The operator merges this over the storage settings of the cluster.
+        // k8ssandra-operator merges the datacenter's storageConfig over the cluster-wide one.
         return MergePatch.apply(
                 replaced.datacenterSpec().childAt("storageConfig").tree(),
                 Map.of("cassandraDataVolumeClaimSpec", claim));
     }
 
     /**
-     * Returns the datacenter's entry without the annotation that stops cass-operator from setting the passwords of the
-     * superuser, Reaper and Medusa. k8ssandra-operator adds it by itself for as long as there are external datacenters.
+     * Returns the datacenter's entry without the {@code skip-user-creation} annotation, which stops cass-operator from
+     * setting the passwords of the superuser, Reaper and Medusa. The manifest does not need the annotation, because
+     * k8ssandra-operator adds it for as long as the cluster has external datacenters.
      */
     public static Map<String, Object> withUserCreation(Resource datacenter) {
         Map<String, Object> annotations = new LinkedHashMap<>(

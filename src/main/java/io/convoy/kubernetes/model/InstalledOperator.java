@@ -27,7 +27,10 @@ public record InstalledOperator(Resource deployment, Optional<String> context, S
             Pattern.compile("(?:.*/)?(" + K8SSANDRA_OPERATOR + "|" + CASS_OPERATOR + ")(?::v?([^@]+))?(?:@.*)?");
     private static final Pattern VERSION = Pattern.compile("v?1\\.(\\d{1,4})\\b.*");
 
-    /** The components whose Deployments k8ssandra-operator creates, and labels with its own name. */
+    /**
+     * k8ssandra-operator creates Deployments for these components and labels them with its own name, so they could be
+     * mistaken for the operator.
+     */
     private static final Set<String> MANAGED_COMPONENTS = Set.of("reaper", "stargate", "medusa");
 
     /** Recognises an operator by its Deployment's image or labels; empty for any other Deployment. */
@@ -86,8 +89,8 @@ public record InstalledOperator(Resource deployment, Optional<String> context, S
     }
 
     /**
-     * Returns whether the operator reconciles resources in this namespace. A value that Convoy cannot resolve counts as
-     * all.
+     * Returns whether the operator reconciles resources in this namespace. If Convoy cannot determine the value of
+     * {@code WATCH_NAMESPACE}, it assumes that the operator watches all namespaces.
      */
     public boolean watches(String namespace) {
         Resource variable = findVariable(deployment, "WATCH_NAMESPACE").orElse(Resource.EMPTY);
@@ -99,7 +102,10 @@ public record InstalledOperator(Resource deployment, Optional<String> context, S
                 .orElse(true);
     }
 
-    /** Returns the GitOps tool that manages the Deployment, and would revert a pause. */
+    /**
+     * Returns the GitOps tool, if any, that manages the Deployment and would revert the change with which Convoy pauses
+     * it.
+     */
     public Optional<GitOpsOwner> gitOpsOwner() {
         return GitOpsOwner.detect(deployment);
     }
@@ -116,8 +122,8 @@ public record InstalledOperator(Resource deployment, Optional<String> context, S
     }
 
     /**
-     * Returns the merge patch that sets {@code K8SSANDRA_CONTROL_PLANE}. It replaces the whole list of containers, so
-     * it is valid only for this version of the Deployment.
+     * Returns the merge patch that sets {@code K8SSANDRA_CONTROL_PLANE}. The patch replaces the whole list of
+     * containers, so it includes the {@code resourceVersion} and fails if the Deployment has changed since it was read.
      */
     public static Map<String, Object> buildControlPlanePatch(Resource deployment, boolean isControlPlane) {
         Map<String, Object> variable = Map.of("name", CONTROL_PLANE_VARIABLE, "value", String.valueOf(isControlPlane));

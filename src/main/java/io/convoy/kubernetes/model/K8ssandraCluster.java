@@ -11,7 +11,7 @@ public record K8ssandraCluster(Resource resource) {
     /** The label with the cluster's name on the resources that k8ssandra-operator creates. */
     public static final String CLUSTER_LABEL = "k8ssandra.io/cluster-name";
 
-    /** The label with the cluster's namespace on the same resources. */
+    /** The label with the cluster's namespace on the resources that k8ssandra-operator creates. */
     public static final String NAMESPACE_LABEL = "k8ssandra.io/cluster-namespace";
 
     /** The annotation that names the datacenter that the operator is currently rebuilding. */
@@ -82,7 +82,10 @@ public record K8ssandraCluster(Resource resource) {
                                 reference.kind() == kind && reference.name().equals(name));
     }
 
-    /** Describes a datacenter whose resource one of these other clusters of the control plane names too. */
+    /**
+     * Returns a description of the conflict if one of the other K8ssandraClusters names the same CassandraDatacenter
+     * resource as this one. All of them must be in the same control plane.
+     */
     public Optional<String> findSharedDatacenter(List<K8ssandraCluster> others) {
         return others.stream()
                 .filter(other -> !other.name().equals(name())
@@ -108,7 +111,10 @@ public record K8ssandraCluster(Resource resource) {
         return resource.textAt("spec", "secretsProvider").equals(Optional.of("external"));
     }
 
-    /** Returns whether JMX asks for a Cassandra role, which the operator sets up when Reaper connects over JMX. */
+    /**
+     * Returns whether JMX clients must log in with a Cassandra role. k8ssandra-operator configures that when Reaper
+     * connects over JMX.
+     */
     public boolean requiresRoleForJmx() {
         return resource.hasValueAt("spec", "reaper")
                 && !resource.isTrueAt("spec", "reaper", "httpManagement", "enabled")
@@ -116,7 +122,10 @@ public record K8ssandraCluster(Resource resource) {
                 && !usesExternalSecrets();
     }
 
-    /** Returns whether this is a real K8ssandraCluster, and not the equivalent of plain CassandraDatacenters. */
+    /**
+     * Returns whether this K8ssandraCluster exists in Kubernetes. It does not if {@link PlainDatacenterConverter} built
+     * it from standalone CassandraDatacenters.
+     */
     public boolean existsAsResource() {
         return !resource.textAt("kind").equals(Optional.of(ResourceKind.CASSANDRA_DATACENTER.kindName()));
     }

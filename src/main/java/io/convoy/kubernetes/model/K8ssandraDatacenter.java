@@ -48,7 +48,8 @@ public record K8ssandraDatacenter(
         if (context().isPresent() && kubeconfigContext.isEmpty()) {
             return Optional.empty();
         }
-        // The label holds Cassandra's name up to cass-operator 1.22, and the resource's name since.
+        // The datacenter label on pods and volume claims holds the datacenter's name in Cassandra up to cass-operator
+        // 1.22, and the resource's name in later versions.
         List<String> labels = Stream.of(resourceName(), cassandraName())
                 .map(OperatorNames::toLabelValue)
                 .distinct()
@@ -59,7 +60,10 @@ public record K8ssandraDatacenter(
                 new DatacenterLocation(place, resourceName(), OperatorNames.toLabelValue(clusterName), labels));
     }
 
-    /** Returns whether a datacenter of the same control plane names the same CassandraDatacenter. */
+    /**
+     * Returns whether both datacenters refer to the same CassandraDatacenter resource. Their K8ssandraClusters must be
+     * in the same control plane.
+     */
     public boolean hasSameResource(K8ssandraDatacenter other) {
         return context().equals(other.context())
                 && namespace().equals(other.namespace())

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Describes CassandraDatacenters that plain cass-operator manages as the equivalent K8ssandraCluster, from which the new
- * cluster is derived like from any other. The result has the kind {@code CassandraDatacenter}.
+ * Converts "plain" CassandraDatacenters, which cass-operator manages without k8ssandra-operator, into an equivalent
+ * K8ssandraCluster, so that planning can treat both kinds of source alike. The result exists only in memory, and is
+ * marked by having the kind {@code CassandraDatacenter}.
  */
 public final class PlainDatacenterConverter {
 
@@ -34,7 +35,7 @@ public final class PlainDatacenterConverter {
             "dseWorkloads",
             "readOnlyRootFilesystem");
 
-    /** K8ssandra's path for each setting of cass-operator that has another one. */
+    /** Maps the path of a CassandraDatacenter setting to its path in a K8ssandraCluster, where the two differ. */
     private static final Map<String, String> MOVED_KEYS = new TreeMap<>(Map.ofEntries(
             Map.entry("allowMultipleNodesPerWorker", "softPodAntiAffinity"),
             Map.entry("serviceAccount", "serviceAccount"),
@@ -76,7 +77,10 @@ public final class PlainDatacenterConverter {
 
     private static final Pattern JVM_SIZE = Pattern.compile("(\\d+)([kKmMgG])");
 
-    /** A CassandraDatacenter, with the {@code k8sContext} of its Kubernetes cluster unless that is the side's own. */
+    /**
+     * A CassandraDatacenter and the {@code k8sContext} of the Kubernetes cluster in which it runs. The context is empty
+     * for the Kubernetes cluster that the inventory gives for the Cassandra cluster as a whole.
+     */
     public record Member(CassandraDatacenter datacenter, Optional<String> k8sContext) {}
 
     private PlainDatacenterConverter() {}
@@ -141,7 +145,10 @@ public final class PlainDatacenterConverter {
         return matcher.matches() ? matcher.group(1) + matcher.group(2).toUpperCase(Locale.ROOT) + "i" : size;
     }
 
-    /** Returns the racks with the datacenter's node constraints, which K8ssandra has only for racks. */
+    /**
+     * Returns the racks with the datacenter's node selector and affinity labels added to each, because a
+     * K8ssandraCluster supports these only per rack.
+     */
     private static List<Map<String, Object>> toRacks(Resource spec) {
         List<Resource> racks =
                 spec.hasValueAt("racks") ? spec.listAt("racks") : List.of(new Resource(Map.of("name", "default")));

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 /**
  * A reference from a K8ssandraCluster to another resource, which must exist before the cluster can run.
  *
- * @param isKeyStore whether k8ssandra-operator itself reads the secret. It does so in the datacenter's Kubernetes
- *     cluster, but in the namespace of the K8ssandraCluster.
+ * @param isKeyStore whether the secret belongs to a key store or trust store. k8ssandra-operator itself reads such a
+ *     secret, in the datacenter's Kubernetes cluster but in the namespace of the K8ssandraCluster.
  * @param isOptional whether the pods start without the resource
  */
 public record ResourceReference(ResourceKind kind, String name, boolean isKeyStore, boolean isOptional) {
@@ -23,11 +23,17 @@ public record ResourceReference(ResourceKind kind, String name, boolean isKeySto
             Pattern.compile(".*ConfigMapRef|configMapRef|configMapKeyRef|configMap");
     private static final Pattern ACCOUNT_KEY = Pattern.compile("[sS]erviceAccount(Name)?");
 
-    /** The keys under which users choose the names of further keys, so that these are no references. */
+    /**
+     * The keys of maps with user-defined content. The search skips them, because an entry there can look like a
+     * reference without being one.
+     */
     private static final Set<String> FREE_FORM_KEYS =
             Set.of("metadata", "cassandraYaml", "dseYaml", "nodeAffinityLabels", "volumeAttributes", "matchLabels");
 
-    /** Lists what the pods of a datacenter need, including its Reaper and Stargate, without the cluster's login secrets. */
+    /**
+     * Lists the resources that a datacenter's pods need, including its Reaper and Stargate pods. The secrets of
+     * {@link K8ssandraCluster#loginSecrets} are left out.
+     */
     public static List<ResourceReference> listFor(K8ssandraCluster cluster, K8ssandraDatacenter datacenter) {
         Map<String, Object> spec =
                 new LinkedHashMap<>(cluster.resource().childAt("spec").tree());

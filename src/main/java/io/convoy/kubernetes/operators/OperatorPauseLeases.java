@@ -74,8 +74,8 @@ class OperatorPauseLeases implements LeaseKind<OperatorPause> {
     }
 
     /**
-     * Ends the run's pause, which scales the operator up again unless another run needs it paused. Returns the reason
-     * if the pause could not be ended yet.
+     * Ends the run's pause, which resumes the operator unless another run needs it paused. Returns the reason if the
+     * pause could not be ended yet.
      */
     @Override
     public Optional<String> restore(Cluster cluster, OperatorPause pause, BooleanSupplier isStillAbandoned) {

@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Pauses Kubernetes operators while any run needs that, and restores the state that they had before the first of these runs.
+ * Pauses a Kubernetes operator while any run needs that, and restores its original state when the last such run ends
+ * its pause. There are two ways to pause ({@link PauseMethod}): scaling the Deployment to zero, or switching
+ * k8ssandra-operator to data-plane mode, in which it keeps running but reconciles no K8ssandraCluster.
  *
  * <p>Every call reads the current state first. Any Convoy instance may repeat it, even after a crash in the middle of
  * it.
@@ -30,7 +32,7 @@ public class OperatorPauseManager {
     }
 
     /**
-     * The result of a request to scale a Kubernetes operator down or up.
+     * The result of a request to pause or resume a Kubernetes operator.
      *
      * @param isComplete whether the operator has reached the requested state
      * @param description the text for the step's progress or for the run's report
@@ -53,7 +55,8 @@ public class OperatorPauseManager {
         Resource deployment = findDeployment(api, operator).orElse(Resource.EMPTY);
         List<OperatorPause> pauses = findPausesLike(operator, uid);
         if (operator.keepsRunning() && pauses.isEmpty() && PauseMethod.isInDataPlaneMode(deployment)) {
-            // A recorded pause would end by making it a control plane, which it never was.
+            // No pause is recorded, because ending it would switch the operator to control-plane mode, which it was not
+            // in before.
             return new ScalingStatus(true, operator + " runs in data-plane mode anyway");
         }
         int originalReplicas = pauses.stream()
@@ -82,7 +85,10 @@ public class OperatorPauseManager {
                                 : " is at zero replicas; before it had " + originalReplicas));
     }
 
-    /** Returns the Deployment's pauses that use the same method. The two methods change different fields. */
+    /**
+     * Returns the Deployment's recorded pauses that use the same {@link PauseMethod} as {@code operator}. Scaling to
+     * zero and data-plane mode change different fields of the Deployment, so each is undone independently of the other.
+     */
     private List<OperatorPause> findPausesLike(Operator operator, String uid) {
         return ledger.findPauses(uid).stream()
                 .filter(pause -> pause.operator().keepsRunning() == operator.keepsRunning())
@@ -155,8 +161,8 @@ public class OperatorPauseManager {
     }
 
     /**
-     * Lists the clusters for whose migration an operator of this Kubernetes cluster that watches the namespace is
-     * paused.
+     * Lists the clusters whose migrations currently keep an operator paused. Only operators in this Kubernetes cluster
+     * that run {@code software} and watch {@code namespace} count.
      */
     public List<String> listClustersThatPause(KubernetesApi api, String software, String namespace) {
         return ledger.listAllPauses().stream()

@@ -79,7 +79,7 @@ enum PauseMethod {
     /** Describes how the Deployment's specification differs from a paused one; empty if it does not. */
     abstract Optional<String> findViolation(Resource deployment);
 
-    /** Returns whether the pods of the earlier specification are gone. */
+    /** Returns whether the Deployment's pods from before the pause are gone. */
     abstract boolean hasTakenEffect(Resource deployment);
 
     abstract Map<String, Object> buildPausePatch(Resource deployment);

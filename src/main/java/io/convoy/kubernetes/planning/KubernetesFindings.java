@@ -186,7 +186,9 @@ final class KubernetesFindings {
         }
     }
 
-    /** Reports the settings of a plain CassandraDatacenter that the new K8ssandraCluster does not get. */
+    /**
+     * Reports the settings that are lost when a standalone CassandraDatacenter is converted into a K8ssandraCluster.
+     */
     private void checkConversion(CassandraDatacenter datacenter) {
         String subject = "datacenter " + datacenter.cassandraName();
         List<String> settings = PlainDatacenterConverter.listUnconvertedSettings(datacenter);
@@ -334,7 +336,10 @@ final class KubernetesFindings {
         }
     }
 
-    /** Reports settings for a datacenter that the plan does not create, because a misspelled name would go unnoticed. */
+    /**
+     * Reports settings in the inventory or the template for a datacenter that the plan does not create. A misspelled
+     * name would otherwise go unnoticed.
+     */
     private void checkDatacenterKeys() {
         List<String> planned = migration.targetDatacenters().stream()
                 .map(target -> target.datacenter().name())

@@ -91,7 +91,10 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
                 .findFirst();
     }
 
-    /** Returns the {@code spec} of each backup schedule of a new datacenter by name, derived from those of the old one. */
+    /**
+     * Derives a new datacenter's MedusaBackupSchedules from those of the datacenter that it replaces. The result maps
+     * each schedule's name to its {@code spec}.
+     */
     Map<String, Object> backupSchedules(K8ssandraDatacenter newDatacenter) {
         Map<String, Object> schedules = new TreeMap<>();
         findReplaced(newDatacenter).stream()
@@ -139,7 +142,10 @@ record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapsho
                 .toList();
     }
 
-    /** Chooses seed addresses from every old datacenter, because a pod that restarts gets another address. */
+    /**
+     * Chooses several seed addresses from every old datacenter, because an address becomes invalid when its pod
+     * restarts.
+     */
     List<String> chooseSeeds() {
         return sourceDatacenters().stream()
                 .flatMap(KubernetesMigration::chooseSeeds)

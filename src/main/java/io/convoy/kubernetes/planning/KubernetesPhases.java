@@ -160,8 +160,8 @@ final class KubernetesPhases {
     }
 
     /**
-     * Returns the step that pauses the cass-operators of each old datacenter, unless an earlier datacenter has the same
-     * ones.
+     * Maps each old datacenter's name to the step that pauses its cass-operators. A datacenter has no entry if the
+     * steps of earlier datacenters already pause all of them.
      */
     private Map<String, List<StepDraft>> cassOperatorPauses() {
         Map<String, List<StepDraft>> steps = new HashMap<>();
@@ -219,7 +219,8 @@ final class KubernetesPhases {
                             new ResumeOperators(operators),
                             "It runs as before; by then nothing is left that it would change."));
         }
-        // This follows the pause, because k8ssandra-operator drops foreign annotations when it updates a datacenter.
+        // The step that protects the volumes sets an annotation on each CassandraDatacenter. It must follow the pause,
+        // because k8ssandra-operator drops annotations that it did not set when it updates a datacenter.
         List<DatacenterLocation> unprotected = migration.sourceDatacenters().stream()
                 .filter(datacenter -> datacenter.canKeepVolumes() && !datacenter.keepsVolumes())
                 .map(DatacenterSnapshot::location)
@@ -241,8 +242,9 @@ final class KubernetesPhases {
     }
 
     /**
-     * Returns the steps that copy the superuser's and other secrets between the control planes, and all remaining
-     * resources.
+     * Returns up to two steps that copy what the new cluster needs. The first copies the Secrets of the old
+     * K8ssandraCluster's namespace to the new one's, provided that the superuser's is among them. The second copies all
+     * remaining resources.
      */
     private List<StepDraft> copySteps() {
         List<ResourceCopy> copies = migration

@@ -41,8 +41,10 @@ record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, Prerequisite
                 new SideSnapshot("", Optional.empty(), List.of(), List.of(), List.of(), List.of());
 
         /**
-         * Returns the control plane's operators. Where Cassandra pods depend on their webhook, they keep running if
-         * they can.
+         * Returns the control plane's k8ssandra-operators, each with the way to pause it. An operator is normally
+         * scaled to zero. If Cassandra pods run in the same Kubernetes cluster, they cannot be replaced without its
+         * webhook, so it is switched to data-plane mode instead, provided that its Deployment sets
+         * {@code K8SSANDRA_CONTROL_PLANE}.
          */
         List<Operator> listOperatorsToPause() {
             return operators.stream()
@@ -61,7 +63,9 @@ record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, Prerequisite
                     .toList();
         }
 
-        /** Returns whether a datacenter of this or another cluster runs in the control plane's own Kubernetes cluster. */
+        /**
+         * Returns whether a datacenter of this or another cluster runs in the control plane's own Kubernetes cluster.
+         */
         boolean hostsDatacenters() {
             return datacenters.stream()
                             .anyMatch(datacenter ->
@@ -88,13 +92,13 @@ record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, Prerequisite
     }
 
     /**
-     * One datacenter in its data plane.
+     * The state of one datacenter in its data plane.
      *
-     * @param resource the CassandraDatacenter at this location, of whatever cluster
-     * @param cassOperators the cass-operators that watch its namespace
+     * @param resource the CassandraDatacenter at this location, even if it belongs to another cluster
+     * @param cassOperators the cass-operators that watch the datacenter's namespace
      * @param storageClasses the data plane's storage classes; read on the new side only
-     * @param hasVolumeClaims whether claims with its labels exist; read on the new side only
-     * @param backupSchedules the user's MedusaBackupSchedules for it; read on the old side only
+     * @param hasVolumeClaims whether volume claims with the datacenter's labels exist; read on the new side only
+     * @param backupSchedules the user's MedusaBackupSchedules for the datacenter; read on the old side only
      */
     record DatacenterSnapshot(
             K8ssandraDatacenter spec,
@@ -117,10 +121,10 @@ record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, Prerequisite
     }
 
     /**
-     * What the new cluster needs besides its own resource.
+     * The resources that the new K8ssandraCluster depends on.
      *
      * @param copies the resources that exist on the old side and are copied
-     * @param findings what is missing on both sides, and the API server's objection to the manifest
+     * @param findings the problems found, such as a resource that neither side has, or a failed dry run of the manifest
      */
     record Prerequisites(List<ResourceCopy> copies, List<Finding> findings) {
         static final Prerequisites NONE = new Prerequisites(List.of(), List.of());

@@ -31,8 +31,9 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Reads the control planes and data planes of both sides without changing anything, and checks the permissions that the
- * plan needs there. The roles in {@code k8s/rbac} grant them. Resources that Convoy may not read are omitted.
+ * Reads the Kubernetes clusters of a migration's source (old side) and target (new side) without changing anything, and
+ * checks that Convoy has the permissions that the plan needs there. The roles in {@code k8s/rbac} grant these
+ * permissions. Resources that Convoy may not read are omitted.
  */
 @Singleton
 final class KubernetesStateReader {
@@ -44,7 +45,8 @@ final class KubernetesStateReader {
     }
 
     /**
-     * Reads the old side, derives the new cluster from it, and reads the places where that will run.
+     * Reads the old side, derives the new cluster's manifest from it, and then reads the namespaces in which the new
+     * cluster will run.
      *
      * @throws KubernetesException if an API server does not respond
      */
@@ -83,7 +85,8 @@ final class KubernetesStateReader {
             List<InstalledOperator> controlPlanes = watching.stream()
                     .filter(KubernetesStateReader::isControlPlane)
                     .toList();
-            // The control plane's operator is in data-plane mode while another migration has paused it.
+            // If no operator is in control-plane mode, another migration may have paused it by switching it to
+            // data-plane mode. All operators that watch the namespace are then taken.
             operators = controlPlanes.isEmpty() ? watching : controlPlanes;
         }
         boolean hasMedusa = cluster.filter(K8ssandraCluster::hasMedusa).isPresent();

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Checks that the right operators exist on both sides, and reports what their pause affects. This class performs no I/O. */
+/**
+ * Checks that the migration's source and target have the Kubernetes operators that the plan needs, and warns about the
+ * side effects of pausing the source's operators. This class performs no I/O.
+ */
 final class OperatorChecks {
 
     private static final String SUBJECT = "operators";

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Asks one side's API servers which permissions Convoy has, each only once, and collects the required ones that it
- * lacks.
+ * Checks Convoy's RBAC permissions in the Kubernetes clusters of a migration's source or target. It caches the API
+ * servers' answers, and collects the required permissions that are missing.
  */
 final class PermissionCheck {
 
@@ -53,12 +53,15 @@ final class PermissionCheck {
         return lacking.isEmpty();
     }
 
-    /** Finds a resource; if Convoy may not, the result is empty and the permission is recorded as missing. */
+    /** Finds a resource. If Convoy may not read it, the result is empty and the permission is recorded as missing. */
     Optional<Resource> find(ResourceKind kind, Place place, String name) {
         return require(place, kind, "get") ? side.find(kind, place, name) : Optional.empty();
     }
 
-    /** Lists resources in all namespaces if Convoy may, or else in the place's namespace only, or else none. */
+    /**
+     * Lists resources in all namespaces, or only in the place's namespace if Convoy may list no more. The list is empty
+     * if Convoy may do neither.
+     */
     List<Resource> listVisible(ResourceKind kind, Place place) {
         return Stream.of(KubernetesApi.ALL_NAMESPACES, place.namespace())
                 .filter(namespace -> isAllowed(place, new RbacPermission("list", kind, namespace)))

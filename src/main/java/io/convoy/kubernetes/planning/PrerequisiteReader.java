@@ -21,10 +21,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds out what the new cluster needs besides its own resource, where each thing is on the old side, and whether the
- * new side accepts the manifest. An instance is used once.
+ * Finds the resources that the new K8ssandraCluster refers to, plans their copies from the migration's source (old
+ * side), and checks with a dry run that the target (new side) accepts the manifest. An instance is used once.
  *
- * <p>Logins and the MedusaConfiguration go to the control plane. What the pods mount goes to each data plane.
+ * <p>Login secrets and the MedusaConfiguration are copied to the control plane. The Secrets and ConfigMaps that the
+ * pods use are copied to each data plane.
  */
 final class PrerequisiteReader {
 
@@ -50,7 +51,8 @@ final class PrerequisiteReader {
                                 .map(datacenter -> datacenter.location().place()))
                 .distinct()
                 .toList();
-        // The operator generates any missing login but the superuser's, for a tool that only the new cluster has.
+        // Only the superuser's secret is required. Another login secret may be missing because the old cluster has no
+        // Reaper or Medusa, and k8ssandra-operator then generates it.
         planned.loginSecrets()
                 .forEach(name ->
                         addCopy(ResourceKind.SECRET, name, oldPlaces, home, !name.equals(planned.superuserSecret())));
@@ -104,7 +106,10 @@ final class PrerequisiteReader {
         }
     }
 
-    /** Plans a copy from the first old place that has the resource, and returns the resource that the new side will have. */
+    /**
+     * Plans a copy from the first of {@code oldPlaces} that has the resource. Returns the resource that the destination
+     * will have: the one that is already there, or else the original.
+     */
     private Optional<Resource> addCopy(
             ResourceKind kind, String name, List<Place> oldPlaces, Place destination, boolean isOptional) {
         Optional<Resource> existing = target.find(kind, destination, name);
@@ -139,7 +144,10 @@ final class PrerequisiteReader {
                         "Create the Certificate " + certificate + " on the new side, with the same issuer.")));
     }
 
-    /** A service account is not copied, because a cloud role that it names trusts only the old Kubernetes cluster. */
+    /**
+     * Reports a service account that the new side lacks. Convoy does not copy it, because a cloud IAM role that it
+     * refers to would trust only the old Kubernetes cluster.
+     */
     private void checkServiceAccount(String name, Place place) {
         if (!name.equals("default")
                 && target.require(place, ResourceKind.SERVICE_ACCOUNT, "get")

@@ -92,7 +92,10 @@ final class RingCompatibilityChecks {
                 "Write addresses, or leave it out of " + TEMPLATE + ".");
     }
 
-    /** Both operators would start the first datacenter's tokens at the lowest token, because neither knows the other's. */
+    /**
+     * Reports a collision if the old and the new k8ssandra-operator both compute initial tokens. Neither knows the
+     * other's tokens, so both would start their first datacenter at the lowest token.
+     */
     private static Stream<Finding> checkTokenCollision(K8ssandraCluster source, K8ssandraCluster target) {
         return reportIf(
                 source.existsAsResource() && hasComputedTokens(source) && hasComputedTokens(target),
@@ -104,7 +107,10 @@ final class RingCompatibilityChecks {
                         + ", or give a new datacenter a perNodeConfigMapRef with its own initial_token values.");
     }
 
-    /** Returns whether k8ssandra-operator assigns initial tokens, which it does for all datacenters of a cluster or none. */
+    /**
+     * Returns whether k8ssandra-operator assigns initial tokens, which it does for all datacenters of a cluster or
+     * none.
+     */
     private static boolean hasComputedTokens(K8ssandraCluster cluster) {
         return cluster.datacenters().stream()
                 .allMatch(datacenter -> datacenter

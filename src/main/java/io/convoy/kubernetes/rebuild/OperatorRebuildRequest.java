@@ -18,7 +18,10 @@ record OperatorRebuildRequest(KubernetesSide side, K8ssandraDatacenter datacente
 
     private static final String REPLICATION_ANNOTATION = "k8ssandra.io/dc-replication";
 
-    /** Operators before 1.31 read the source from this annotation, and their API server drops {@code sourceDc}. */
+    /**
+     * k8ssandra-operator before 1.31 reads the source datacenter from this annotation. Its CRD has no
+     * {@code rebuild.sourceDc}, so the API server drops that field.
+     */
     private static final String SOURCE_ANNOTATION = "k8ssandra.io/rebuild-src-dc";
 
     private static final JsonMapper JSON = new JsonMapper();

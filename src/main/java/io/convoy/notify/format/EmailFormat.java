@@ -27,7 +27,7 @@ public final class EmailFormat {
         for (Notice notice : message.notices()) {
             paragraphs.add(notice.title() + "\n" + notice.text() + "\n" + style.linkTo(notice));
         }
-        // The route's name is left out, because it could name another customer.
+        // The footer does not name the notification route, because the route's name could reveal another customer.
         paragraphs.add("-- \nSent by Convoy. The team that runs the migration can change what you receive.\n");
         return String.join("\n\n", paragraphs);
     }

@@ -8,14 +8,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The parts of a message that all channels share.
+ * Builds the titles and links that the messages of all notification channels have in common.
  *
- * @param consoleUrl the address at which readers reach Convoy
- * @param label names the installation at the start of each title
+ * @param consoleUrl the address at which readers reach Convoy's web console
+ * @param label the name of this Convoy installation, which is put at the start of each title
  */
 public record MessageStyle(URI consoleUrl, Optional<String> label) {
 
-    /** Chat messages list this many notices, which keeps them within the size limits of Slack and Teams. */
+    /** A chat message lists at most this many notices, which keeps it within the size limits of Slack and Teams. */
     static final int MAX_CHAT_NOTICES = 10;
 
     static final int MAX_CHAT_TEXT_LENGTH = 400;
@@ -48,7 +48,10 @@ public record MessageStyle(URI consoleUrl, Optional<String> label) {
         return toUrl(notice.path());
     }
 
-    /** Returns the page that lists all that a digest is about. The home page leads a tenant to its own clusters. */
+    /**
+     * Returns the link for a message with several notices: the list of plans if all are about plans to review, and
+     * otherwise the home page, which leads a tenant to its own clusters.
+     */
     String linkToOverview(Message message) {
         return toUrl(message.hasOnly(NoticeKind.PLAN_NEEDS_REVIEW) ? "/ui/plans" : "/ui");
     }

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.notify.model.Message;
 import io.convoy.notify.model.Notice;
 
-/** Renders a message for a Slack incoming webhook. Only links are {@code mrkdwn}; all other text is {@code plain_text}. */
+/**
+ * Renders a message for a Slack incoming webhook. Only links are {@code mrkdwn}; all other text is {@code plain_text}.
+ */
 public final class SlackFormat {
 
     private SlackFormat() {}

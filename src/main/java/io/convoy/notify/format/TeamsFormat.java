@@ -7,8 +7,8 @@ import io.convoy.notify.model.Message;
 import io.convoy.notify.model.Notice;
 
 /**
- * Renders a message as an Adaptive Card for a Teams workflow webhook. Text goes into a {@code TextRun}, because a {@code
- * TextBlock} interprets Markdown.
+ * Renders a message as an Adaptive Card for a Teams workflow webhook. Text goes into a {@code TextRun}, because a
+ * {@code TextBlock} interprets Markdown.
  */
 public final class TeamsFormat {
 

@@ -2,11 +2,14 @@ package io.convoy.notify.model;
 
 import java.util.Locale;
 
-/** Determines how much a message may reveal. */
+/** The readers of a notification route, who determine how much its messages may reveal. */
 public enum Audience {
     /** The readers may learn about every cluster, and get the reasons and comments that operators wrote. */
     OPERATORS,
-    /** The readers learn only about the selected clusters, and get no text that could mention another one. */
+    /**
+     * The readers learn only about the clusters that the route selects, and get no text that could mention another
+     * cluster.
+     */
     CUSTOMERS;
 
     public String word() {

@@ -6,8 +6,8 @@ import java.time.Instant;
 /**
  * Decides when collected notices are sent, so that a burst of events becomes one message.
  *
- * @param quiet how long no further notice must have arrived
- * @param longest how long the oldest notice waits at most
+ * @param quiet the batch is sent once no new notice has arrived for this long
+ * @param longest the batch is sent at the latest when its oldest notice has waited this long
  */
 public record BatchWindow(Duration quiet, Duration longest) {
 

@@ -16,7 +16,9 @@ public final class EmailAddresses {
         return text.length() <= MAX_LENGTH && SYNTAX.matcher(text).matches();
     }
 
-    /** Returns the addresses in an owner's contact, which is free text such as {@code Ann <ann@example.com>, #orders}. */
+    /**
+     * Returns the addresses in an owner's contact, which is free text such as {@code Ann <ann@example.com>, #orders}.
+     */
     public static List<String> findAll(String contact) {
         return Pattern.compile("[\\s,;<>()]+|mailto:")
                 .splitAsStream(contact)

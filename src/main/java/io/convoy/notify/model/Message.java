@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * One or more notices that are sent together.
  *
- * @param id the same in every attempt, as are the notices
- * @param address the e-mail address; empty for the other channels
+ * @param id identifies the message. A retried delivery has the same id and the same notices.
+ * @param address the recipient's e-mail address; empty for the other channels
  */
 public record Message(String id, Route route, String address, List<Notice> notices) {
 

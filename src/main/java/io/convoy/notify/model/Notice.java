@@ -7,8 +7,9 @@ import java.time.Instant;
  * What one reader is told about one event. The title and the text are single lines without control characters.
  *
  * @param event the event's name, such as {@code gate.waiting}
- * @param key identifies the matter: notices about the same wait, or the same cluster's plan, have the same key
- * @param subject the cluster or the hold's scope
+ * @param key links related notices, such as those about one cluster's plan, or those that report that a run waits for a
+ *     person and that this wait has ended
+ * @param subject what the event is about, such as a cluster or the scope of a hold
  * @param path the console page on which the reader acts
  */
 public record Notice(String event, String key, String subject, String title, String text, String path, Instant at) {
@@ -22,7 +23,10 @@ public record Notice(String event, String key, String subject, String title, Str
         text = toLine(text, MAX_TEXT_LENGTH);
     }
 
-    /** Returns whether this notice only resolves the incident with the same key. */
+    /**
+     * Returns whether this notice reports that a run no longer waits for a person. Such a notice is sent only to
+     * PagerDuty, where it resolves the incident with the same key.
+     */
     public boolean endsWait() {
         return event.equals(EventType.WAIT_ENDED.wireName());
     }

@@ -34,7 +34,7 @@ public enum NoticeKind {
                 .findFirst();
     }
 
-    /** Returns the event's name, which is the same as for webhook subscribers. */
+    /** Returns the event's name, such as {@code gate.waiting}. Webhook subscribers see the same name. */
     public String word() {
         return eventType.wireName();
     }
@@ -51,7 +51,9 @@ public enum NoticeKind {
         return this == GATE_WAITING || this == ACTION_WAITING;
     }
 
-    /** Returns whether a notice is sent within seconds instead of waiting for a digest. */
+    /**
+     * Returns whether notices of this kind are sent within seconds, instead of being collected for a digest message.
+     */
     public boolean isUrgent() {
         return isWait() || this == HOLD_SET || this == HOLD_REMOVED || this == RUN_ROLLED_BACK;
     }

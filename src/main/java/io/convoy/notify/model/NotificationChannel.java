@@ -25,7 +25,10 @@ public enum NotificationChannel {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the kinds of notice that the channel can carry. PagerDuty takes only waits, whose end resolves the incident. */
+    /**
+     * Returns the kinds of notice that the channel can carry. PagerDuty gets only notices about a run that waits for a
+     * person, because Convoy can resolve such an incident when the run stops waiting.
+     */
     public List<NoticeKind> listKinds() {
         return Arrays.stream(NoticeKind.values())
                 .filter(kind -> this != PAGERDUTY || kind.isWait())

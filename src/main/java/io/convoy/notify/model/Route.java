@@ -10,8 +10,8 @@ import java.util.Optional;
  *
  * @param recipients for e-mail: addresses, {@value #OWNER} and {@value #ON_CALL}; otherwise empty
  * @param secret the reference to the webhook URL of Slack or Teams, or to PagerDuty's routing key; empty for e-mail
- * @param select the clusters; empty for the whole fleet
- * @param audience applies to every recipient except {@value #OWNER}, who is always treated as a customer
+ * @param select selects the clusters that the route covers; empty for the whole fleet
+ * @param audience how much the messages may reveal. The recipient {@value #OWNER} is always treated as a customer.
  */
 public record Route(
         String name,

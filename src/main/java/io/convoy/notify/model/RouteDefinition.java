@@ -31,7 +31,10 @@ public record RouteDefinition(
 
     private static final int MAX_RECIPIENTS = 20;
 
-    /** Validates the definition. No error repeats the secret, because a user may have pasted the secret itself. */
+    /**
+     * Validates the definition and converts it. No error message quotes {@code secret}, because a user may have pasted
+     * the secret itself instead of a reference to it.
+     */
     public Route toRoute(String name) {
         if (!name.matches("[a-z0-9][a-z0-9-]{0,62}")) {
             throw Refusal.invalidAt(

@@ -16,7 +16,10 @@ import org.eclipse.microprofile.config.Config;
 @ApplicationScoped
 public class MailSender {
 
-    /** The value of {@code quarkus.mailer.host} in {@code application.properties}, which replaces Quarkus's "localhost". */
+    /**
+     * The placeholder for {@code quarkus.mailer.host} in {@code application.properties}, which means that no mail
+     * server is configured. Without it, Quarkus would default to localhost.
+     */
     private static final String NO_HOST = "none.invalid";
 
     private static final int SMTP_OK = 250;

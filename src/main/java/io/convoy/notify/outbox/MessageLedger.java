@@ -35,7 +35,7 @@ class MessageLedger {
     private final NoticeStore notices;
     private final BatchWindow digestWindow;
 
-    /** Half again as long as an attempt may take. */
+    /** How long a claim on a message lasts: 1.5 times the longer of the mail and webhook timeouts. */
     private final Duration lease;
 
     MessageLedger(
@@ -67,7 +67,10 @@ class MessageLedger {
                 .toList();
     }
 
-    /** Claims the destination's next message, if it is due. A message that has been attempted comes first. */
+    /**
+     * Claims the destination's next message, if it is due. A message whose delivery was already attempted is retried
+     * before any new one is formed.
+     */
     @Transactional(TxType.REQUIRES_NEW)
     Optional<Claim> claimNextMessage(Destination destination, Instant now) {
         return routes.findAndLock(destination.route()).map(RouteRow::toRoute).flatMap(route -> {

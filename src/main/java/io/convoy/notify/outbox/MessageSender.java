@@ -63,7 +63,10 @@ class MessageSender {
         return message.route().secret().orElseThrow().read(System.getenv());
     }
 
-    /** Checks the key's form, so that a mistaken reference does not send another secret to PagerDuty. */
+    /**
+     * Reads PagerDuty's routing key and checks its format, so that a wrong reference does not send an unrelated secret
+     * to PagerDuty.
+     */
     private static String readRoutingKey(Message message) {
         String key = readSecret(message);
         if (!key.matches("[A-Za-z0-9]{32}")) {

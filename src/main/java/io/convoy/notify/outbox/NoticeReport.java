@@ -4,12 +4,13 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A notice and what became of it.
+ * A notice and the state of its delivery.
  *
- * @param to the e-mail address, or the recipient that had none; empty for the other channels
+ * @param to the e-mail address, or the route's recipient (such as {@code owner}) if no address was found for it; empty
+ *     for the other channels
  * @param path the console page to which the notice links
- * @param messageId the id of the message that carries it; empty until the first attempt
- * @param reason why it has not been sent
+ * @param messageId the id of the message that carries the notice; empty until the first delivery attempt
+ * @param reason why the notice has not been sent
  */
 public record NoticeReport(
         long number,

@@ -72,7 +72,10 @@ class NoticeRow {
     @Column
     int attempts;
 
-    /** The earliest time of the next attempt: the end of a backoff or of a sender's lease. Null before the first. */
+    /**
+     * The earliest time of the next delivery attempt: the end of the retry backoff, or of the current sender's claim on
+     * the message. It is null before the first attempt.
+     */
     @Column(name = "due_at")
     @Nullable
     Instant dueAt;
