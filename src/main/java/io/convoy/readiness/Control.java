@@ -11,10 +11,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A requirement that a person confirms. It is stored as JSON.
+ * A readiness control: a requirement, such as a security review, that a person must confirm before clusters proceed
+ * with their migration. It is stored as JSON.
  *
- * @param requiredBy the clusters that wait for it, written like the scopes of holds; empty if it is only tracked
- * @param before what those clusters may not do until it is met
+ * @param requiredBy the clusters that must wait for the control, as {@link HoldScope} values such as
+ *     {@code wave:pilots}; empty if the control is tracked but blocks no cluster
+ * @param before the milestone that those clusters may not pass until the control is met
  * @param decidedBy who last changed its status
  */
 public record Control(

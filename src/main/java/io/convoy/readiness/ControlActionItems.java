@@ -12,7 +12,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists the unmet controls for which clusters wait, or that are overdue. */
+/** Creates an action item for each unmet readiness control that blocks clusters or is overdue. */
 @Singleton
 class ControlActionItems implements ActionItemSource {
     private final ControlService controls;

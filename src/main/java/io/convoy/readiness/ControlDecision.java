@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A new status for a control, as a caller wrote it. */
+/** A request to change the status of a readiness {@link Control}. The fields hold the caller's unvalidated text. */
 public record ControlDecision(
         @Nullable String state,
         @Nullable String evidence,

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Withholds starts and points of no return for unmet controls, in the transactions that begin them. Rollbacks are never withheld. */
+/**
+ * Prevents a cluster from starting, or from passing its point of no return, while a readiness {@link Control} that it
+ * requires is unmet. The checks run in the transaction that starts the run or the step. Rollbacks are never blocked.
+ */
 @ApplicationScoped
 class ControlEnforcer implements StartCondition, StartPermission {
     private final ControlStore store;
@@ -47,7 +50,10 @@ class ControlEnforcer implements StartCondition, StartPermission {
                 Milestone.POINT_OF_NO_RETURN);
     }
 
-    /** Controls do not depend on durations. Zero leaves the estimate to the program's rules, because the longest one counts. */
+    /**
+     * Returns zero, because controls do not depend on a step's duration. The caller takes the maximum over all
+     * {@link StartPermission} implementations, so zero has no effect.
+     */
     @Override
     public Duration estimateP90(Duration expected) {
         return Duration.ZERO;

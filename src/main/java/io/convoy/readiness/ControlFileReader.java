@@ -25,13 +25,16 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads a list of controls from YAML, JSON or CSV. If the file has problems, it throws a {@code Refusal} that lists all of them. */
+/**
+ * Reads a list of readiness controls from YAML, JSON or CSV. If the file has problems, it throws a {@code Refusal} that
+ * lists all of them.
+ */
 final class ControlFileReader {
     private static final ByteSize MAX_SIZE = ByteSize.parse("1MiB");
     private static final int MAX_DEPTH = 6;
     private static final List<String> KEYS =
             List.of("id", "title", "owner", "due", "requiredBy", "before", "state", "evidence", "reason", "until");
-    /** The keys that only answers have. They are ignored, so that an answer can be edited and sent back. */
+    /** The keys that appear only in API responses. They are ignored, so that a response can be edited and imported. */
     private static final List<String> READ_ONLY_KEYS = List.of("decidedBy", "decidedAt", "problem", "waitingClusters");
 
     private static final Pattern YAML_START = Pattern.compile("(?:\\s*#.*\\R)*+\\s*(?:[-{\\[%]|\\w+:)");
@@ -40,7 +43,10 @@ final class ControlFileReader {
     private final Set<String> ids = new HashSet<>();
     private final Predicate<HoldScope> exists;
 
-    /** A control as a file describes it. A file without a state leaves the stored status as it is. */
+    /**
+     * A control as the file describes it. {@code status} is empty if the entry has no {@code state}, in which case the
+     * import keeps the stored status.
+     */
     record Definition(
             String id,
             String title,
@@ -50,7 +56,7 @@ final class ControlFileReader {
             Milestone before,
             Optional<ControlStatus> status) {}
 
-    /** One row or list entry. Its values are not blank. */
+    /** One CSV row or YAML list entry, as lookups by key. A blank value is returned as empty. */
     private record Entry(Function<String, Optional<String>> values, Function<String, SourceLocation> locations) {}
 
     private ControlFileReader(Predicate<HoldScope> exists) {

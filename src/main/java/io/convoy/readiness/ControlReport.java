@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A control as the API shows it. Its keys are those of a file of controls, so a list of these can be sent back.
+ * A readiness {@link Control} as the API returns it. The fields match the keys of the import file, so a list of reports
+ * can be edited and imported.
  *
- * @param problem why it does not count as fulfilled, such as "is open"; empty if it does
- * @param waitingClusters the clusters that it withholds or will withhold
+ * @param problem why the control does not count as fulfilled, such as "is open"; empty if it is fulfilled
+ * @param waitingClusters the clusters that the control blocks now, or will block if it stays unmet
  */
 public record ControlReport(
         String id,

@@ -28,7 +28,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists, imports and decides controls. A change waits for the transactions that are starting a run or a step. */
+/**
+ * Lists and imports readiness controls, and changes their status. A change first waits for any transaction that is
+ * starting a run or a step, so that no start is based on an outdated status.
+ */
 @ApplicationScoped
 @Transactional
 public class ControlService {
@@ -54,7 +57,7 @@ public class ControlService {
         this.clock = clock;
     }
 
-    /** Lists the controls in the order of their file, after any that cannot be read. */
+    /** Lists the controls in the order of the imported file. Stored controls that cannot be parsed come first. */
     public List<ControlReport> listControls() {
         PartialReadResult<Control> stored = store.readAll();
         ProgramRoster roster = rosterCache.current();
@@ -88,7 +91,10 @@ public class ControlService {
                 .toList();
     }
 
-    /** Replaces the list. If the file has problems, this throws a {@code Refusal} and stores nothing. */
+    /**
+     * Replaces all controls with those in the file. If the file has problems, this throws a {@code Refusal} and stores
+     * nothing.
+     */
     public void importControls(byte[] file, Actor actor) {
         ProgramRoster roster = rosterCache.current();
         List<SchedulingSubject> fleet = rosterCache.listFleet();
@@ -121,7 +127,10 @@ public class ControlService {
                                                 + control.before().word()))));
     }
 
-    /** Keeps who decided a status and when, unless the file changes that status. */
+    /**
+     * Combines an imported definition with the stored control of the same id. The stored status, and who set it and
+     * when, are kept unless the file gives a different status.
+     */
     private Control merge(ControlFileReader.Definition definition, Optional<Control> stored, Actor actor) {
         Control control = new Control(
                 definition.id(),

@@ -4,12 +4,12 @@ import java.util.Locale;
 
 /** The state of a notice's delivery. */
 public enum NoticeState {
-    /** The notice waits for its digest or for another attempt, or is being sent. */
+    /** The notice is queued: it waits to be batched into a digest message or to be retried, or it is being sent. */
     WAITING,
     SENT,
     /** The notice became obsolete before it was sent, or an operator discarded it. */
     WITHDRAWN,
-    /** The recipient had no address. */
+    /** No e-mail address was found for the recipient, for example because the on-call rota is empty. */
     UNROUTABLE;
 
     public String label() {

@@ -6,7 +6,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Stores notices. Every method joins the caller's transaction. */
+/**
+ * Stores notices, which are the notifications about single events, until they are sent and for a while afterwards.
+ * Every method joins the caller's transaction.
+ */
 @ApplicationScoped
 class NoticeStore implements PanacheRepositoryBase<NoticeRow, Long> {
 
@@ -16,7 +19,10 @@ class NoticeStore implements PanacheRepositoryBase<NoticeRow, Long> {
     private static final String WITHDRAW =
             "state = io.convoy.notify.outbox.NoticeState.WITHDRAWN, reason = ?1 where route = ?2 and ";
 
-    /** The times that decide whether the notices of one destination and urgency are due. */
+    /**
+     * Summarises the waiting notices that have the same destination and urgency. The caller uses these times to decide
+     * whether to send them now.
+     */
     record QueueSummary(
             Destination destination, boolean urgent, Instant oldest, Instant newest, Optional<Instant> dueAt) {}
 
@@ -66,7 +72,7 @@ class NoticeStore implements PanacheRepositoryBase<NoticeRow, Long> {
                 .list();
     }
 
-    /** Withdraws the notices with this key, unless they are already part of a message. */
+    /** Withdraws the route's unsent notices with this key, unless they have already been assigned to a message. */
     void withdrawUnsent(String route, String key, String reason) {
         update(WITHDRAW + OPEN + " and noticeKey = ?3 and message is null", reason, route, key);
     }
@@ -87,7 +93,10 @@ class NoticeStore implements PanacheRepositoryBase<NoticeRow, Long> {
         update("dueAt = ?1 where " + WAITING + " and route = ?2 and reason <> ''", now, route);
     }
 
-    /** Deletes old notices. One about a wait stays until the wait's end, which has to resolve its incident. */
+    /**
+     * Deletes the sent and withdrawn notices that were created before the given time. A notice about a run that still
+     * waits for a person is kept, because it is needed to resolve the PagerDuty incident when the wait ends.
+     */
     void deleteFinishedBefore(Instant time) {
         getEntityManager().createNativeQuery("""
                         delete from notice where state in ('SENT', 'WITHDRAWN') and created_at < ?1

@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jboss.logging.Logger;
 
-/** Collects notices and sends the due messages. Each route has its own task, so a slow one delays no other. */
+/**
+ * Turns new audit entries into notices and sends the messages that are due. Each notification route is sent by its own
+ * task, so a slow route does not delay the others.
+ */
 @ApplicationScoped
 class NotificationDispatcher {
 

@@ -18,7 +18,7 @@ class OnCallRow {
     @Column(name = "only_row")
     boolean onlyRow = true;
 
-    /** The addresses, separated by spaces. */
+    /** The e-mail addresses of the people in the rota, separated by spaces. */
     @Column
     String addresses;
 

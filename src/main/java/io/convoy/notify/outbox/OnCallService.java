@@ -9,7 +9,7 @@ import jakarta.transaction.Transactional;
 import java.util.Map;
 import java.util.Optional;
 
-/** Stores the on-call rota, which names the recipient {@code on-call} of e-mail routes. */
+/** Stores the on-call rota, which determines who receives the e-mails that a route addresses to {@code on-call}. */
 @ApplicationScoped
 @Transactional
 public class OnCallService {

@@ -7,7 +7,7 @@ import io.convoy.wave.today.Remedy;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/** Reports the routes that cannot deliver, so that a lost notification does not go unnoticed. */
+/** Creates an action item for each notification route that cannot deliver, so that operators see the failure. */
 @ApplicationScoped
 class RouteActionItems implements ActionItemSource {
 

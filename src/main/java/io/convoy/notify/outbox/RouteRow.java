@@ -23,7 +23,7 @@ class RouteRow {
     @Column
     String definition;
 
-    /** The sequence number of the last audit entry that has been turned into notices. */
+    /** The sequence number of the last audit entry that has been processed for this route. */
     @Column
     long position;
 

@@ -53,7 +53,7 @@ public class RouteService {
                 .toList();
     }
 
-    /** Creates or replaces a route. A new route is told only about later events. */
+    /** Creates or replaces a route. A new route sends notices only about events that happen after its creation. */
     public RouteReport saveRoute(Route route, Actor actor) {
         route.secret().filter(secret -> !secret.isAllowed()).ifPresent(secret -> {
             throw Refusal.invalidAt(
@@ -69,7 +69,8 @@ public class RouteService {
 
     private void replaceRoute(RouteRow row, Route route) {
         Route previous = row.toRoute();
-        // Waiting notices were chosen and worded for the previous readers.
+        // Queued notices were selected and worded for the route's previous channel and audience, so they must not reach
+        // different readers.
         boolean changesReaders = previous.channel() != route.channel()
                 || (route.audience() == Audience.CUSTOMERS
                         && (previous.audience() != Audience.CUSTOMERS
@@ -92,14 +93,14 @@ public class RouteService {
         record(actor, "notification.route-deleted", name, Map.of("withdrawn", withdrawn));
     }
 
-    /** Repeats the route's failed messages without waiting for their backoff. */
+    /** Makes the route's failed messages due now, so that they are retried without waiting for their backoff. */
     public RouteReport retryNow(String name) {
         Route route = requireRoute(name);
         notices.endBackoff(name, clock.instant());
         return createReport(route);
     }
 
-    /** Gives up the route's failed and unroutable notices, so that later ones can follow. */
+    /** Withdraws the route's failed and unroutable notices, so that they no longer block the notices behind them. */
     public RouteReport discardFailed(String name, Actor actor) {
         Route route = requireRoute(name);
         int withdrawn = notices.withdrawFailed(name, "an operator discarded it");

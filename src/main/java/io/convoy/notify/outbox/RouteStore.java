@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stores the routes. A route's row is also the lock for its notices. Every method joins the caller's transaction.
+ * Stores notification routes. Callers lock a route's row before they change its notices. Every method joins the
+ * caller's transaction.
  */
 @ApplicationScoped
 class RouteStore implements PanacheRepositoryBase<RouteRow, String> {
@@ -21,7 +22,7 @@ class RouteStore implements PanacheRepositoryBase<RouteRow, String> {
         return findByIdOptional(name, LockModeType.PESSIMISTIC_WRITE);
     }
 
-    /** Locks the routes that have not yet seen the audit entry with this sequence number. */
+    /** Locks and returns the routes that have not yet processed the audit entry with this sequence number. */
     List<RouteRow> lockBehind(long sequence) {
         return find("position < ?1 order by name", sequence)
                 .withLock(LockModeType.PESSIMISTIC_WRITE)

@@ -39,7 +39,8 @@ public class RouteTester {
     /**
      * The result of a route's test for one recipient.
      *
-     * @param to the e-mail address, {@code owner}, {@code on-call}, the channel's name, or a selector that matches nothing
+     * @param to what was tested: an e-mail address, {@code owner}, {@code on-call}, the channel's name, or the route's
+     *     selector if it matches no cluster
      */
     public record RouteTestResult(String to, boolean ok, String detail) {}
 
@@ -71,7 +72,10 @@ public class RouteTester {
         };
     }
 
-    /** Checks that every selected cluster has an owner's address, because a test should not write to all customers. */
+    /**
+     * Checks that the owner of every cluster that the route selects has an e-mail address. It sends nothing, because a
+     * test must not e-mail all customers.
+     */
     private RouteTestResult checkOwners(Route route) {
         List<ClusterContact> clusters = directory.loadContacts().values().stream()
                 .filter(cluster -> cluster.isSelectedBy(route))

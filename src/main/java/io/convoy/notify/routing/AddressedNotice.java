@@ -6,8 +6,9 @@ import java.util.Optional;
 /**
  * A notice with its destination.
  *
- * @param recipient the route's recipient that led to the address, such as {@code owner}; empty except for e-mail
+ * @param recipient the entry in the route's recipient list from which the address was resolved, such as {@code owner};
+ *     empty for channels other than e-mail
  * @param address the e-mail address; empty for the other channels, and if there is a problem
- * @param problem why the recipient has no address
+ * @param problem why no address was found for the recipient; empty if the notice can be sent
  */
 public record AddressedNotice(String recipient, String address, Notice notice, Optional<String> problem) {}

@@ -12,7 +12,7 @@ import java.time.Instant;
 /**
  * An audit entry with its parsed details.
  *
- * @param id unique across installations
+ * @param id the audit entry's hash, which is unique across Convoy installations
  * @param subject a cluster's name, with or without {@code cluster:}, or the scope of a hold
  */
 public record AuditEvent(String id, String action, String subject, String actor, Instant at, JsonNode details) {
@@ -39,7 +39,7 @@ public record AuditEvent(String id, String action, String subject, String actor,
         return details.path(name).asText("");
     }
 
-    /** Returns the subject without the prefix that some actions put before a cluster's name. */
+    /** Returns the subject without the {@code cluster:} prefix that some audit actions use. */
     String subjectName() {
         return subject.replaceFirst("^cluster:", "");
     }
@@ -52,7 +52,10 @@ public record AuditEvent(String id, String action, String subject, String actor,
         return "plan/" + subjectName();
     }
 
-    /** Returns the key that this event shares with other events about the same matter. */
+    /**
+     * Returns the key that links related notices. Events about the same wait of a run for a person share a key, as do
+     * review requests for the same cluster's plan. Any other event has a key of its own.
+     */
     String keyFor(NoticeKind kind) {
         return switch (kind) {
             case GATE_WAITING, ACTION_WAITING -> waitKey();

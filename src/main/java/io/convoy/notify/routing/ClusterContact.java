@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What routing needs to know about a cluster.
+ * The properties of a cluster that determine who is notified about it.
  *
- * @param ownerAddresses the e-mail addresses in the owner's contact
+ * @param ownerAddresses the e-mail addresses found in the cluster's {@code owner.contact} in the inventory
  */
 public record ClusterContact(SchedulingSubject subject, Optional<String> wave, List<String> ownerAddresses) {
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Reads the owner and the selectable properties of each cluster. */
+/** Reads each cluster's owner addresses and the properties that a notification route's selector can match. */
 @ApplicationScoped
 public class ClusterDirectory {
 

@@ -5,7 +5,8 @@ import io.convoy.notify.model.NoticeKind;
 
 /**
  * Describes an event for the owner of one cluster. Reasons, comments, actors and the scope of a hold are left out,
- * because they could mention other customers. A gate's question comes from the cluster's own plan.
+ * because they could mention other customers. A gate's question is safe to include, because it comes from the cluster's
+ * own plan.
  */
 final class CustomerWording {
 

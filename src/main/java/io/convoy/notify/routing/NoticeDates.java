@@ -5,7 +5,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Formats the times in an audit entry's details. A reader's time zone is unknown, so they are in UTC. */
+/** Formats the times in an audit entry's details. It uses UTC, because the recipient's time zone is unknown. */
 final class NoticeDates {
 
     private static final DateTimeFormatter DAY =

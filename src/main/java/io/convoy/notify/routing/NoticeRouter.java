@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the readers of an event. Operators get one notice per event. Customers and owners get one for each of their
- * clusters that the event concerns, and none for an event about no cluster.
+ * Creates the notices that a notification route sends about an event, and finds their addresses. Operators get one
+ * notice per event. Customers and cluster owners get one notice for each of their clusters that the event concerns, and
+ * none if it concerns no particular cluster.
  */
 public final class NoticeRouter {
 
@@ -83,7 +84,8 @@ public final class NoticeRouter {
                     .filter(cluster -> cluster.isCoveredBy(scope))
                     .toList();
         }
-        // A cluster may be named "program", so the subject's prefix decides.
+        // The subject "program" means the whole program. A cluster with that name has the subject "cluster:program", so
+        // this check must use the subject with its prefix.
         if (kind == NoticeKind.FORECAST_SLIPPED && event.subject().equals("program")) {
             return List.of();
         }

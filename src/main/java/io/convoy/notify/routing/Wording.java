@@ -3,7 +3,7 @@ package io.convoy.notify.routing;
 import io.convoy.notify.model.Notice;
 import io.convoy.notify.model.NoticeKind;
 
-/** The words of a notice, and the console page on which its reader acts. */
+/** The title and text of a notice, and the path of the console page that it links to. */
 record Wording(String title, String text, String path) {
 
     Notice toNotice(NoticeKind kind, AuditEvent event, String subject) {

@@ -5,12 +5,12 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
-/** What was last announced about one matter. */
+/** The value that a monitor last announced in the audit log for one subject, such as a cluster's cutover date. */
 @Entity
 @Table(name = "announcement")
 class AnnouncementRow {
 
-    /** The kind of matter and its subject, such as {@code cutover/orders}. */
+    /** The kind of announcement and its subject, separated by a slash, such as {@code cutover/cluster:orders}. */
     @Id
     String matter;
 

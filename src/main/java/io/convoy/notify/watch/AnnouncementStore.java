@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
- * Remembers what has been announced, so that neither a restart nor another instance announces it again. It is changed
- * in the transaction that writes the audit entries.
+ * Remembers what the monitors have announced in the audit log, so that an event is not announced again after a restart
+ * or by another instance. The rows are updated in the same transaction that writes the audit entries.
  */
 @ApplicationScoped
 class AnnouncementStore implements PanacheRepositoryBase<AnnouncementRow, String> {
@@ -21,9 +21,10 @@ class AnnouncementStore implements PanacheRepositoryBase<AnnouncementRow, String
     private static final Duration TRANSACTION_TIMEOUT = Duration.ofMinutes(1);
 
     /**
-     * Replaces the announcements of one kind, in a new transaction. It does nothing while another instance does so.
+     * Replaces the announcements of one kind, in a new transaction. The call does nothing if another instance is
+     * updating the same kind.
      *
-     * @param update returns the new contents by subject, given the stored ones
+     * @param update receives the stored contents by subject and returns the new ones; omitted subjects are deleted
      */
     void updateAll(String kind, UnaryOperator<Map<String, String>> update) {
         String prefix = kind + "/";

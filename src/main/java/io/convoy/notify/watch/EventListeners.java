@@ -5,7 +5,10 @@ import io.convoy.notify.outbox.RouteService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 
-/** Tells the monitors whether their events have any reader. If not, they read nothing and record nothing. */
+/**
+ * Tells {@link WaitMonitor} and {@link ScheduleMonitor} whether any notification route or event subscriber exists. If
+ * none does, the monitors skip their work.
+ */
 @ApplicationScoped
 class EventListeners {
 

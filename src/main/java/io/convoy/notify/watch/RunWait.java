@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A run's wait for a person.
+ * Describes why a run cannot continue until a person acts.
  *
- * @param reason the first line of the run's reason; later lines quote external systems
- * @param question for an answer: what the plan asks, which concerns only this cluster; otherwise empty
+ * @param reason the first line of the run's status text; later lines are omitted because they quote external systems
+ * @param question the plan's question if {@code need} is {@code ANSWER}, and otherwise empty; it mentions no other
+ *     cluster
  */
 public record RunWait(Need need, StepId step, RunState.Direction direction, String reason, String question) {
 
@@ -25,8 +26,8 @@ public record RunWait(Need need, StepId step, RunState.Direction direction, Stri
     }
 
     /**
-     * Returns the run's wait, if any. A hold or a failed poll does not end a wait, because the step's request stays
-     * open. A pause does.
+     * Returns what the run needs from a person, if anything. A run that is on hold or whose last poll failed still
+     * counts as waiting, because its step's request to the person stays open. A paused run does not count as waiting.
      */
     public static Optional<RunWait> find(RunState state, List<RunReport.StepReport> steps) {
         if (!(state instanceof RunState.Active active)

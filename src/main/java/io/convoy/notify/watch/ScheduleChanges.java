@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Compares the schedule with the dates that were last announced.
+ * The result of comparing the current schedule with the dates that were last announced.
  *
- * @param announced the dates to remember, by the subject of their audit entries
+ * @param announced the dates to store for the next comparison, keyed by audit subject, such as {@code cluster:orders}
  * @param events the audit entries to write
  */
 record ScheduleChanges(Map<String, Instant> announced, List<Event> events) {
@@ -26,7 +26,7 @@ record ScheduleChanges(Map<String, Instant> announced, List<Event> events) {
 
     record Event(EventType type, String subject, Map<String, String> details) {}
 
-    /** Announces each cutover that is at most {@code lead} away. */
+    /** Creates an event for each cutover that is at most {@code lead} away and has not been announced for that date. */
     static ScheduleChanges ofCutovers(ProgramSchedule schedule, Map<String, Instant> previous, Duration lead) {
         ScheduleChanges changes = new ScheduleChanges(new HashMap<>(), new ArrayList<>());
         for (ClusterDates dates : schedule.clusters()) {
@@ -45,8 +45,9 @@ record ScheduleChanges(Map<String, Instant> announced, List<Event> events) {
     }
 
     /**
-     * Announces each end, of the program and of unfinished clusters, that is at least {@code threshold} later than the
-     * last announced one. Before any announcement, that is the baseline's end or else the first end that was seen.
+     * Creates an event for each expected end date, of the program or of an unfinished cluster, that has slipped by at
+     * least {@code threshold}. The slip is measured from the date in {@code previous}. If there is none, it is measured
+     * from the baseline's end date or, without a baseline, from the first end date that this method saw.
      */
     static ScheduleChanges ofEnds(ProgramSchedule schedule, Map<String, Instant> previous, Duration threshold) {
         ScheduleChanges changes = new ScheduleChanges(new HashMap<>(), new ArrayList<>());
@@ -73,7 +74,7 @@ record ScheduleChanges(Map<String, Instant> announced, List<Event> events) {
             reference.ifPresent(time -> announced.put(subject, time));
             return;
         }
-        // A much earlier end is not announced, but later slips are measured from it.
+        // The new end date becomes the reference for later slips, even if it is earlier and so causes no event.
         announced.put(subject, end.get());
         if (end.get().isAfter(reference.orElseThrow())) {
             events.add(new Event(

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Records {@code cutover.upcoming} and {@code forecast.slipped}. */
+/**
+ * Periodically checks the schedule, and writes the audit events {@code cutover.upcoming} and {@code forecast.slipped},
+ * from which notifications are sent.
+ */
 @ApplicationScoped
 public class ScheduleMonitor {
 

@@ -21,8 +21,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Records {@code gate.waiting}, {@code action.waiting} and {@code wait.ended}. It compares the active runs with the
- * waits that it has announced, so it also finds what changed while Convoy was down, and adds nothing to a run's poll.
+ * Writes an audit event when a run starts to wait for a person ({@code gate.waiting}, {@code action.waiting}) and when
+ * it stops waiting ({@code wait.ended}). The monitor periodically compares the active runs with the waits that it has
+ * already announced. It therefore also detects changes that it missed while Convoy was down, and it does not slow down
+ * the runs.
  */
 @ApplicationScoped
 public class WaitMonitor {
@@ -32,7 +34,7 @@ public class WaitMonitor {
     private final EventListeners listeners;
     private final AuditLog audit;
 
-    /** Saves reading the attempts of runs whose state and reason are unchanged. */
+    /** Caches the last result for each run, so that its steps are read again only when its state or reason changes. */
     private final Map<RunId, Observation> observations = new ConcurrentHashMap<>();
 
     WaitMonitor(RunService runs, AnnouncementStore announcements, EventListeners listeners, AuditLog audit) {
@@ -44,7 +46,7 @@ public class WaitMonitor {
 
     private record Observation(List<Object> fingerprint, Optional<RunWait> found) {}
 
-    /** An announced wait. A second wait at the same step has another id. */
+    /** A wait that has been announced and has not ended. If a run waits again at the same step, it gets a new id. */
     private record OpenWait(String id, String cluster, String need, String direction, String step) {
 
         static OpenWait of(String id, Run run, RunWait wait) {

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The differences of several plans from one reference, in one part of the plan. A difference that several plans share
- * is listed once.
+ * The ways in which several plans differ from a reference plan in one topic, such as one step. A difference that
+ * several plans share is listed once.
  *
  * @param variants the differences, most common first
  */
@@ -33,12 +33,15 @@ public record ChangeTopic(Section section, String subject, List<Variant> variant
         return toTopics(clustersByChange.entrySet().stream());
     }
 
-    /** Collects the changes of one plan by topic. The variants name no cluster. */
+    /** Groups the changes of a single plan by topic. The variants' cluster lists are empty. */
     public static List<ChangeTopic> ofOnePlan(List<PlanChange> changes) {
         return toTopics(changes.stream().map(change -> Map.entry(change, List.of())));
     }
 
-    /** Orders the topics by section and then by subject, which puts steps in their order. */
+    /**
+     * Orders the topics by section and then by subject. A step's subject starts with its number, so steps sort in plan
+     * order.
+     */
     private static List<ChangeTopic> toTopics(Stream<Map.Entry<PlanChange, List<ClusterName>>> changes) {
         Map<PlanChange, List<Variant>> variantsByTopic =
                 new TreeMap<>(Comparator.comparing(PlanChange::section).thenComparing(PlanChange::subject));

@@ -16,16 +16,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Replaces the names of one plan's cluster and datacenters with those of another plan, so that a comparison reports
- * each name once. The names are replaced everywhere: where the other plan does not follow, the comparison reports that.
+ * Replaces the cluster and datacenter names in a reference plan with those of another plan, so that a comparison
+ * reports each differing name once instead of at every occurrence. If the other plan uses a different name in some
+ * place, that place still appears as a difference.
  */
 final class NameSubstitution {
 
-    /** The fields whose values are Convoy's keywords. */
+    /** The fields whose values are Convoy's keywords. They are never substituted, even if a name equals a keyword. */
     private static final Set<String> KEYWORD_FIELDS =
             Set.of("step", "phase", "strategy", "severity", "weight", "software");
 
-    /** The fields that hold explanations, in which a cluster's name can occur as an ordinary word. */
+    /**
+     * The fields that hold explanations, in which a cluster's name can occur as an ordinary word. Such a text is left
+     * unchanged if the other plan contains the same text.
+     */
     private static final Set<String> PROSE_FIELDS = Set.of("why", "summary", "message", "remedy");
 
     private final Map<String, String> names = new LinkedHashMap<>();
@@ -75,7 +79,10 @@ final class NameSubstitution {
         return value.isObject() ? substituteFields(value, isInStep) : value;
     }
 
-    /** The keys of a step's maps can be names too. They are kept if two of them would become one. */
+    /**
+     * Substitutes names in an object's values. Inside a step it also substitutes them in the keys, because maps can be
+     * keyed by datacenter, unless two keys would become equal.
+     */
     private ObjectNode substituteFields(JsonNode object, boolean isInStep) {
         boolean substitutesKeys = isInStep
                 && object.properties().stream()

@@ -13,10 +13,10 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Everything in which one plan differs from another. The plans are compared as documents, so a property that is added
- * to the plan format is compared too.
+ * All differences between two plans. The plans are compared as JSON trees, so a property that is added to the plan
+ * format is compared automatically.
  *
- * @param names the names of the cluster and its datacenters that differ throughout the plan
+ * @param names describes each cluster or datacenter name that differs, as in {@code shop instead of orders}
  * @param changes all other differences, most important first
  */
 public record PlanComparison(List<String> names, List<PlanChange> changes) {
@@ -34,7 +34,10 @@ public record PlanComparison(List<String> names, List<PlanChange> changes) {
         return new PlanComparison(List.of(), listChanges(before, before, PlanSerializer.toTree(later)));
     }
 
-    /** Compares the plans of two clusters, after giving the reference the other's cluster and datacenter names. */
+    /**
+     * Compares the plans of two clusters. The cluster and datacenter names in {@code reference} are first replaced with
+     * those in {@code other}, so that each differing name is reported only once.
+     */
     public static PlanComparison betweenClusters(ChangePlan reference, ChangePlan other) {
         JsonNode original = PlanSerializer.toTree(reference);
         JsonNode after = PlanSerializer.toTree(other);

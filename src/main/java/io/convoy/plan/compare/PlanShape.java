@@ -6,15 +6,16 @@ import io.convoy.plan.model.Step;
 import java.util.stream.Collectors;
 
 /**
- * Decides which plans are alike: those with the same strategy and numbers of datacenters, and the same kinds of step, with the same kinds of undo,
- * in the same phases and order. How often a kind repeats within a phase, for each keyspace or node, does not matter.
- * Blocked plans are never like approvable ones.
+ * Groups similar plans for review. Two plans are similar if they have the same strategy, the same numbers of
+ * datacenters, and the same kinds of step and undo step in the same phases and order. It does not matter how often a
+ * kind of step repeats within a phase, for example once per keyspace or node. A blocked plan is never similar to one
+ * that can be approved.
  */
 public final class PlanShape {
 
     private PlanShape() {}
 
-    /** Returns an id that alike plans share. */
+    /** Returns an id that is equal for similar plans. */
     public static String groupIdOf(ChangePlan plan) {
         String steps = plan.steps().stream()
                 .map(step -> step.phase() + "/" + step.apply().tag() + "/"

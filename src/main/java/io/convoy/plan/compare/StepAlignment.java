@@ -66,7 +66,11 @@ final class StepAlignment {
         return partners;
     }
 
-    /** A step that both plans have is paired only with itself, and any other only within its phase. */
+    /**
+     * Returns the weight of pairing two steps, or 0 if they must not be paired. Steps of the same kind and name can
+     * always be paired. Steps with different names can be paired only if they have the same kind and phase, and neither
+     * occurs in both plans.
+     */
     private static int score(StepKey before, StepKey after, Set<StepKey> common) {
         int similarity = before.similarityTo(after);
         boolean isSubstitute = similarity == 2 && !common.contains(before) && !common.contains(after);

@@ -28,7 +28,8 @@ final class StepComparer {
     /**
      * Prepares the comparison of two lists of steps.
      *
-     * @param labelsBefore how the reviewer knows the steps of {@code before}, whose names may have been substituted
+     * @param labelsBefore the original id and title of each step in {@code before}, as they were before any cluster or
+     *     datacenter name was substituted
      */
     StepComparer(List<JsonNode> before, List<String> labelsBefore, List<JsonNode> after) {
         this.before = before;
@@ -46,7 +47,7 @@ final class StepComparer {
     List<PlanChange> listChanges() {
         Set<Integer> removed = IntStream.range(0, before.size()).boxed().collect(Collectors.toCollection(TreeSet::new));
         IntStream.of(partners).forEach(removed::remove);
-        // Steps are numbered by their position, so the numbers mean something only if no step has come or gone.
+        // Steps are numbered by position, so a changed number is reported only if no step was added or removed.
         boolean comparesNumbers = removed.isEmpty() && before.size() == after.size();
         for (int index = 0; index < after.size(); index++) {
             int partner = partners[index];
@@ -88,7 +89,10 @@ final class StepComparer {
                 false);
     }
 
-    /** The sentence that announces an added step already gives its name and title. */
+    /**
+     * Returns a copy of {@code model} with the id and title of the added {@code step}. The "Added" entry already shows
+     * both, so they must not be reported as differences too.
+     */
     private static JsonNode withNamesOf(JsonNode step, JsonNode model) {
         return model.<ObjectNode>deepCopy()
                 .put("id", step.path("id").asText())
@@ -127,7 +131,10 @@ final class StepComparer {
         changes.addAll(ofStep);
     }
 
-    /** Returns, for a change to an undo step, the same change to the step itself. */
+    /**
+     * If the change is inside an undo step, returns the same change with the path that it would have in the forward
+     * ({@code apply}) step. The caller uses it to report a change to both steps only once.
+     */
     private static Optional<ValueChange> findTwinInApply(ValueChange change) {
         List<String> path = change.path();
         return path.size() > 2 && path.get(0).equals("undo")

@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One difference between two JSON values, in words. Unequal values always give at least one change, and the changes
- * contain everything that the second value has and the first has not.
+ * One difference between two JSON values, in words. Unequal values always produce at least one change, and the changes
+ * mention everything that is new in the second value.
  *
  * @param path the names of the fields that lead to the difference
  */
 record ValueChange(List<String> path, String text) {
 
-    /** Longer texts are shortened to the words that differ. */
+    /** A text with more characters than this is shortened to the words that differ. */
     private static final int MAX_FULL_TEXT = 60;
 
     private static final int CONTEXT_WORDS = 3;
@@ -33,13 +33,14 @@ record ValueChange(List<String> path, String text) {
                 .toList();
     }
 
-    /** Returns the change after its path, leaving out the path's first {@code skipped} names. */
+    /** Returns the text prefixed with its path, omitting the first {@code skipped} elements of the path. */
     String withPath(int skipped) {
         List<String> names = new ArrayList<>(path.subList(skipped, path.size()));
         if (names.isEmpty()) {
             return text;
         }
-        // Only the first name is a property of Convoy's. The others can be users' keys, such as settings.
+        // Only the first element is split into words, because it is a camel-case property of Convoy's. Later elements
+        // can be user-defined keys, such as the names of settings.
         names.set(0, splitWords(names.get(0)));
         return String.join(" › ", names) + ": " + text;
     }
@@ -95,7 +96,10 @@ record ValueChange(List<String> path, String text) {
                 + (to < words.size() ? " …" : "") + "”";
     }
 
-    /** Matches elements that are equal or have the same name. Elements that change alike share one sentence. */
+    /**
+     * Describes how two lists differ. Elements are paired if they are equal or have the same {@code name} field.
+     * Elements with the same change are reported in one sentence.
+     */
     private static Stream<String> describeLists(List<JsonNode> before, List<JsonNode> after) {
         List<JsonNode> removed = new ArrayList<>(before);
         List<JsonNode> added = new ArrayList<>();

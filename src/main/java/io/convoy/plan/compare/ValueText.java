@@ -27,7 +27,10 @@ final class ValueText {
         return formatDuration(text).orElseGet(() -> text.matches("[^\\s,;{}]+") ? text : "“" + text + "”");
     }
 
-    /** Consecutive objects that differ only in their names, such as the nodes of a rack, share their other fields. */
+    /**
+     * Formats a list. If consecutive objects differ only in their names, as the nodes of a rack do, their other fields
+     * are written only once.
+     */
     static String formatList(List<JsonNode> values) {
         List<String> parts = new ArrayList<>();
         int start = 0;

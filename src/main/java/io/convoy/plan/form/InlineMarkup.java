@@ -48,7 +48,9 @@ public final class InlineMarkup {
         return result.append(plain.apply(text.substring(end))).toString();
     }
 
-    /** A space at both ends of a code span only separates its text from the delimiters. */
+    /**
+     * Removes one space from each end of a code span if both ends have one. Markdown treats those spaces as padding.
+     */
     private static String removePadding(String code) {
         return code.length() > 1 && code.startsWith(" ") && code.endsWith(" ")
                 ? code.substring(1, code.length() - 1)

@@ -11,7 +11,11 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Formats the manual commands of Kubernetes steps that act in several contexts or namespaces. */
+/**
+ * Formats the kubectl commands with which an operator could perform a Kubernetes step by hand, for steps that act in
+ * several contexts or namespaces. {@code $OLD} and {@code $NEW} stand for the kubectl options that select the source
+ * and the target Kubernetes cluster.
+ */
 final class KubectlCommands {
 
     static final String ONLY_UNSHARED = ", but only copies with no used-by.convoy.io label of another cluster";
@@ -83,7 +87,10 @@ final class KubectlCommands {
         return copy.kind().toLowerCase(Locale.ROOT) + " " + copy.name();
     }
 
-    /** Starts a command for a place. A later option of kubectl overrides an earlier one. */
+    /**
+     * Returns the start of a kubectl command for the given context and namespace. These options follow {@code side}
+     * ({@code $OLD} or {@code $NEW}), so they override the ones that it contains.
+     */
     private static String kubectl(String side, Place place) {
         return "kubectl " + side
                 + place.context().map(context -> " --context " + quote(context)).orElse("") + " --namespace "

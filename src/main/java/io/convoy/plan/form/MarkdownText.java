@@ -12,7 +12,10 @@ final class MarkdownText {
 
     private static final Pattern LINE_BREAK = Pattern.compile("\\R|\\t");
 
-    /** Matches what can delimit inline markup. An underscore inside a word and brackets without a target cannot. */
+    /**
+     * Matches the characters that can delimit inline markup. An underscore inside a word, and brackets that no link
+     * target follows, are not markup and do not match.
+     */
     private static final Pattern INLINE_SYNTAX =
             Pattern.compile("[\\\\`*~$]|](?=[(\\[:]|$)|&(?=[#\\w])|(?<![A-Za-z0-9])_|_(?![A-Za-z0-9])");
 

@@ -10,8 +10,8 @@ final class StepPhrases {
     private StepPhrases() {}
 
     /**
-     * Lists the brokers by id and node name, for use after the words "the brokers". Without any, it returns "that run
-     * now" to complete that phrase.
+     * Lists the brokers by id and node name, for use after the words "the brokers". For an empty list it returns "that
+     * run now", so that the sentence reads "the brokers that run now".
      */
     static String brokers(List<PlannedBroker> brokers) {
         return brokers.isEmpty()

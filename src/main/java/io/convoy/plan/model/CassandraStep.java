@@ -31,8 +31,8 @@ public sealed interface CassandraStep extends Step {
     /**
      * Runs a full repair of a keyspace on every node of the given datacenters, so that its replicas agree.
      *
-     * @param coordinator the only datacenter whose nodes Convoy asks to repair, because the others admit no login yet.
-     *     The step then waits until the keyspace has replicas in all the datacenters.
+     * @param coordinator if present, Convoy starts repairs only on this datacenter's nodes, because it cannot log in to
+     *     the others yet. The step then first waits until the keyspace has replicas in all the given datacenters.
      */
     record RepairKeyspace(String keyspace, List<String> datacenters, Optional<String> coordinator)
             implements CassandraStep {
@@ -59,7 +59,7 @@ public sealed interface CassandraStep extends Step {
      * Checks that no node of the new datacenter differs from the source datacenter in a setting that could lose data,
      * weaken security or break clients.
      *
-     * @param planned the values that the plan sets instead of the source's
+     * @param planned the settings that the plan deliberately changes from the source's values
      * @param chosen the inventory's {@code target.settings}, which override both the source's and the planned values
      * @param beforeRoles whether {@code system_auth} has yet to be copied to the new datacenter; Convoy then cannot log
      *     in to a node that requires a login, so a later step checks that node
@@ -178,7 +178,7 @@ public sealed interface CassandraStep extends Step {
      * @param again whether this repeats an earlier comparison, and so covers only the ranges in which a replica may
      *     have missed a write since then
      * @param standstill whether clients are stopped during the comparison. If so, counter tables and materialized views
-     *     are left to a later comparison. Lightweight transactions never read them.
+     *     are left to a later comparison, which is safe because lightweight transactions never read them.
      */
     record VerifyDatacenter(
             String datacenter,
@@ -267,7 +267,7 @@ public sealed interface CassandraStep extends Step {
      */
     record PauseRepairs() implements CassandraStep {}
 
-    /** Tells Cassandra Reaper about the nodes of this datacenter while its old seeds still answer. */
+    /** Adds this datacenter's nodes to Cassandra Reaper's seed hosts, while Reaper can still reach its old seeds. */
     record AddReaperSeeds(String datacenter) implements CassandraStep {}
 
     /** Resumes Cassandra Reaper's schedules and points it at the nodes of this datacenter. */
@@ -280,7 +280,7 @@ public sealed interface CassandraStep extends Step {
      * Takes a node out of the ring, by decommissioning it if it is up or removing it if it is down.
      *
      * @param force whether the node leaves even if a keyspace then has fewer nodes than its replication factor
-     * @param hostId identifies a node whose address can change, as that of a pod does
+     * @param hostId the node's Cassandra host ID, which identifies it if its address can change, as a pod's does
      */
     record DecommissionNode(String address, String datacenter, boolean force, Optional<String> hostId)
             implements CassandraStep {

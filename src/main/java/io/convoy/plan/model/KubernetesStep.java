@@ -8,8 +8,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The steps that migrate a K8ssandra cluster between two Kubernetes clusters. The old one is given by the inventory's
- * {@code access}, and the new one by the target's {@code access}.
+ * The steps that migrate a K8ssandra cluster between two Kubernetes installations. The old side is given by the
+ * inventory's {@code access}, and the new side by the target's {@code access}. Each side has a control plane, which
+ * holds the K8ssandraCluster resource, and can have data planes, which are further Kubernetes clusters that run
+ * datacenters.
  */
 public sealed interface KubernetesStep extends Step {
 
@@ -50,7 +52,8 @@ public sealed interface KubernetesStep extends Step {
      *
      * @param datacenters the names of the resources
      * @param kept true to protect the volumes, false to remove the protection
-     * @param locations where the resources are; empty in plans of earlier releases, which mean the cluster's namespace
+     * @param locations where the resources are; empty in plans made by earlier Convoy releases, in which case they are
+     *     in the K8ssandraCluster's namespace
      */
     record KeepVolumes(List<String> datacenters, boolean kept, Optional<List<DatacenterLocation>> locations)
             implements KubernetesStep {
@@ -86,8 +89,8 @@ public sealed interface KubernetesStep extends Step {
      * Identifies the Deployment of a Kubernetes operator on the old side.
      *
      * @param context the kubeconfig context of a data plane; empty for the control plane
-     * @param dataPlaneMode true if a pause switches this k8ssandra-operator to data-plane mode instead of scaling it to
-     *     zero, so that it keeps serving the webhook without which no pod can be created
+     * @param dataPlaneMode true if this k8ssandra-operator is paused by switching it to data-plane mode instead of
+     *     scaling it to zero. It then keeps serving its admission webhook, without which no pod can be created.
      */
     record Operator(String namespace, String deployment, Optional<String> context, Optional<Boolean> dataPlaneMode) {
         public Operator(String namespace, String deployment) {
@@ -126,8 +129,8 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * Copies further resources that the new cluster needs. A resource that exists on the new side and is no copy is
-     * left unchanged.
+     * Copies other Kubernetes resources that the new cluster needs, such as ConfigMaps. A resource that already exists
+     * on the new side is left unchanged, unless Convoy copied it there.
      */
     record CopyResources(List<ResourceCopy> resources) implements KubernetesStep {
         public CopyResources {
@@ -135,7 +138,7 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Deletes these copies from the new side, unless another cluster uses them. */
+    /** Deletes the resources that {@link CopyResources} copied to the new side, unless another cluster uses them. */
     record DeleteCopies(List<ResourceCopy> resources) implements KubernetesStep {
         public DeleteCopies {
             resources = List.copyOf(resources);
@@ -154,7 +157,9 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Deletes the listed secrets from the new namespace, if Convoy copied them there and no other cluster uses them. */
+    /**
+     * Deletes the listed secrets from the new namespace, if Convoy copied them there and no other cluster uses them.
+     */
     record DeleteSecrets(List<String> secrets) implements KubernetesStep {
         public DeleteSecrets {
             secrets = List.copyOf(secrets);
@@ -177,7 +182,8 @@ public sealed interface KubernetesStep extends Step {
     /**
      * Deletes the new K8ssandraCluster with its nodes and volumes. The nodes may remain listed in the ring.
      *
-     * @param locations its datacenters; empty in plans of earlier releases, which have them in the cluster's namespace
+     * @param locations its datacenters; empty in plans made by earlier Convoy releases, in which case they are in the
+     *     K8ssandraCluster's namespace
      */
     record DeleteCluster(String name, Optional<List<DatacenterLocation>> locations) implements KubernetesStep {
         public DeleteCluster {
@@ -203,7 +209,8 @@ public sealed interface KubernetesStep extends Step {
      * which an earlier step paused, remove the nodes once they run again.
      *
      * @param nodes all nodes of the cluster, by Cassandra datacenter name
-     * @param locations the CassandraDatacenters, which are marked as well; empty in plans of earlier releases
+     * @param locations the CassandraDatacenters, which are also marked for deletion; empty in plans made by earlier
+     *     Convoy releases
      */
     record RetireCluster(
             String name,
@@ -221,7 +228,7 @@ public sealed interface KubernetesStep extends Step {
      * Waits until the old cluster is gone and deletes its volumes.
      *
      * @param datacenters the resource names of the datacenters whose volumes are deleted
-     * @param locations all datacenters of the cluster; empty in plans of earlier releases
+     * @param locations all datacenters of the cluster; empty in plans made by earlier Convoy releases
      */
     record ClearCluster(String name, List<String> datacenters, Optional<List<DatacenterLocation>> locations)
             implements KubernetesStep {
@@ -240,14 +247,14 @@ public sealed interface KubernetesStep extends Step {
     record RebuildPods(String datacenter, String source) implements KubernetesStep {}
 
     /**
-     * Withdraws any request that k8ssandra-operator rebuild this new datacenter, and deletes the task of an earlier
-     * request.
+     * Removes the annotations that ask k8ssandra-operator to rebuild this new datacenter, and deletes the CassandraTask
+     * of any earlier rebuild.
      */
     record ClearRebuildTask(String datacenter) implements KubernetesStep {}
 
     /**
-     * Has k8ssandra-operator rebuild a new datacenter from another new one, and checks that its task succeeds on every
-     * pod.
+     * Asks k8ssandra-operator to rebuild a new datacenter from another new one, and checks that the resulting
+     * CassandraTask succeeds on every pod.
      *
      * @param replicas the replication factor of every user keyspace in the datacenter, which is 0 if it has no replicas
      *     there

@@ -2,13 +2,16 @@ package io.convoy.plan.model;
 
 import io.convoy.base.StepId;
 
-/** The steps of a simulated migration that change the state of its nodes. A step's id names its activity. */
+/**
+ * The steps of a simulated migration that change the state of its nodes. Such a step is recognised by the suffix of its
+ * id.
+ */
 public enum PretendActivity {
     PROVISION("provision"),
     COPY("rebuild"),
     RETIREMENT("retirement");
 
-    /** The fastest node copies this much faster than the slowest. */
+    /** In the simulation, the fastest node copies data faster than the slowest by this fraction. */
     private static final double COPY_SPREAD = 0.4;
 
     private final String slug;
@@ -26,7 +29,10 @@ public enum PretendActivity {
         return step.value().endsWith("-" + slug);
     }
 
-    /** Returns the share that one node has copied when the given share of the step's time has passed. */
+    /**
+     * Returns the fraction of its data that a node has copied when {@code stepFraction} of the step's duration has
+     * passed. Each node has its own speed, which is derived from its name.
+     */
     public static double copiedShare(String node, double stepFraction) {
         double lead = Math.floorMod(node.hashCode() * 37, 101) / 100.0;
         return Math.min(1, stepFraction * (1 + COPY_SPREAD * lead));

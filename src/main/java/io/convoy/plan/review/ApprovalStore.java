@@ -63,14 +63,15 @@ class ApprovalStore implements PanacheRepositoryBase<ApprovalRow, Long> {
         return activeRow.map(ApprovalRow::toApproval);
     }
 
-    /** Records that the active approval stands although the given newer revision exists. */
+    /** Records that a reviewer has declined the given newer revision, so that the active approval remains valid. */
     void declineRevision(ClusterName cluster, int revision) {
         findActiveRow(cluster).orElseThrow().declinedRevision = revision;
     }
 
     /**
-     * Returns the objections to all active approvals. One statement reads them, so that they are consistent. A newer
-     * revision with the approved digest is the same plan, and is no objection.
+     * Returns the approved clusters that must not start because their plan has a newer revision or an open comment. A
+     * single SQL statement reads both, so the result is consistent. A newer revision does not count if a reviewer has
+     * declined it or if it has the same digest as the approved one.
      */
     Map<ClusterName, StartObjection> findObjections() {
         List<?> rows = getEntityManager().createNativeQuery("""

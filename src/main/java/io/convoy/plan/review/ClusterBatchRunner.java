@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import org.jboss.logging.Logger;
 
 /**
- * Applies an action that contacts each live cluster to many clusters, a few at a time. A failure does not stop the
- * other clusters. The result holds the error of each finished cluster, which is empty on success.
+ * Runs an action, such as planning, for many clusters, a few at a time. A failure for one cluster does not stop the
+ * others. The result maps each finished cluster to its error message, which is empty on success.
  */
 @Singleton
 public class ClusterBatchRunner {
@@ -29,7 +29,10 @@ public class ClusterBatchRunner {
     private static final int CONCURRENCY = 4;
     private static final int TIMEOUT_SECONDS = 20;
 
-    /** Tasks with the same key run one after another, so concurrent requests share the same workers. */
+    /**
+     * The key is the worker's number. Tasks with the same key run one after another, so concurrent requests together
+     * use at most {@code CONCURRENCY} of these workers.
+     */
     private final KeyedTasks<Integer> backgroundWorkers;
 
     private final KeyedTasks<Integer> foregroundWorkers;
@@ -39,14 +42,20 @@ public class ClusterBatchRunner {
         foregroundWorkers = tasksFactory.create("A batch of clusters in worker");
     }
 
-    /** Waits for a limited time, after which the clusters that are not in the result continue in the background. */
+    /**
+     * Runs the action for all clusters, but waits at most {@code TIMEOUT_SECONDS}. The clusters that have not finished
+     * by then are missing from the result and continue in the background.
+     */
     public Map<ClusterName, Optional<String>> runAll(List<ClusterName> clusters, Consumer<ClusterName> action) {
         Map<ClusterName, Optional<String>> errors = new ConcurrentHashMap<>();
         awaitUntilTimeout(submit(backgroundWorkers, new ConcurrentLinkedQueue<>(clusters), action, errors));
         return Map.copyOf(errors);
     }
 
-    /** Begins clusters for a limited time and waits for those. Nothing continues after this method has returned. */
+    /**
+     * Runs the action for as many clusters as can be started within {@code TIMEOUT_SECONDS}, and waits for those to
+     * finish. The remaining clusters are skipped and are missing from the result.
+     */
     public Map<ClusterName, Optional<String>> runUntilTimeout(
             List<ClusterName> clusters, Consumer<ClusterName> action) {
         Map<ClusterName, Optional<String>> errors = new ConcurrentHashMap<>();

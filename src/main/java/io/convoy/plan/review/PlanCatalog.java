@@ -9,7 +9,10 @@ import io.convoy.plan.model.ChangePlan;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
-/** Provides what is derived from stored plans. A plan never changes, so each result is computed once per digest. */
+/**
+ * Caches the summary figures and the comparisons of stored plans. A stored plan never changes, so the results are
+ * cached by the plan's digest.
+ */
 @ApplicationScoped
 public class PlanCatalog {
 

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the review queue shows of a plan's content.
+ * The summary of a plan that is shown in the review queue.
  *
- * @param group the id that alike plans share
+ * @param group an id that is equal for similar plans; see {@link PlanShape}
  * @param firstBlocker the subject and message of the first blocking finding
  */
 public record PlanFigures(

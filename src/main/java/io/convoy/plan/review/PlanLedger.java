@@ -63,8 +63,8 @@ class PlanLedger {
     }
 
     /**
-     * Approves a revision only if it is the latest. An existing approval of it is returned unchanged, because a new one
-     * would start a cluster again whose run has ended.
+     * Approves a revision only if it is the latest. If it is already approved, that approval is returned unchanged,
+     * because a new approval would allow a cluster whose run has ended to start again.
      */
     Approval recordApprovalOfLatest(PlanRevision plan, String comment, Actor actor) {
         store.lockForWriting(plan.cluster());
@@ -75,7 +75,7 @@ class PlanLedger {
                 .orElseGet(() -> recordApproval(plan, comment, actor));
     }
 
-    /** Records that the approval of {@code approved} stands although {@code newer} exists. */
+    /** Records that the reviewer declines {@code newer} and keeps the approval of {@code approved}. */
     Approval declineRevision(PlanRevision newer, PlanRevision approved, String comment, Actor actor) {
         store.lockForWriting(newer.cluster());
         requireLatest(newer);

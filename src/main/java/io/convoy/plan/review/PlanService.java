@@ -178,8 +178,8 @@ public class PlanService {
     }
 
     /**
-     * Declines the latest revision, so that the cluster starts with the approved one. The approval itself is unchanged,
-     * and the approved plan is still compared with the cluster before it starts.
+     * Declines the latest revision, so that the cluster's run uses the earlier, approved one. The approval itself is
+     * unchanged, and the approved plan is still checked for staleness before the run starts.
      *
      * @param digest the digest of {@code newer} as the reviewer saw it
      */
@@ -189,15 +189,18 @@ public class PlanService {
         return ledger.declineRevision(newer, approved, comment, actor);
     }
 
-    /** Returns the objections of all clusters with an approved plan, including clusters that have already started. */
+    /**
+     * Returns the approved clusters whose plan has a newer revision or an open comment, which prevents their start.
+     * Clusters that have already started are not filtered out.
+     */
     @Transactional
     public Map<ClusterName, StartObjection> findStartObjections() {
         return approvals.findObjections();
     }
 
     /**
-     * Waits for uncommitted revisions, approvals and comments of the cluster, and blocks new ones until the caller's
-     * transaction ends. Call this before any other lock.
+     * Locks the cluster's plan revisions, approvals and comments until the caller's transaction ends. The call waits
+     * for transactions that are changing them. To avoid deadlocks, take this lock before any other.
      */
     @Transactional(TxType.MANDATORY)
     public void lockPlans(ClusterName cluster) {

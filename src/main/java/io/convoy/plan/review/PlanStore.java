@@ -32,8 +32,8 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
     private final ReadablePlanTracker readablePlans = new ReadablePlanTracker();
 
     /**
-     * Serialises the changes to one cluster's plans, approvals and comments with the start of its run. Take this lock
-     * before any other.
+     * Takes a per-cluster lock until the transaction ends. It prevents the cluster's plans, approvals and comments from
+     * changing concurrently, or while its run is being started. To avoid deadlocks, take this lock before any other.
      */
     void lockCluster(ClusterName cluster) {
         getEntityManager()
@@ -43,8 +43,8 @@ class PlanStore implements PanacheRepositoryBase<PlanRow, Long>, UnreadableRowSo
     }
 
     /**
-     * Locks the cluster, and also the table, which is the only lock that an instance of an older release takes. Readers
-     * are not blocked.
+     * Takes the cluster's lock and also locks the {@code plan} table, because instances that run an older Convoy
+     * release take only the table lock. Readers are not blocked.
      */
     void lockForWriting(ClusterName cluster) {
         lockCluster(cluster);

@@ -39,10 +39,16 @@ final class PretendPlanner implements Planner {
     private static final String SHORT = "short";
     private static final Duration DEFAULT_DURATION = Duration.ofSeconds(30);
 
-    /** Twice the longest permit. Permits expire in real time, even in a sandbox. */
+    /**
+     * How long a schema freeze may wait for client jobs' schema-change permits: twice the longest permit. This is real
+     * time, because permits expire in real time even when a sandbox speeds up the clock.
+     */
     private static final Duration PERMIT_WAIT = Duration.ofHours(2);
 
-    /** The real time that a slow poll may take. On a fast clock it would otherwise exceed the step's time limit. */
+    /**
+     * The real time allowed for one slow poll. It is scaled and added to each step's time limit, because on a sandbox's
+     * accelerated clock a single slow poll could otherwise exceed that limit.
+     */
     private static final Duration POLL_SLACK = Duration.ofMinutes(1);
 
     private static final Finding NOTE = new Finding(
@@ -79,7 +85,11 @@ final class PretendPlanner implements Planner {
         return plan.withOverview(Overview.of(cluster, Map.of(), Map.of()));
     }
 
-    /** A full plan of a simulated cluster freezes its schema, so it must not run once the cluster can be reached. */
+    /**
+     * Records, for a plan with the full steps, whether the cluster is simulated or real. The plan of a simulated
+     * cluster includes a schema freeze, which would change real nodes, so it must become stale if the cluster becomes
+     * real.
+     */
     @Override
     public List<Fact> readFacts(Cluster cluster) {
         return chooseSteps(cluster).equals(FULL)
@@ -93,7 +103,7 @@ final class PretendPlanner implements Planner {
         if (!chooseSteps(cluster).equals(FULL)) {
             return PretendSteps.draftShortPlan(duration.orElse(DEFAULT_DURATION));
         }
-        // Only a sandbox's clock is fast enough for realistic durations.
+        // Realistic durations are the default only in a sandbox, because its clock is accelerated.
         return PretendSteps.draftFullPlan(
                 cluster,
                 sandbox.isEnabled() ? duration : duration.or(() -> Optional.of(DEFAULT_DURATION)),

@@ -120,7 +120,7 @@ final class PretendSteps {
                 .withReason("New writes must reach the new nodes before the old data is copied."));
         StepDraft copy = work("rebuild", PretendActivity.COPY.slug(), "copying the data", copyTime)
                 .withReason("Each new node streams its ranges from the old nodes.");
-        // A freeze sets guardrails on the nodes, so a rehearsal on a real cluster must not have one.
+        // A schema freeze changes guardrail settings on the nodes, so a rehearsal on a real cluster omits it.
         drafts.addAll(
                 SimulatedClusters.isSimulated(cluster) ? List.of(draftFreeze(), copy, draftRelease()) : List.of(copy));
         drafts.add(check(

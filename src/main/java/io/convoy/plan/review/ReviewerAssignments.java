@@ -10,7 +10,10 @@ import jakarta.transaction.Transactional;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Stores who is asked to review each cluster's plans. An assignment grants no permission and excludes no reviewer. */
+/**
+ * Stores who is asked to review each cluster's plans. An assignment is only informative: it grants no permission, and
+ * other reviewers can still approve the plan.
+ */
 @ApplicationScoped
 @Transactional(dontRollbackOn = Refusal.class)
 public class ReviewerAssignments implements PanacheRepositoryBase<ReviewerRow, String> {

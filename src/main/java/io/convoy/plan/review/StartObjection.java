@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The reason why a cluster must not start although it has an approved plan. It lasts until a reviewer decides.
+ * The reason why a cluster must not start although it has an approved plan: the plan has a newer revision or open
+ * comments. The objection lasts until a reviewer approves or declines that revision and the comments are resolved.
  *
  * @param newerRevision the latest revision, if it differs from the approved one and no reviewer has declined it
  */
@@ -20,7 +21,10 @@ public record StartObjection(
         }
     }
 
-    /** Returns the next decision as an imperative. Comments come first, because they also prevent an approval. */
+    /**
+     * Returns an instruction that tells the reviewer what to do next. Open comments come first, because they also
+     * prevent the approval of a newer revision.
+     */
     public String action() {
         return openComments > 0
                 ? "Resolve " + Plurals.format(openComments, "comment") + " on the approved plan of " + cluster
@@ -46,7 +50,7 @@ public record StartObjection(
                 : "./convoy diff plan " + cluster + " --against " + approvedRevision;
     }
 
-    /** Describes the objection with the commands that end it. */
+    /** Describes the objection, followed by the CLI commands that resolve it. */
     public String describeWithCommands() {
         return describe() + ": " + command() + ", then "
                 + (openComments > 0

@@ -11,11 +11,13 @@ import java.util.PriorityQueue;
 import java.util.function.Consumer;
 
 /**
- * Starts the same clusters as {@link ClusterAdmission}, without visiting every cluster for every decision. The
- * simulator uses it, because it decides several times per cluster, which would otherwise take quadratic time.
+ * Decides which clusters may start, with the same result as {@link ClusterAdmission}, but incrementally. The schedule
+ * simulator uses it, because it decides several times per cluster, and visiting every cluster each time would take
+ * quadratic time.
  *
- * <p>The tracker updates its counts with each change of progress. When one cluster must wait, it drops all candidates
- * that wait for the same wave, limit or window at once. It does not report why a cluster waits.
+ * <p>The tracker updates its counts whenever a cluster's progress changes. When one cluster must wait, the tracker
+ * skips all other clusters that wait for the same wave, limit or window. It does not report why a cluster waits. Each
+ * bit set and array is indexed by {@link ProgramMember#place()}.
  */
 public final class AdmissionTracker {
 
@@ -26,9 +28,10 @@ public final class AdmissionTracker {
     private final PriorityQueue<Soak> soaks = new PriorityQueue<>(Comparator.comparing(Soak::end));
     /** The clusters that have not started and have a plan that can run. */
     private final BitSet waiting = new BitSet();
-    /** For each cluster, the number of prerequisites that have not migrated and soaked. */
+    /** For each cluster, how many of the clusters that it depends on have not yet finished their migration and soak. */
     private final int[] openPrerequisites;
 
+    /** The clusters that wait for a cluster that they depend on. */
     private final BitSet behindCluster = new BitSet();
     /** The clusters that are known to wait for a preceding wave. It is cleared whenever a wave ends. */
     private final BitSet behindWave = new BitSet();
@@ -81,7 +84,8 @@ public final class AdmissionTracker {
      * Starts every cluster that may start now.
      *
      * @param starter starts one cluster, and must report that to {@link #update} before it returns
-     * @return the next time at which a cluster may be able to start although nothing else changes, or {@link Instant#MAX}
+     * @return the next time at which the mere passage of time may allow another cluster to start, or
+     *     {@link Instant#MAX} if there is none
      */
     public Instant startAdmitted(ProgramSituation situation, Consumer<ProgramMember> starter) {
         endSoaks(situation.now());
@@ -156,7 +160,10 @@ public final class AdmissionTracker {
                 && !mustWait(ClusterAdmission.findHold(member, situation.holds(), situation.now()));
     }
 
-    /** This check must come last. Otherwise a cluster that can never start would cause a decision at every opening. */
+    /**
+     * Checks the cluster's maintenance window. Call this after all other checks, because a closed window schedules
+     * another decision for its next opening. A cluster that can never start would otherwise cause one at every opening.
+     */
     private boolean isWindowOpen(ProgramMember member, Instant now) {
         if (mustWait(ClusterAdmission.checkWindow(member, now))) {
             candidates.andNot(index.sharingOpenTimes(member));
@@ -165,7 +172,10 @@ public final class AdmissionTracker {
         return true;
     }
 
-    /** Returns whether there is a reason to wait, and schedules a decision for the time at which it ends. */
+    /**
+     * Returns whether a reason is present. If the reason ends at a known time, this also ensures that
+     * {@code nextDecision} is no later than that time.
+     */
     private boolean mustWait(Optional<WithholdReason> reason) {
         if (reason.isEmpty()) {
             return false;

@@ -13,9 +13,9 @@ import java.util.Optional;
  * Decides which clusters start their migration now and why the rest must wait. It performs no I/O, so both the
  * scheduler and the simulator use it.
  *
- * <p>Clusters are considered in their scheduled order, wave by wave, but those with an agreed cutover first. A cluster counts towards the concurrency limits
- * while it migrates, during the observation period afterwards (its soak), and as soon as this call has let it start.
- * The guarantees are:
+ * <p>Clusters with an agreed cutover date are considered first, and then the others in their scheduled order, wave by
+ * wave. A cluster counts towards the concurrency limits as soon as it is admitted, while it migrates, and during the
+ * observation period afterwards (its soak). The guarantees are:
  *
  * <ul>
  * <li>No concurrency limit is exceeded.

@@ -12,7 +12,8 @@ import java.util.Optional;
  *     concurrency limit restricts the number of such clusters
  * @param needsAttention whether it is migrating and cannot continue without an operator
  * @param planProblem why its plan cannot be run, for example because it is missing or unapproved, or empty if it can
- * @param unmetControl describes a readiness control that withholds its start
+ * @param unmetControl describes a readiness control (a requirement that a person must confirm) that prevents its start,
+ *     or is empty if there is none
  */
 public record ClusterProgress(
         Phase phase,

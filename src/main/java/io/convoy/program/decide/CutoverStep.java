@@ -5,12 +5,16 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Finds the step with which a migration's cutover begins. The schedule and real runs both use this rule. */
+/**
+ * Finds the step at which a migration's cutover begins, which is when clients start to move to the new nodes. The
+ * schedule forecast and real runs both use this rule.
+ */
 public final class CutoverStep {
 
     /**
-     * The plan phases in which clients move to the target. {@code move-controllers} is a typical step of a cluster
-     * without a plan, and {@code retirement} stands in for the cutover of a plan that has none.
+     * The plan phases that count as the cutover. {@code move-controllers} occurs in the default steps that the schedule
+     * assumes for a Kafka cluster that has no plan yet. {@code retirement} is the fallback for a plan that has no
+     * cutover phase.
      */
     private static final Set<String> PHASES =
             Set.of("cutover", "consumers", "producers", "move-controllers", "retirement");

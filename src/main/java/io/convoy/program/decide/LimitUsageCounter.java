@@ -62,7 +62,7 @@ final class LimitUsageCounter {
                 .map(share -> toWithholdReason(share, roster.slots().get(share.slot())));
     }
 
-    /** Returns the first of the cluster's shares that does not fit into its limit. */
+    /** Returns the first of the cluster's demands on a limit that exceeds the limit's free capacity, if any. */
     Optional<ProgramMember.LimitShare> findExcessShare(ProgramMember member) {
         for (ProgramMember.LimitShare share : member.shares()) {
             if (share.amount() > 0 && share.amount() > freeCapacity(share.slot())) {

@@ -108,8 +108,8 @@ public final class ProgramRoster {
     }
 
     /**
-     * Returns the bound of one of the cluster's concurrency limits. The limit is identified by its description, as given
-     * in {@link WithholdReason.AtLimit}. The result is empty if that limit does not apply to the cluster.
+     * Returns the bound of one of the cluster's concurrency limits. The limit is identified by its description, as
+     * given in {@link WithholdReason.AtLimit}. The result is empty if that limit does not apply to the cluster.
      */
     public Optional<LimitBound> findBound(ProgramMember member, String limit) {
         return member.shares().stream()
@@ -119,12 +119,18 @@ public final class ProgramRoster {
                 .findFirst();
     }
 
-    /** Returns the clusters that have an agreed cutover, earliest first. They are considered before all others. */
+    /**
+     * Returns the clusters that have an agreed cutover date, earliest first. Admission considers them before all
+     * others.
+     */
     List<ProgramMember> agreedMembers() {
         return agreedMembers;
     }
 
-    /** Builds the index on first use, because only simulations need it. Concurrent callers may each build an equal one. */
+    /**
+     * Returns the index, which is built on first use because only simulations need it. No lock is needed: concurrent
+     * callers may each build an index, but the results are equal.
+     */
     RosterIndex index() {
         RosterIndex current = index;
         if (current == null) {

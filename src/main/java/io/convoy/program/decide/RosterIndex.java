@@ -13,14 +13,18 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The groups of a roster's clusters that wait for the same thing. A bit's index is the cluster's {@code place()}. The
- * index is shared between threads, so callers must not change what it returns.
+ * Precomputed sets of the clusters that share a concurrency limit, windows, wave or dependency, which let
+ * {@link AdmissionTracker} skip a whole set at once. A cluster is identified by its place, which is its position in the
+ * roster. This object is shared between threads, so callers must not modify the sets and arrays that it returns.
  */
 final class RosterIndex {
 
     private static final BitSet NONE = new BitSet();
 
-    /** For each limit slot and amount, the clusters that need at least that amount. */
+    /**
+     * For each limit slot (one limit for one group of clusters), maps an amount to the clusters that need at least that
+     * much of the limit.
+     */
     private final List<NavigableMap<Long, BitSet>> byMinimumShare = new ArrayList<>();
 
     private final Map<OpenTimes, BitSet> byOpenTimes = new HashMap<>();

@@ -24,8 +24,8 @@ public final class StepAdmission {
     private StepAdmission() {}
 
     /**
-     * Returns why the step must wait, or empty if it may proceed. The reason is a hold (a pause put on the cluster) or
-     * a closed maintenance window.
+     * Returns why the step must wait, or empty if it may proceed. The reason is a hold (a pause put on the cluster), an
+     * agreed cutover date that has not come, or a closed maintenance window.
      */
     public static Optional<WithholdReason> findWithholdReason(
             ProgramMember member, List<Hold> holds, NextStep nextStep, Instant now) {

@@ -45,14 +45,18 @@ final class WaveProgress {
         roster.members().forEach(progress::countMember);
         return progress;
     }
-    /** Replaces the time and the waves' states. The counts stay; {@link #recount} maintains them. */
+    /**
+     * Switches to a newer snapshot, from which the current time and the waves' states are read. The cluster counts are
+     * not recomputed; the caller keeps them current with {@link #recount}.
+     */
     void advanceTo(ProgramSituation newSituation) {
         situation = newSituation;
     }
 
     /**
-     * Updates the counts after a cluster's progress has changed. The end times never go back: a cluster that is retried
-     * ends again later, and they are not used until it has.
+     * Updates the counts after a cluster's progress has changed. The soak end times are not reset when a finished
+     * cluster is retried. That is safe, because they are ignored while the cluster is unfinished, and move later when
+     * it finishes again.
      */
     void recount(ProgramMember member, ClusterProgress before, ClusterProgress after) {
         ClusterTally waveCounts = countsOf(member.wave().name());

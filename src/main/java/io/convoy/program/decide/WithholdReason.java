@@ -139,7 +139,9 @@ public sealed interface WithholdReason {
     /** The cluster's plan cannot be run, for example because it is not approved. */
     record Unready(String description) implements WithholdReason {}
 
-    /** A readiness control that the cluster requires is not met. */
+    /**
+     * A readiness control, which is a requirement that a person must confirm before the cluster proceeds, is not met.
+     */
     record Control(String description) implements WithholdReason {}
 
     /** More clusters have failed than the wave, or the whole fleet's migration, tolerates. */
@@ -159,7 +161,7 @@ public sealed interface WithholdReason {
         }
     }
 
-    /** The cluster's agreed cutover is so far ahead that it need not start yet. */
+    /** The cluster's agreed cutover date is so far ahead that its migration must not start yet. */
     record AgreedStart(AgreedCutover.Times agreed) implements WithholdReason {
         @Override
         public String description() {

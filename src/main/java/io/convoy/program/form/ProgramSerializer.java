@@ -208,7 +208,8 @@ public final class ProgramSerializer {
         return builder.addModules(new Jdk8Module(), new JavaTimeModule(), module)
                 .defaultPropertyInclusion(
                         JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS))
-                // An empty selector means all clusters, and an empty name is still required when the program is read.
+                // Write empty selectors and strings too. An empty selector means all clusters, and a program with a
+                // missing name could not be read back.
                 .withConfigOverride(Selector.class, selectors -> selectors.setIncludeAsProperty(EVEN_IF_EMPTY))
                 .withConfigOverride(String.class, texts -> texts.setIncludeAsProperty(EVEN_IF_EMPTY))
                 .withConfigOverride(List.class, lists -> lists.setSetterInfo(ABSENT_IS_EMPTY))

@@ -63,7 +63,10 @@ public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<L
         return new LimitBound(Dimension.FLEET, Optional.empty(), LimitMeasure.CLUSTERS, max);
     }
 
-    /** Returns the key of the program that sets a bound, such as {@code limits.onCall} or {@code limits.rules.2}. */
+    /**
+     * Returns the path of the setting in the program file that defines the bound, such as {@code limits.onCall} or
+     * {@code limits.rules.2}.
+     */
     public String keyOf(LimitBound bound) {
         if (findFleetBound().filter(bound::equals).isPresent()) {
             return "limits.clusters";

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * @param failures the failures tolerated across all waves before every wave is paused
  * @param pace the duration model for migrations that have no better estimate
  * @param hooks the subscribers to the program's events
- * @param deadline the last day (UTC) on which the last cluster should end; it is reported, not enforced
- * @param cutovers the cutover dates that were agreed for single clusters
+ * @param deadline the day (UTC) by the end of which all migrations should be complete; it is reported, not enforced
+ * @param cutovers the cutover dates that were agreed with the owners of individual clusters
  */
 public record Program(
         Limits limits,
@@ -63,7 +63,6 @@ public record Program(
                 List.of());
     }
 
-    /** Returns a copy with the given windows and freezes. */
     public Program withWindowsAndFreezes(List<Window> newWindows, List<ChangeFreeze> newFreezes) {
         return new Program(
                 limits, newWindows, newFreezes, waves, dependencies, failures, pace, hooks, deadline, cutovers);
@@ -99,7 +98,6 @@ public record Program(
                         && freeze.name().substring(calendar.length() + 1).matches("\\d+"));
     }
 
-    /** Returns a copy with the given limits. */
     public Program withLimits(Limits newLimits) {
         return new Program(newLimits, windows, freezes, waves, dependencies, failures, pace, hooks, deadline, cutovers);
     }
@@ -128,12 +126,10 @@ public record Program(
                 .toList());
     }
 
-    /** Returns a copy with the given waves. */
     public Program withWaves(List<Wave> newWaves) {
         return new Program(limits, windows, freezes, newWaves, dependencies, failures, pace, hooks, deadline, cutovers);
     }
 
-    /** Returns a copy with the given deadline. */
     public Program withDeadline(Optional<LocalDate> newDeadline) {
         return new Program(limits, windows, freezes, waves, dependencies, failures, pace, hooks, newDeadline, cutovers);
     }
@@ -156,7 +152,6 @@ public record Program(
                 .toList());
     }
 
-    /** Returns a copy with the given agreed cutovers. */
     public Program withCutovers(List<AgreedCutover> newCutovers) {
         return new Program(limits, windows, freezes, waves, dependencies, failures, pace, hooks, deadline, newCutovers);
     }

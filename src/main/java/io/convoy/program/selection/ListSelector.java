@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A {@link Selector} for lists of clusters, which may also have conditions on the wave, as in {@code wave=pilots;
- * tier=gold}. A program's own selectors cannot have them, because they decide what the waves contain.
+ * A {@link Selector} for filtering cluster lists, which may also have conditions on the wave, as in {@code wave=pilots;
+ * tier=gold}. The selectors in a program file cannot have wave conditions, because those selectors determine which
+ * clusters a wave contains.
  */
 public record ListSelector(Selector clusters, List<Condition> waveConditions) {
 
@@ -33,7 +34,9 @@ public record ListSelector(Selector clusters, List<Condition> waveConditions) {
                 .anyMatch(Condition::isMiswritten);
     }
 
-    /** Returns whether a cluster in this wave, or in none, meets the conditions on the wave. */
+    /**
+     * Returns whether a cluster's wave meets all wave conditions. {@code wave} is empty if the cluster is in no wave.
+     */
     public boolean matchesWave(Optional<String> wave) {
         Set<String> names =
                 wave.map(name -> Set.of(name.toLowerCase(Locale.ROOT))).orElse(Set.of());

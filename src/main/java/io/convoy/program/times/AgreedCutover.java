@@ -12,12 +12,12 @@ import java.util.Optional;
  *
  * @param date a local date, or a local date and time before which the cutover does not begin
  * @param timeZone the zone of {@code date}; the default is UTC
- * @param lead how long before that time the cluster may start; the default is twice its expected duration plus three
- *     days
+ * @param lead how long before {@code date} the cluster's migration may start; the default is twice the migration's
+ *     expected duration plus three days
  */
 public record AgreedCutover(ClusterName cluster, String date, Optional<ZoneId> timeZone, Optional<Duration> lead) {
 
-    /** Covers a weekend, or a wait for a concurrency limit. */
+    /** The margin in the default lead time, which allows for a weekend or a wait for a concurrency limit. */
     private static final Duration LEAD_RESERVE = Duration.ofDays(3);
 
     private static final Duration MAX_LEAD = Duration.ofDays(3650);
@@ -25,8 +25,9 @@ public record AgreedCutover(ClusterName cluster, String date, Optional<ZoneId> t
     /**
      * The instants that follow from an agreed date.
      *
-     * @param earliestStart when the cluster may start; an earlier start would only occupy limits and new nodes
-     * @param cutover the period in which the cutover is to begin, which ends with the agreed day
+     * @param earliestStart when the migration may start; an earlier start would only tie up concurrency limits and new
+     *     nodes for longer
+     * @param cutover the period in which the cutover should begin, from the agreed time to the end of that day
      */
     public record Times(Instant earliestStart, Span cutover) {}
 
