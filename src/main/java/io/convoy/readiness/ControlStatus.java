@@ -11,9 +11,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How far a control is fulfilled.
+ * The status of a readiness control, which is a requirement that a person must confirm before clusters may proceed. A
+ * gap is a known shortfall against the requirement, and can be accepted for a limited time.
  *
- * @param evidence a link or text that shows that it is met
+ * @param evidence a link or text that shows that the control is met
  * @param reason why a gap is accepted, or what the gap is
  * @param until the last day, in UTC, on which the acceptance or the evidence is valid
  */

@@ -11,7 +11,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import javax.sql.DataSource;
 
-/** Stores controls in the order of their file, in the caller's transaction. */
+/**
+ * Stores the readiness controls in the order in which the imported file lists them. Every method uses the caller's
+ * transaction.
+ */
 @ApplicationScoped
 class ControlStore implements UnreadableRowSource {
     private final Sql sql;

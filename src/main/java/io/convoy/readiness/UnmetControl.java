@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A control that keeps clusters from proceeding, or would if any required it.
+ * A readiness control (a requirement that a person confirms) that is currently not satisfied. It withholds the clusters
+ * that require it, of which there may be none.
  *
  * @param problem what is wrong, such as "is open"
  * @param control empty if the stored control cannot be read
@@ -33,7 +34,10 @@ record UnmetControl(String id, String problem, Optional<Control> control, boolea
                 .toList();
     }
 
-    /** Renaming a wave must not release its clusters from a control, so a control that names a missing wave covers all. */
+    /**
+     * Creates an unmet control. If the control names a wave that no longer exists, it withholds every cluster, because
+     * renaming a wave must not release that wave's clusters from the control.
+     */
     private static UnmetControl of(Control control, String problem, ProgramRoster roster) {
         Optional<HoldScope> missing = control.scopes()
                 .filter(scope -> namesMissingWave(scope, roster))
@@ -53,7 +57,11 @@ record UnmetControl(String id, String problem, Optional<Control> control, boolea
                         .noneMatch(wave -> scope.value().equals("wave:" + wave.name()));
     }
 
-    /** A control that is required for the start is still required at the point of no return, because it may have expired meanwhile. */
+    /**
+     * Returns whether this control keeps the cluster from passing the milestone. A control that is required for the
+     * start also applies at the point of no return, because its evidence or acceptance may have expired since the
+     * start.
+     */
     boolean withholds(ProgramMember member, Milestone milestone) {
         boolean isDue =
                 control.map(found -> found.before().compareTo(milestone) <= 0).orElse(true);
@@ -61,7 +69,7 @@ record UnmetControl(String id, String problem, Optional<Control> control, boolea
                 && (coversAll || control.stream().flatMap(Control::scopes).anyMatch(scope -> scope.covers(member)));
     }
 
-    /** The text is shown to tenants too, so it has neither the title nor the owner. */
+    /** Describes the problem. Tenants see this text too, so it omits the control's title and owner. */
     String describe() {
         return "The readiness control " + id + " " + problem + " (./convoy controls)";
     }

@@ -38,8 +38,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Stores a {@link SandboxHistory} as runs, attempts and audit entries, as if the engine had executed it. Polling every
- * step instead would take several times as long.
+ * Stores a {@link SandboxHistory} as runs, attempts and audit entries, as if the engine had executed it. Letting the
+ * engine really execute every step would take several times as long.
  */
 @Singleton
 class HistoryWriter {
@@ -78,7 +78,8 @@ class HistoryWriter {
     /** Writes the history and leaves its active runs to the engine, which continues them at {@code end}. */
     void write(SandboxHistory history, Map<ClusterName, PlanRevision> plans, Instant end) {
         Map<ClusterName, RunWriter> writers = new LinkedHashMap<>();
-        // Audit entries get the time of their commit, so each instant has its own transaction.
+        // An audit entry is stamped with the clock's time at commit, so the events of each instant need their own
+        // transaction.
         Map<Instant, List<Event>> eventsByTime =
                 history.events().stream().collect(Collectors.groupingBy(Event::at, TreeMap::new, Collectors.toList()));
         eventsByTime.forEach((at, events) -> {
@@ -205,7 +206,11 @@ class HistoryWriter {
             openAttempt = Optional.empty();
         }
 
-        /** Stores the position of a run that has not ended, with its schema freeze, and schedules its next poll. */
+        /**
+         * Hands the run over to the engine. If the run can continue without an operator, this stores its position and
+         * schedules its next poll. If its completed steps have frozen the schema and not yet released it, this also
+         * sets up that schema freeze.
+         */
         void handOver(Instant now) {
             if (state.isDriven()) {
                 QuarkusTransaction.requiringNew().run(() -> {

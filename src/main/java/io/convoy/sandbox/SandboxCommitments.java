@@ -26,7 +26,10 @@ class SandboxCommitments {
         this.programs = programs;
     }
 
-    /** Does nothing for a program that cannot end, and keeps a deadline that the program already has. */
+    /**
+     * Saves the current schedule as the baseline and, unless the program has a deadline, sets one three weeks after the
+     * scheduled end. Does nothing if the program is empty, has ended or can never end.
+     */
     void saveBaselineAndDeadline(Actor actor) {
         ProgramSchedule schedule = schedules.current();
         if (schedule.status() != ProgramSchedule.Status.SCHEDULED) {

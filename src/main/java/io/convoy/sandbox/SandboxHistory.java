@@ -33,10 +33,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What has happened in a sandbox before it opens: the first weeks of its program, simulated with the real admission
- * rules. Of the runs that are still active, one is made to fail and one to wait for an answer.
+ * The invented past with which a sandbox opens: the first weeks of its program, simulated with the real admission
+ * rules. Of the runs that are still active at the end, one is made to fail and one to wait at a gate.
  *
- * @param events the events in the order of their times
+ * @param events the events in chronological order
  */
 record SandboxHistory(List<Event> events) {
 
@@ -100,7 +100,10 @@ record SandboxHistory(List<Event> events) {
         return events.stream().map(event -> event.member().wave().name()).collect(Collectors.toSet());
     }
 
-    /** Lets a copy fail halfway. The run is the one whose copy began last, so that it has not been stopped for long. */
+    /**
+     * Returns a history in which one run fails halfway through its data copy step. It picks the active run whose copy
+     * began last, so that the failure is recent when the sandbox opens.
+     */
     private SandboxHistory withFailure(Map<ClusterName, ChangePlan> plans, Instant end) {
         return findLatestBeginning(
                         plans,
@@ -112,14 +115,18 @@ record SandboxHistory(List<Event> events) {
                 .orElse(this);
     }
 
-    /** Leaves the gate that was reached last unanswered. */
+    /** Returns a history in which the active run that most recently reached a gate is still waiting there. */
     private SandboxHistory withOpenQuestion(Map<ClusterName, ChangePlan> plans) {
         return findLatestBeginning(plans, event -> stepOf(event, plans).apply() instanceof GeneralStep.Gate)
                 .map(this::withoutEventsAfter)
                 .orElse(this);
     }
 
-    /** Finds a step of an active run. Cutting off an ended run would break the limits under which later runs started. */
+    /**
+     * Finds the latest {@code STEP_BEGUN} event that meets the condition, among the runs that have not ended. Callers
+     * drop the run's later events. Doing that to an ended run would make it active again, and the runs that started
+     * after it would then exceed the concurrency limits.
+     */
     private Optional<Event> findLatestBeginning(Map<ClusterName, ChangePlan> plans, Predicate<Event> condition) {
         Set<ClusterName> ended = events.stream()
                 .filter(event -> event.kind() == Kind.STEP_DONE

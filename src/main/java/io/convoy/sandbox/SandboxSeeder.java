@@ -81,8 +81,8 @@ class SandboxSeeder {
     }
 
     /**
-     * Seeds the sandbox. The waves that have begun by {@code end} are approved and started; the plans of the others are
-     * left to review.
+     * Seeds the sandbox with a simulated history from {@code start} to {@code end}. The waves that have begun by
+     * {@code end} are started and their plans approved. The plans of the other waves are left for the user to review.
      *
      * @param program the program, or empty to propose one
      */
@@ -121,7 +121,10 @@ class SandboxSeeder {
                         plan, Optional.empty(), "Has the owner agreed to the cutover date?", REVIEWER));
     }
 
-    /** Imports the file, and gives each cluster without a target one of its own shape. */
+    /**
+     * Imports the inventory file. A cluster that has no migration target gets one with the same layout as its first
+     * datacenter.
+     */
     private List<Cluster> importWithTargets(SourceFile file) {
         ImportSources sources = new ImportSources(List.of(file), Optional.empty(), Optional.empty());
         String fleet = importer.importFleet(MANAGER, sources, Optional.empty(), RemovalPolicy.NONE)

@@ -33,10 +33,16 @@ public class SandboxStarter {
     public static final String PROGRAM_PROPERTY = "convoy.sandbox.program";
     public static final String WEEKS_PROPERTY = "convoy.sandbox.weeks";
 
-    /** The id of the process with which the server ends, even if that process is killed. */
+    /**
+     * The property with the PID of the process that launched the sandbox. The server exits when that process ends, even
+     * if it is killed.
+     */
     public static final String OWNER_PROPERTY = "convoy.sandbox.owner";
 
-    /** A sandbox opens on a Tuesday at this hour (UTC), when offices in America and Europe are open. */
+    /**
+     * The simulated clock of a seeded sandbox starts on a Tuesday at this hour (UTC), when offices in America and
+     * Europe are open.
+     */
     private static final int OPENING_HOUR = 15;
 
     private final SandboxMode sandbox;
@@ -88,7 +94,9 @@ public class SandboxStarter {
         return file.isEmpty() ? Optional.empty() : Optional.of(parseWithoutHooks(Files.readString(file.get())));
     }
 
-    /** Parses a program and drops its subscribers, whose secrets a sandbox may not read. */
+    /**
+     * Parses a program and removes its event subscribers ({@code hooks}), because a sandbox may not read their secrets.
+     */
     private static Program parseWithoutHooks(String text) {
         return ProgramPatcher.applyChange(ProgramSerializer.parse(text), "hooks=[]");
     }

@@ -8,9 +8,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How far a simulated migration has changed its cluster's nodes.
+ * The progress of the three steps of a simulated migration that change the state of the cluster's nodes.
  *
  * @param provision the creation of the new nodes
+ * @param copy the copying of the data to the new nodes
  * @param retirement the removal of the old nodes
  */
 record SimulatedMigration(Stage provision, Stage copy, Stage retirement) {

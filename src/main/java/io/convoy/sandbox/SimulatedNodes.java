@@ -18,10 +18,10 @@ import java.util.OptionalLong;
 import java.util.function.BiFunction;
 
 /**
- * Derives the state of a simulated cluster's nodes from its migration, with the life cycles that the probes of real
- * clusters report. It performs no I/O.
+ * Derives the state of a simulated cluster's nodes from the progress of its migration. It uses the same lifecycle
+ * states that the status probes report for real clusters, and performs no I/O.
  *
- * @param speed the simulated seconds per real second, because estimates are reported in real time
+ * @param speed the simulated seconds per real second, which is used to report remaining times in real seconds
  */
 record SimulatedNodes(Cluster cluster, SimulatedMigration migration, int speed) {
 
@@ -38,7 +38,7 @@ record SimulatedNodes(Cluster cluster, SimulatedMigration migration, int speed) 
         }
     }
 
-    /** Returns every node except those that are still only planned. */
+    /** Returns the existing nodes and, once provisioning has begun, the new nodes. */
     List<ObservedNode> observe() {
         List<ObservedNode> nodes = new ArrayList<>();
         List<Datacenter> replaced = cluster.replacedDatacenters();
@@ -80,7 +80,10 @@ record SimulatedNodes(Cluster cluster, SimulatedMigration migration, int speed) 
         return "198." + (18 + subnet / 256) + "." + subnet % 256 + "." + (index % HOSTS_PER_SUBNET + 1);
     }
 
-    /** The old nodes serve the copy, and later leave one at a time. */
+    /**
+     * Returns the state of a node that is being replaced. Such nodes stream their data during the copy step, and leave
+     * one at a time during the retirement step.
+     */
     private NodeState describeOldNode(int index, int count) {
         Stage retirement = migration.retirement();
         double retiredNodes = retirement.share() * count;

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Answers a sandbox's gates after their expected time, so that the program goes on while the user watches. The question
- * that has waited longest is always left to the user.
+ * Answers each gate in a sandbox once the gate's expected duration has passed, so that the program continues while the
+ * user watches. The gate that has waited longest is always left for the user to answer.
  */
 @Singleton
 class SimulatedOperator {
@@ -38,7 +38,10 @@ class SimulatedOperator {
     private final Clock clock;
     private final ScheduledExecutorService executor;
 
-    /** The answered questions. A run stays at its gate until its window opens, and must not be answered again. */
+    /**
+     * The gates that this class has answered. A run may stay at an answered gate until its maintenance window opens,
+     * and the gate must not be answered twice.
+     */
     private final Set<Question> answered = new HashSet<>();
 
     SimulatedOperator(RunService runs, Clock clock, ScheduledExecutorService executor) {

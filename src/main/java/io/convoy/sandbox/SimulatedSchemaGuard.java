@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Simulates the guardrails of a simulated Cassandra cluster. It keeps no state: the nodes count as frozen while their
- * original settings are stored, so all instances agree. Its priority puts it before the guard for real clusters.
+ * Simulates the Cassandra guardrail that a schema freeze uses to forbid dropping and truncating tables. This class
+ * keeps no state: the nodes count as frozen while the database holds their original settings, so all Convoy instances
+ * agree. Its {@code @Priority} makes it take precedence over the {@link SchemaGuard} for real clusters.
  */
 @Singleton
 @Priority(1)

@@ -11,7 +11,10 @@ import jakarta.annotation.Priority;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** Reports the nodes of a simulated cluster. Its priority puts it before the probes that connect to real clusters. */
+/**
+ * Reports the nodes of a simulated cluster. Its {@code @Priority} makes it take precedence over the probes that connect
+ * to real clusters.
+ */
 @Singleton
 @Priority(1)
 class SimulatedStatusProbe implements StatusProbe {
@@ -31,7 +34,8 @@ class SimulatedStatusProbe implements StatusProbe {
         if (sandbox.isEnabled()) {
             return true;
         }
-        // A cluster loses its target when it has moved. It stays simulated if that migration was.
+        // The target shows whether a cluster is simulated, but the inventory drops it after the migration. A migrated
+        // cluster is therefore judged by the target that it had before.
         return SimulatedClusters.isUnreachable(cluster)
                 && SimulatedClusters.isSimulated(
                         cluster.target().isPresent()

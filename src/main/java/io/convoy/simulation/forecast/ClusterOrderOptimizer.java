@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
  * improve the best order by moving late-finishing clusters forward. The result never ends later than the original
  * order, and each wave's pilots (its trial clusters) stay first. The search is deterministic.
  *
- * <p>The program is the migration schedule, and its roster lists the clusters (members) in starting order. A member's
- * {@code place()} is its index in that list.
+ * <p>A program's roster lists its clusters (members) in starting order. A member's {@code place()} is its index in that
+ * list.
  */
 public final class ClusterOrderOptimizer {
 
@@ -57,8 +57,8 @@ public final class ClusterOrderOptimizer {
     }
 
     /**
-     * Returns the migration schedule with each wave's clusters listed in the best order found, or the original schedule
-     * if every other order is worse.
+     * Returns the program with each wave's clusters listed in the best order found, or the original program if every
+     * other order tried is worse.
      */
     public static Program optimize(Program program, List<SchedulingSubject> fleet, Instant start) {
         return optimize(
@@ -68,7 +68,7 @@ public final class ClusterOrderOptimizer {
     }
 
     /**
-     * Optimises the program of a scenario, which may be in progress.
+     * Optimises the cluster order of a scenario's program. Some of the scenario's migrations may already have started.
      *
      * @param checkpoint called before each simulation; it stops the search by throwing
      */
@@ -125,7 +125,7 @@ public final class ClusterOrderOptimizer {
     }
 
     /**
-     * Simulates a schedule with expected durations and no failures. The random seed, here 1, therefore has no effect on
+     * Simulates a program with expected durations and no failures. The random seed, here 1, therefore has no effect on
      * the end times.
      */
     private SimulationResult simulate(Program candidate) {

@@ -10,7 +10,8 @@ import java.util.List;
  * The sequence of clusters that wait for each other and so determine when a fleet's migration ends.
  *
  * @param links the clusters in chronological order
- * @param bottlenecks the rules for which they wait; the rule that accounts for the most time comes first
+ * @param bottlenecks the scheduling rules that make these clusters wait, such as a concurrency limit; the rule that
+ *     accounts for the most time comes first
  */
 public record CriticalChain(List<ChainLink> links, List<Bottleneck> bottlenecks) {
 

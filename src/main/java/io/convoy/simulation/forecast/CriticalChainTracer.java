@@ -31,8 +31,8 @@ final class CriticalChainTracer {
     private final DelayRecorder delayRecorder;
     private final Set<ClusterName> visited = new HashSet<>();
     /**
-     * The finished clusters by the times at which those that wait for them may start: their end, and the ends of their
-     * own and their wave's observation period (soak).
+     * The finished clusters, indexed by each time at which they may unblock another cluster: the end of the migration,
+     * the end of the cluster's soak (observation period) and the end of the wave's soak.
      */
     private final Map<Instant, List<ProgramMember>> byReleaseTime = new HashMap<>();
 

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records what delayed each cluster's start in a simulation, and when each cluster was at which step.
  *
- * <p>A segment is a period in which a run had one activity: a step's name, {@code back} during a rollback, {@code
- * attention} after a failure, or an empty string while it waits.
+ * <p>A segment is a period in which a run had one activity. The activity is a step's name, {@code back} during a
+ * rollback, {@code attention} after a failure, or an empty string while the run waits.
  */
 final class DelayRecorder implements SimulationListener {
 

@@ -36,10 +36,11 @@ public record MonteCarloForecast(
     /**
      * Forecasts a scenario.
      *
-     * @param checkpoint called after each simulation, possibly from several threads; it stops the computation by throwing
+     * @param checkpoint called after each simulation, possibly from several threads; it stops the computation by
+     *     throwing
      */
     public static MonteCarloForecast of(Scenario scenario, int simulationCount, long seed, Runnable checkpoint) {
-        // The array has the epoch second of each cluster's end, by cluster and then by simulation.
+        // endSeconds[cluster][simulation] is the epoch second at which that cluster ends in that simulation.
         long[][] endSeconds = new long[scenario.roster().size()][simulationCount];
         IntStream.range(0, simulationCount).parallel().forEach(simulation -> {
             List<Instant> ends = Simulator.simulate(scenario, seed + simulation).ends();

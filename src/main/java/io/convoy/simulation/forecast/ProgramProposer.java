@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Proposes a first migration schedule (program) for a fleet, for an operator to edit. It starts with a trial wave of a
+ * Proposes a first program (waves and limits) for a fleet, for an operator to edit. It starts with a trial wave of a
  * few small clusters. The following waves have about equal numbers of nodes, with the small and less important clusters
  * first. Clusters that share a ZooKeeper ensemble stay in one wave and migrate one at a time.
  */
@@ -59,7 +59,10 @@ public final class ProgramProposer {
         return propose(fleet, Program.EMPTY);
     }
 
-    /** Replaces the waves of a program and keeps the rest of it. Limits are proposed only if it sets none. */
+    /**
+     * Returns {@code base} with its waves replaced by proposed ones. Limits are proposed too if {@code base} still has
+     * the default of one cluster at a time.
+     */
     public static Program propose(List<SchedulingSubject> fleet, Program base) {
         List<ClusterGroup> groups = new ArrayList<>(groupByZooKeeper(fleet));
         groups.sort(Comparator.comparing(ClusterGroup::isProduction)
@@ -77,8 +80,9 @@ public final class ProgramProposer {
     }
 
     /**
-     * Postpones each cluster until all clusters that it depends on have a place before it. Otherwise a wave or its pilot
-     * could wait for a cluster that waits for that wave or pilot.
+     * Returns the clusters of each wave, with every cluster moved behind the clusters that it depends on, into a later
+     * wave if necessary. Otherwise the program could deadlock: a cluster could depend on one that may start only after
+     * it.
      */
     private static List<List<SchedulingSubject>> placeAfterPrerequisites(ProgramRoster roster) {
         List<List<SchedulingSubject>> waves = new ArrayList<>();
@@ -103,7 +107,7 @@ public final class ProgramProposer {
             } while (placed.size() > placedBefore);
             waves.add(clusters);
         }
-        // The rest wait for each other, which is reported when the program is checked.
+        // The remaining clusters are in, or depend on, a dependency cycle. Validating the program reports that cycle.
         postponed.forEach(member -> waves.get(waves.size() - 1).add(member.subject()));
         return waves;
     }

@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The input of a simulation: the fleet's migration schedule, its initial state, the operators' interventions and the
+ * The input of a simulation: the program with its clusters, their initial state, the operators' interventions and the
  * randomness model.
  *
  * @param schedules the steps of each cluster, indexed like {@code roster.members()}, including the step that a
@@ -119,7 +119,10 @@ public record Scenario(
         return new Scenario(newRoster, newSchedules, situation, interventions, randomness);
     }
 
-    /** Returns the steps of a cluster's plan or run. Typical steps are left out, because they depend on the program's pace. */
+    /**
+     * Returns the cluster's steps if they come from its plan or run. Returns empty if they are only the default steps,
+     * which the caller must recompute from the new program's duration model.
+     */
     private Optional<StepSchedule> findOwnSchedule(ProgramMember member) {
         StepSchedule typical =
                 StepSchedule.defaultFor(member.subject(), roster.program().durationModelOrDefault());
@@ -130,7 +133,10 @@ public record Scenario(
         return new Scenario(roster, schedules, initialSituation, replacement, randomness);
     }
 
-    /** Returns the scenario in which every step takes its expected time, as calibrated, and none fails. */
+    /**
+     * Returns a copy in which no step fails and every step takes its expected time, adjusted by this scenario's
+     * duration calibration.
+     */
     public Scenario withoutRandomness() {
         return withRandomness(RandomnessModel.DETERMINISTIC.withCalibration(randomness.calibration()));
     }

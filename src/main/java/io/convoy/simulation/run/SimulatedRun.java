@@ -31,13 +31,16 @@ public final class SimulatedRun {
     private final int[] undoAttempts;
     private RunState state = new RunState.Pending();
     private WorkState workState = WorkState.NONE;
-    // These two repeat the state, because a simulation reads them several times for every event.
+    // stepIndex and rollingBack cache values of state, because a simulation reads them several times for every event.
     private int stepIndex;
     private boolean rollingBack;
     private boolean started;
     private final int cutoverIndex;
     private Optional<WithholdReason> withholdReason = Optional.empty();
-    /** The epoch second of the last retry that was scheduled for this run. */
+    /**
+     * The epoch second for which the last admission check of this withheld run was scheduled. It prevents scheduling
+     * the same check twice.
+     */
     long retrySecond = Long.MIN_VALUE;
 
     /**
@@ -61,7 +64,7 @@ public final class SimulatedRun {
         return state;
     }
 
-    /** Returns why the run may not continue; empty if it is not waiting for permission. */
+    /** Returns why admission keeps the run from continuing, or empty if it does not. */
     Optional<WithholdReason> withholdReason() {
         return withholdReason;
     }

@@ -19,9 +19,9 @@ import java.util.Set;
 /**
  * Advances simulated runs from step to step, as far as {@link StepAdmission} allows.
  *
- * <p>A run is withheld while a pause, a closed maintenance window or a concurrency limit keeps it from continuing. It
- * is driven ({@code isDriven()}) if it continues without an operator's command. {@code member.place()} is the cluster's
- * index in the schedule.
+ * <p>A run is withheld while a hold, a closed maintenance window or a concurrency limit keeps it from continuing. It is
+ * driven ({@code isDriven()}) if it continues without an operator's command. {@code member.place()} is the cluster's
+ * index in the program's roster.
  *
  * <p>Each random draw is keyed by an {@code occurrence} number. The factors 1000 and 100 pack the run number, step
  * index and attempt into that key, so that a repeated attempt gets a new draw.
@@ -34,7 +34,10 @@ public final class SimulatedRunDriver {
     private final SimulationState simulationState;
     private final SimulationRandom simulationRandom;
     private final SimulationListener listener;
-    /** The withheld runs that a change of state may release. The others only wait for their time. */
+    /**
+     * The withheld runs to check again whenever the simulation's state changes. A run that only waits for a known time,
+     * such as the opening of a window, is not in this set, because a scheduled event wakes it.
+     */
     private final Set<SimulatedRun> withheldRuns = new LinkedHashSet<>();
 
     SimulatedRunDriver(
@@ -85,9 +88,7 @@ public final class SimulatedRunDriver {
         }
     }
 
-    /**
-     * Tries again to advance every run that is waiting for a concurrency limit or the end of a pause.
-     */
+    /** Tries again to advance every run that is waiting for a concurrency limit or the end of a hold. */
     void retryWithheldRuns() {
         if (!withheldRuns.isEmpty()) {
             List.copyOf(withheldRuns).forEach(this::advance);

@@ -18,9 +18,10 @@ import java.util.TreeMap;
  * @param start when the simulation began
  * @param starts when each cluster's first run started, indexed like {@code roster.members()}; {@link Instant#MAX} if it
  *     never did
- * @param ends when each cluster's last run ended, in the same form
+ * @param ends when each cluster's last run ended, indexed like {@code starts}; {@link Instant#MAX} if the cluster never
+ *     finished
  * @param unfinished the clusters that never finished because they stayed blocked
- * @param blockers what those clusters wait for, if that is known
+ * @param blockers what each unfinished cluster waits for, if that is known
  */
 public record SimulationResult(
         ProgramRoster roster,

@@ -60,7 +60,9 @@ public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration
         return !elapsed.isZero();
     }
 
-    /** Returns whether the two differ at most in how long their current step has been running. */
+    /**
+     * Returns whether this schedule and {@code other} differ at most in how long their current step has been running.
+     */
     public boolean isAtSameStepAs(StepSchedule other) {
         return currentIndex == other.currentIndex
                 && hasBegunCurrentStep() == other.hasBegunCurrentStep()

@@ -56,7 +56,10 @@ record CalendarDay(LocalDate date, List<CalendarLine> lines) {
         }
     }
 
-    /** Selects a day's entries. A period belongs to every day that it touches, and a cluster's milestone to the day of its start. */
+    /**
+     * Creates a day with the entries that belong to it. A freeze, hold or window belongs to every day that it overlaps.
+     * Any other entry, such as a cutover, belongs only to the day on which it starts.
+     */
     static CalendarDay of(LocalDate date, List<CalendarEntry> entries, ZoneId zone) {
         Instant from = date.atStartOfDay(zone).toInstant();
         Instant to = date.plusDays(1).atStartOfDay(zone).toInstant();
@@ -75,7 +78,10 @@ record CalendarDay(LocalDate date, List<CalendarLine> lines) {
         return PERIOD_KINDS.contains(entry.kind());
     }
 
-    /** Returns what the day's cell shows: freezes and holds, then the milestones that matter most to clients. */
+    /**
+     * Returns the few entries that fit into the day's cell in the month grid: freezes and holds first, then the
+     * clusters' milestones, starting with the cutovers.
+     */
     public List<CalendarLine> highlights() {
         return lines.stream()
                 .filter(line -> CELL_ORDER.contains(line.entry().kind()))
@@ -85,7 +91,7 @@ record CalendarDay(LocalDate date, List<CalendarLine> lines) {
                 .toList();
     }
 
-    /** Returns the number of entries, other than windows, for which the cell has no room. */
+    /** Returns the number of entries, other than maintenance windows, that {@link #highlights()} leaves out. */
     public long hiddenCount() {
         return lines.stream()
                         .filter(line -> line.entry().kind() != CalendarEntry.Kind.WINDOW)

@@ -17,7 +17,9 @@ record CalendarMonth(YearMonth month, List<List<CalendarDay>> weeks) {
 
     private static final DateTimeFormatter TITLE_FORMAT = DateTimeFormatter.ofPattern("MMMM uuuu", Locale.UK);
 
-    /** Returns the time that the grid of a month covers. */
+    /**
+     * Returns the period that the month's grid covers, including the days of adjacent months that complete its weeks.
+     */
     static Span spanOf(YearMonth month, ZoneId zone) {
         return new Span(
                 firstDayOf(month).atStartOfDay(zone).toInstant(),

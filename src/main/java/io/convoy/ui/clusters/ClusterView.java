@@ -63,7 +63,10 @@ record ClusterView(
         return StateStyle.of(cluster.planState());
     }
 
-    /** Returns the buttons for a cluster without an active run. Those of a run are on the run's page. */
+    /**
+     * Returns the cluster's action buttons. There are none while a run is active, because the run's page has the
+     * buttons then, and none if the cluster has no migration strategy.
+     */
     public List<ActionButton> buttons() {
         return activeRun() != null || cluster.strategy() == null
                 ? List.of()

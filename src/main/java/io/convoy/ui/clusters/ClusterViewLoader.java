@@ -72,8 +72,9 @@ class ClusterViewLoader {
     }
 
     /**
-     * Explains the cluster's state without the commands that the page offers as buttons. A run's own reason is kept whole,
-     * because it may quote a command that has no button.
+     * Explains the cluster's state. Advice to run a CLI command is removed from the general explanation, because the
+     * page offers buttons instead. The reason of an active or abandoned run keeps such advice, because it may name a
+     * command that has no button.
      */
     private String describeState(Cluster cluster, Explanation explanation) {
         MigrationStatus status = migrationStatuses.readCluster(cluster.name());

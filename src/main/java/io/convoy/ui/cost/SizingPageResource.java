@@ -26,7 +26,10 @@ import jakarta.ws.rs.core.Response;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** The page with the proposed new nodes of one cluster. */
+/**
+ * Serves the page that proposes the size of one cluster's new datacenters, and applies that proposal as the cluster's
+ * migration target.
+ */
 @Path("/ui/clusters/{name}/sizing")
 @Blocking
 @Produces(MediaType.TEXT_HTML)

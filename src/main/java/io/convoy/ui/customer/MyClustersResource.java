@@ -40,7 +40,7 @@ class MyClustersResource {
         this.clusters = clusters;
     }
 
-    /** A row of the table of dates. */
+    /** One cluster in the page's table of migration dates. */
     public record ClusterRow(CustomerCluster cluster, StateStyle style) {
 
         static ClusterRow of(CustomerCluster cluster) {
@@ -52,9 +52,9 @@ class MyClustersResource {
     /**
      * The template of the page.
      *
-     * @param isNarrowed whether the page shows only one of the caller's clusters
-     * @param next the cluster with the next switch
-     * @param end when the last move ends; empty unless every cluster that moves has an end
+     * @param isNarrowed whether the request has filtered the page to a single cluster
+     * @param next the cluster with the earliest upcoming cutover
+     * @param end when the last migration ends; empty if any cluster that is not skipped has no end date
      */
     @CheckedTemplate(basePath = "customer", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record MyClustersPage(

@@ -12,10 +12,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * One task with all clusters that need it.
+ * A task that a customer must do, together with all of the customer's clusters that need it.
  *
- * @param task the task of the first cluster
- * @param clusters the clusters, by their due dates
+ * @param task the task as the first cluster found states it; the other clusters' tasks differ at most in their due
+ *     dates
+ * @param clusters the clusters, earliest due date first
  */
 public record TaskGroup(CustomerTask task, List<DueCluster> clusters) {
 

@@ -12,7 +12,10 @@ import java.util.List;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
-/** Leads a caller who may read only tenants' clusters from the home page to the customer's page. */
+/**
+ * Redirects a customer from the console's home page to the "Your clusters" page. A customer is a caller whose read
+ * permission is limited to the clusters of particular tenants.
+ */
 class TenantLandingFilter {
 
     private final CallerIdentity caller;
@@ -21,7 +24,10 @@ class TenantLandingFilter {
         this.caller = caller;
     }
 
-    /** Any query, such as {@code ?view=operator}, keeps the caller on the home page. */
+    /**
+     * Returns the redirect, or null to let the request through. A request with any query parameter, such as
+     * {@code ?view=operator}, is never redirected.
+     */
     @ServerRequestFilter(priority = Priorities.AUTHORIZATION + 10)
     @Nullable
     Response redirectTenant(ContainerRequestContext request) {

@@ -25,7 +25,7 @@ public final class ClusterForm implements EditForm {
     /**
      * Creates the form.
      *
-     * @param wave the wave that lists or selects the cluster; empty if none does
+     * @param wave the name of the wave that contains the cluster, by name or through a selector; empty if no wave does
      */
     public ClusterForm(Program program, ClusterName cluster, String wave, FormCatalog catalog) {
         this.program = program;

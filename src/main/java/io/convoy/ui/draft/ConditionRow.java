@@ -13,13 +13,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * One condition of a selector as a row of inputs.
+ * One condition of a cluster selector, such as {@code kind=kafka}, as a row of form inputs.
  *
- * @param values the alternatives, separated by commas
+ * @param sign the comparison operator, such as {@code !=}
+ * @param values the values to compare the property with, separated by commas
  */
 public record ConditionRow(int index, String property, String sign, String values) {
 
-    /** The suffix of the input that makes a selector without conditions select every cluster instead of none. */
+    /**
+     * The name suffix of the checkbox that decides what a form without conditions means: every cluster if it is
+     * checked, and no selector otherwise.
+     */
     private static final String ALL = ":all";
 
     private static final Map<String, String> COMPARISONS = Options.of(
@@ -85,7 +89,11 @@ public record ConditionRow(int index, String property, String sign, String value
         return rows.subList(0, Math.min(rows.size(), filledRows + blankRows));
     }
 
-    /** Returns the selector of the filled rows. Without any, that is the empty selector or none. */
+    /**
+     * Joins the filled rows into a selector. If no row is filled, the result is the empty selector, which matches every
+     * cluster, provided that the field is required or the {@link #ALL} checkbox is checked. Otherwise it is a missing
+     * node.
+     */
     static JsonNode toSelector(FieldInputs inputs, boolean required) {
         String selector = listRows(inputs, 0).stream()
                 .filter(row -> !row.isBlank())

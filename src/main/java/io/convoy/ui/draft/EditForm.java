@@ -10,7 +10,7 @@ public interface EditForm {
 
     String title();
 
-    /** Returns the form's path below the editor, such as {@code waves/0}. */
+    /** Returns the form's URL path relative to the program editor, such as {@code waves/0}. */
     String path();
 
     /** Returns the fields with the program's values. */
@@ -19,6 +19,9 @@ public interface EditForm {
     /** Returns the fields as they were submitted, each with its problems. */
     List<FieldView> showFields(Map<String, List<String>> form, List<Problem> problems);
 
-    /** Returns the program with the submitted values. Throws a {@code Refusal} that lists the problems if it is invalid. */
+    /**
+     * Returns the program with the submitted values applied. Throws a {@code Refusal} that lists the problems if the
+     * values or the resulting program are invalid.
+     */
     Program apply(Map<String, List<String>> form);
 }

@@ -25,7 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Converts between a value of the program's file format, the inputs that edit it, and its description in words.
+ * Converts between a JSON value in the program's file format and the form inputs that edit it, and formats such a value
+ * for display.
  *
  * @param zone the time zone in which instants are entered and shown
  */
@@ -40,7 +41,10 @@ record FieldCodec(ZoneId zone) {
     private static final DateTimeFormatter DATE_TIME_FORMAT =
             DateTimeFormatter.ofPattern("d MMM uuuu HH:mm", Locale.UK);
 
-    /** Returns the inputs that show a value. They may round it, so an unchanged field must not be written back. */
+    /**
+     * Returns the form inputs that show a value. The inputs may hold a rounded value, so the caller must not write back
+     * a field that the user has not changed.
+     */
     FieldInputs toInputs(FormField field, JsonNode value) {
         if (value.isMissingNode()) {
             return FieldInputs.EMPTY;
@@ -77,7 +81,7 @@ record FieldCodec(ZoneId zone) {
     }
 
     /**
-     * Returns the value that the inputs state, or a missing node if they are blank.
+     * Parses the inputs into a JSON value. Returns a missing node if they are blank.
      *
      * @throws IllegalArgumentException with a message for the user, if the inputs are invalid
      */
@@ -184,7 +188,7 @@ record FieldCodec(ZoneId zone) {
         return LocalDateTime.ofInstant(Instant.parse(instant), zone);
     }
 
-    /** Describes a value for reading, such as {@code 3 d} or {@code Mon, Tue}. */
+    /** Formats a value for display, such as {@code 3 d} or {@code Mon, Tue}. */
     String describe(FormField field, JsonNode value) {
         if (value.isMissingNode()) {
             return "not set";

@@ -5,10 +5,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The texts in the inputs of one form field. The main input is named after the field. Each further one adds a suffix, as
- * in {@code soak:unit}.
+ * The texts in the HTML inputs of one form field. The main input is named after the field, such as {@code soak}. The
+ * name of each additional input adds a suffix, as in {@code soak:unit}.
  *
- * @param texts the text of each input that is not blank, by suffix; several checkboxes give one line each
+ * @param texts the text of each input, keyed by its suffix, which is empty for the main input; a group of checkboxes
+ *     has one line per checked value
  */
 public record FieldInputs(Map<String, String> texts) {
 

@@ -21,6 +21,6 @@ public enum FieldType {
     SOME_OF,
     /** A list of cluster names. */
     NAMES,
-    /** A selector, entered as rows of property, comparison and values. */
+    /** A cluster selector, entered as rows of property, comparison and values. */
     CONDITIONS
 }

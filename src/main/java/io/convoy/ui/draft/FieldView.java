@@ -19,7 +19,7 @@ public record FieldView(FormField field, FieldInputs inputs, String error) {
         return field.path();
     }
 
-    /** Returns the text of one of the field's further inputs, such as {@code unit}. */
+    /** Returns the text of one of the field's additional inputs, such as the {@code unit} of a duration. */
     public String part(String name) {
         return inputs.text(":" + name);
     }
@@ -28,7 +28,7 @@ public record FieldView(FormField field, FieldInputs inputs, String error) {
         return field.type().name();
     }
 
-    /** Returns whether the field has several inputs, and therefore needs a group with a legend. */
+    /** Returns whether the field has several inputs, and therefore needs a {@code <fieldset>} with a legend. */
     public boolean isGroup() {
         return Set.of(FieldType.DURATION, FieldType.DATE_AND_TIME, FieldType.SOME_OF, FieldType.CONDITIONS)
                 .contains(field.type());
@@ -38,7 +38,10 @@ public record FieldView(FormField field, FieldInputs inputs, String error) {
         return Set.of(FieldType.SOME_OF, FieldType.NAMES, FieldType.CONDITIONS).contains(field.type());
     }
 
-    /** Returns the options, including chosen ones that the fleet no longer suggests, so that the form keeps them. */
+    /**
+     * Returns the options to offer, as a map from value to label. A currently chosen value is included even if the
+     * field no longer lists it, so that submitting the form does not lose it.
+     */
     public Map<String, String> options() {
         if (field.type() == FieldType.DURATION) {
             return FieldCodec.DURATION_UNITS;

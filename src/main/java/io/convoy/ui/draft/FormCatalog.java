@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Defines the fields of each part of the program.
+ * Defines the form fields with which each part of the program, such as a wave or a window, is edited.
  *
  * @param fleet the clusters whose labels and values are offered as choices
  * @param zone the user's time zone
@@ -136,7 +136,10 @@ public record FormCatalog(List<SchedulingSubject> fleet, ZoneId zone) {
                 FormField.of("failures.share", PERCENT, "Tolerated share", "If both are set, the stricter applies."));
     }
 
-    /** A window from a cron expression or from a calendar keeps its form. A new window is weekly. */
+    /**
+     * Returns the fields for the way in which the window is defined: by a list of periods ({@code spans}), by a cron
+     * expression, or by weekdays and times. The form cannot change that way, and a new window uses weekdays and times.
+     */
     private static List<FormField> listWindowFields(JsonNode window) {
         if (window.has("spans")) {
             return List.of(NAME, TIME_ZONE, APPLIES_TO);
@@ -194,7 +197,7 @@ public record FormCatalog(List<SchedulingSubject> fleet, ZoneId zone) {
         return Stream.concat(DIMENSIONS.stream(), labels);
     }
 
-    /** Returns the properties that a condition can compare, as a selector spells them. */
+    /** Returns the cluster properties that a condition can compare, in selector syntax. */
     public List<String> listProperties() {
         return Stream.concat(Stream.of("name", "nodes", "data"), listDimensions())
                 .map(word -> word.matches("[\\w:./-]+")
@@ -203,7 +206,10 @@ public record FormCatalog(List<SchedulingSubject> fleet, ZoneId zone) {
                 .toList();
     }
 
-    /** Returns values that occur in the fleet, each with its property. */
+    /**
+     * Returns values to suggest for conditions. Each key is a value that occurs in the fleet, such as {@code kafka},
+     * and maps to its property, such as {@code kind}.
+     */
     public Map<String, String> listSuggestedValues() {
         Map<String, String> suggestions = new LinkedHashMap<>();
         for (Dimension dimension : List.of(

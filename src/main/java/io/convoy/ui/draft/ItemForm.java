@@ -105,13 +105,17 @@ public final class ItemForm implements EditForm {
         }
     }
 
-    /** Returns whether a submitted value is what the form showed of the stored one. Checkboxes may come in any order. */
+    /**
+     * Returns whether the submitted value equals the stored value as the form displayed it, that is, after rounding.
+     * The order of checkbox values is ignored.
+     */
     private boolean isSame(FormField field, JsonNode submitted, JsonNode stored) {
         JsonNode shown;
         try {
             shown = codec.toValue(field, codec.toInputs(field, stored));
         } catch (IllegalArgumentException e) {
-            // A file may state a value that the form does not accept. The user has then replaced it.
+            // A program file may contain a value that the form rejects. The submitted value was accepted, so the user
+            // must have changed it.
             return false;
         }
         return field.type() == FieldType.SOME_OF

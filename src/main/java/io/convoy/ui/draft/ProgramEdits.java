@@ -16,7 +16,7 @@ public final class ProgramEdits {
 
     private ProgramEdits() {}
 
-    /** Removes an item. The waves that started after a removed wave then start after its predecessors. */
+    /** Removes an item. If it is a wave, the waves that depended on it ({@code after}) inherit its dependencies. */
     public static Program remove(Program program, ProgramPart part, int index) {
         ObjectNode tree = ProgramTree.of(program);
         JsonNode removed = requireItem(part, part.listItems(tree), index);
@@ -32,8 +32,10 @@ public final class ProgramEdits {
     }
 
     /**
-     * Swaps an item with the next one. If the next is a wave that starts after this one, the two also swap their places
-     * in that chain, because the order of the list alone would not let it start first.
+     * Swaps an item with the next one in its list. If both are waves and the second declares that it starts
+     * {@code after} the first, that dependency is reversed too, because the list order alone would not let the second
+     * start first. The second wave then takes over the first one's dependencies, and the waves that depended on the
+     * second depend on the first.
      */
     public static Program swapWithNext(Program program, ProgramPart part, int index) {
         ObjectNode tree = ProgramTree.of(program);
@@ -68,7 +70,7 @@ public final class ProgramEdits {
         }
     }
 
-    /** Removes the clusters from the lists of the waves. */
+    /** Removes the given clusters from each wave's explicit {@code clusters} list. */
     static void unlistClusters(Iterable<JsonNode> waves, List<String> clusters) {
         Set<String> unlisted = Set.copyOf(clusters);
         for (JsonNode wave : waves) {

@@ -14,18 +14,20 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The three-way merge of a draft with a program that another user has saved meanwhile.
+ * The three-way merge of a draft (an unsaved edit of the program) with a version that another user has saved since the
+ * draft was created.
  *
- * <p>Objects are merged key by key, and lists of named items, such as waves, item by item. Lists of names are merged name
- * by name. Where both sides have changed the same value differently, the saved value stays and is listed as a conflict.
+ * <p>Objects are merged key by key, and lists of named items, such as waves, item by item. Lists of names are merged
+ * name by name. Where both sides have changed the same value differently, the saved value stays and is listed as a
+ * conflict.
  *
- * @param conflicts the places at which the draft's change was dropped
+ * @param conflicts the paths of the values for which the draft's change was dropped
  */
 public record ProgramMerge(Program program, List<String> conflicts) {
 
     /**
-     * Merges the changes from {@code base} to {@code draft} into {@code saved}. Throws a {@code Refusal} if the result is
-     * invalid, for example because both sides have moved one cluster, each to another wave.
+     * Merges the changes from {@code base} to {@code draft} into {@code saved}. Throws a {@code Refusal} if the result
+     * is invalid, for example because both sides have moved one cluster, each to another wave.
      */
     public static ProgramMerge of(Program base, Program draft, Program saved) {
         List<String> conflicts = new ArrayList<>();
@@ -93,7 +95,10 @@ public record ProgramMerge(Program program, List<String> conflicts) {
             return merged;
         }
 
-        /** Returns whether a list differs from the base in more than removed items and items added at its end. */
+        /**
+         * Returns whether the list has changed the order of the base's items, or has inserted an item before one of
+         * them. Removing and appending items do not count as reordering.
+         */
         private boolean isReordered(JsonNode list) {
             List<String> keptKeys = listCommonKeys(base, list);
             return !listKeys(list).subList(0, keptKeys.size()).equals(keptKeys);
@@ -121,7 +126,11 @@ public record ProgramMerge(Program program, List<String> conflicts) {
                     .orElse(MissingNode.getInstance());
         }
 
-        /** Identifies a list item by its name, its cluster or what it limits. Any other item is identified by its content. */
+        /**
+         * Returns the key that matches a list item across the three versions. A limit is keyed by what it applies to,
+         * such as {@code per region}. Any other item is keyed by its {@code name}, or else its {@code cluster}, or else
+         * its whole content.
+         */
         private static String keyOf(JsonNode item) {
             if (item.has("by")) {
                 return ProgramPart.LIMITS.nameOf(item);

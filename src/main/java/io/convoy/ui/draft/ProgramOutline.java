@@ -18,7 +18,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Describes a program, and its differences from another, in the words of the forms. */
+/**
+ * Describes a program, and its differences from another program, for display. It uses the same labels as the editor's
+ * forms.
+ */
 public final class ProgramOutline {
 
     private static final int MAX_NAMES = 8;
@@ -58,7 +61,7 @@ public final class ProgramOutline {
                 .toList();
     }
 
-    /** Returns a problem's message, preceded by the item that it is about. */
+    /** Returns a validation problem's message, preceded by the title of the item that it concerns, if there is one. */
     public String describeProblem(Problem problem) {
         return ProgramPart.findTitle(tree, problem.pointer())
                         .map(title -> title + ": ")
@@ -94,7 +97,10 @@ public final class ProgramOutline {
         return changes;
     }
 
-    /** Freezes, limits and dependencies need not have distinct titles, so repeated ones are numbered. */
+    /**
+     * Returns the part's items by title. Freezes, limits and dependencies can share a title, so a repeated title gets a
+     * number, such as {@code (2)}.
+     */
     private static Map<String, JsonNode> indexByTitle(ProgramPart part, JsonNode program) {
         Map<String, JsonNode> items = new LinkedHashMap<>();
         Map<String, Integer> counts = new HashMap<>();

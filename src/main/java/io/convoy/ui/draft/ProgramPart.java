@@ -83,7 +83,7 @@ public enum ProgramPart {
         return Character.toUpperCase(noun.charAt(0)) + noun.substring(1) + " " + nameOf(item);
     }
 
-    /** Names the item at a JSON pointer into the program; empty if the pointer is not within a list item. */
+    /** Returns the title of the list item that contains the given JSON pointer, or empty if no item does. */
     static Optional<String> findTitle(JsonNode program, String problemPointer) {
         return Arrays.stream(values())
                 .filter(part -> part != GENERAL)

@@ -29,7 +29,10 @@ final class ProgramTree {
         }
     }
 
-    /** A window's days are a set, which is serialised in any order. Equal windows need equal trees. */
+    /**
+     * Sorts a maintenance window's days. They are a set, which is serialised in any order, but equal windows must
+     * produce equal JSON trees.
+     */
     private static void sortDays(JsonNode window) {
         if (window.path("days") instanceof ArrayNode days) {
             List<String> sorted = listTexts(days).stream()

@@ -11,8 +11,8 @@ import java.util.Objects;
  * An unsaved program. The editor's forms carry it in hidden fields, so the server stores nothing until it is saved.
  *
  * @param version the saved version from which the draft was made
- * @param base the document of that version, for merging with later ones
- * @param comment the reason for the change, as far as it has been typed
+ * @param base the JSON of that saved version, which is the base of a three-way merge if another user saves first
+ * @param comment the reason for the change that the user has entered so far
  */
 record Draft(Program program, long version, String base, String comment) {
 
@@ -20,12 +20,12 @@ record Draft(Program program, long version, String base, String comment) {
         return new Draft(saved.program(), saved.version(), ProgramSerializer.toJson(saved.program()), "");
     }
 
-    /** Reads the draft from a form. Throws a {@code Refusal} if its document is not a valid program. */
+    /** Reads the draft from a form. Throws a {@code Refusal} if the {@code document} field is not a valid program. */
     static Draft read(MultivaluedMap<String, String> form) {
         return withoutProgram(form).withProgram(ProgramSerializer.parse(readField(form, "document")));
     }
 
-    /** Reads everything but the document from a form. */
+    /** Reads the draft from a form without parsing the {@code document} field. The draft's program is empty. */
     static Draft withoutProgram(MultivaluedMap<String, String> form) {
         String version = readField(form, "version");
         if (!version.matches("\\d{1,18}")) {
@@ -42,7 +42,7 @@ record Draft(Program program, long version, String base, String comment) {
         return new Draft(newProgram, version, base, comment);
     }
 
-    /** Returns a draft of the given program that is based on the saved one. */
+    /** Returns a draft that contains {@code merged} and has {@code saved} as its new base version. */
     Draft rebase(VersionedProgram saved, Program merged) {
         return new Draft(merged, saved.version(), ProgramSerializer.toJson(saved.program()), comment);
     }

@@ -18,7 +18,10 @@ import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
 
-/** Loads the editor's Gantt chart: a draft's schedule with the saved one as ghost bars, or else the saved schedule. */
+/**
+ * Loads the program editor's Gantt chart. If the draft has been simulated, the chart shows its schedule, with the saved
+ * program's schedule as ghost bars for comparison. Otherwise it shows only the saved program's schedule.
+ */
 @Singleton
 class DraftChartLoader {
 
@@ -60,7 +63,10 @@ class DraftChartLoader {
                 GanttBuilder.build(input, input.fullRange(), page.zone(), wave -> false), saved, timeline);
     }
 
-    /** A cluster on the chart is in a wave of the draft, even if it is in none of the saved program. */
+    /**
+     * Maps {@code NOT_SCHEDULED} to {@code NOT_STARTED}. The state comes from the saved program, in which the cluster
+     * may belong to no wave, but a cluster appears on the chart only if the draft puts it in a wave.
+     */
     private static MigrationState asScheduled(MigrationState state) {
         return state == MigrationState.NOT_SCHEDULED ? MigrationState.NOT_STARTED : state;
     }

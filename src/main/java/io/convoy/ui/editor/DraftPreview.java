@@ -19,16 +19,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What saving a draft would do to the schedule.
+ * The effect that saving a draft (an unsaved edit of the program) would have on the schedule.
  *
- * @param changes the differences between the two programs, in words
+ * @param changes the differences between the draft and the saved program, in words
+ * @param trial the result of simulating the draft
+ * @param saved the saved program's schedule
  * @param timeline the saved program's timeline
  */
 record DraftPreview(List<String> changes, Trial trial, ProgramSchedule saved, Timeline timeline) {
 
     private static final int MAX_LISTED = 8;
 
-    /** A cluster whose end changes. */
+    /** A cluster whose end date the draft changes. */
     record ShiftRow(String name, @Nullable Instant end, Slip slip) {}
 
     public ScheduleFigures figures() {
@@ -39,7 +41,10 @@ record DraftPreview(List<String> changes, Trial trial, ProgramSchedule saved, Ti
         return Slip.between(saved.end(), trial.schedule().end());
     }
 
-    /** Returns the clusters that are in both programs and whose end changes, largest shift first. */
+    /**
+     * Returns the changes of the clusters' end dates, largest first. Clusters without an end date under either the
+     * draft or the saved program are left out.
+     */
     private Stream<Trial.Shift> streamShifts() {
         return trial.clusters().stream().filter(shift -> shift.later().isPresent());
     }
@@ -58,7 +63,10 @@ record DraftPreview(List<String> changes, Trial trial, ProgramSchedule saved, Ti
                 .toList();
     }
 
-    /** Returns the clusters that would be in another wave, including those that a changed selector or order moves. */
+    /**
+     * Describes the clusters that the draft puts in another wave, whether explicitly or as a side effect of changing a
+     * wave's selector or the order of the waves.
+     */
     public List<String> reassignments() {
         Map<ClusterName, ClusterDates> before = saved.byCluster();
         return abbreviate(trial.schedule().clusters().stream()
@@ -113,7 +121,10 @@ record DraftPreview(List<String> changes, Trial trial, ProgramSchedule saved, Ti
         return warnings;
     }
 
-    /** Explains why the end does not change; empty if it does. */
+    /**
+     * If the draft leaves the program's end date unchanged, names the rule that determines that date. Otherwise returns
+     * an empty string.
+     */
     public String note() {
         return trial.note().orElse("");
     }

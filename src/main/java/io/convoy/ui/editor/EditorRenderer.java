@@ -24,7 +24,11 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Renders the editor's page: a draft, merged with what was saved meanwhile, and its effect on the schedule. */
+/**
+ * Renders the program editor's page, which shows a draft (an unsaved edit of the program) and its effect on the
+ * schedule. If another user has saved the program since the draft was created, the draft is first merged with that
+ * version.
+ */
 @Singleton
 class EditorRenderer {
 
@@ -55,7 +59,7 @@ class EditorRenderer {
     /**
      * The template of the editor.
      *
-     * @param notices what happened to the draft because of a concurrent change
+     * @param notices the messages about merging the draft with a version that another user has saved
      * @param errors why the last action was refused, followed by the details
      */
     @CheckedTemplate(basePath = "editor", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
@@ -121,7 +125,10 @@ class EditorRenderer {
                 .build();
     }
 
-    /** Returns the draft on top of the saved program. If that fails, the draft keeps its version and so cannot be saved. */
+    /**
+     * Merges the draft with the newer saved program, and adds messages about the result to {@code notices}. If the
+     * merge fails, the draft is returned unchanged, and its outdated version number prevents it from being saved.
+     */
     private static Draft merge(
             Draft draft, VersionedProgram saved, List<ProgramVersions.Version> history, List<String> notices) {
         String event =

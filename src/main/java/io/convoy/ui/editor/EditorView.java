@@ -8,10 +8,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of the editor's page.
+ * The content of the program editor's page.
  *
  * @param preview null if the draft equals the saved program or cannot be simulated
- * @param clusterNames the names of all clusters, for the field that opens one
+ * @param clusterNames the names of all clusters, as suggestions for the input that opens a cluster's form
  */
 record EditorView(
         Draft draft,

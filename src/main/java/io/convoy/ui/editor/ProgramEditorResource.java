@@ -39,7 +39,10 @@ import java.util.function.Function;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the program's editor, and the actions that apply to a whole draft. Only saving stores anything. */
+/**
+ * Serves the program editor and the actions that apply to a whole draft (an unsaved edit of the program). Only
+ * {@link #saveProgram} stores anything.
+ */
 @Path("/ui/program/change")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -95,7 +98,9 @@ class ProgramEditorResource {
         }
     }
 
-    /** Opens the editor. Assignments in {@code change}, such as {@code limits.clusters=12}, are applied to the draft. */
+    /**
+     * Opens the editor. Assignments in {@code change}, such as {@code limits.clusters=12}, are applied to the draft.
+     */
     @GET
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(hidden = true)
@@ -172,7 +177,10 @@ class ProgramEditorResource {
         });
     }
 
-    /** Runs the action on the form's draft. A document that is not a valid program is shown again as text. */
+    /**
+     * Runs the action on the draft that the form carries. If the submitted document is not a valid program, this
+     * instead shows it in the YAML editor with its problems.
+     */
     private Response withDraft(MultivaluedMap<String, String> form, Function<Draft, Response> action) {
         Draft draft;
         try {

@@ -39,8 +39,8 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Serves the forms that change one item of a draft, such as a wave. A GET request opens a form on the saved program, and a
- * POST request on the draft that it carries. Nothing is stored.
+ * Serves the forms that change one item, such as a wave, in a draft (an unsaved edit of the program). A GET request
+ * fills the form from the saved program, and a POST request from the draft in the request's body. Nothing is stored.
  */
 @Path("/ui/program/change")
 @Blocking

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** An optional column of the cluster list, in the order of the CSV file. */
+/** An optional column of the cluster list. The CSV export has its columns in the order of these constants. */
 enum FleetColumn {
     KIND("Software"),
     ENVIRONMENT("Environment"),
@@ -31,14 +31,20 @@ enum FleetColumn {
         this.title = title;
     }
 
-    /** Returns the named columns, or else the default ones, with the states first. */
+    /**
+     * Returns the named columns, or the page's default columns if {@code names} is empty. The migration state and the
+     * plan state come first.
+     */
     static List<FleetColumn> forPage(List<String> names) {
         return select(names, Set.of(ENVIRONMENT, TIER, STRATEGY, REGION, NODES, TEAM))
                 .sorted(Comparator.comparing(column -> column != MIGRATION && column != PLAN))
                 .toList();
     }
 
-    /** Returns the named columns, or else the default ones, which are more than fit on the page. */
+    /**
+     * Returns the named columns, or the CSV export's default columns if {@code names} is empty. The export has more
+     * default columns than the page.
+     */
     static List<FleetColumn> forCsv(List<String> names) {
         return select(names, Set.of(ENVIRONMENT, TIER, STRATEGY)).toList();
     }

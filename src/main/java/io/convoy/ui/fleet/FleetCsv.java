@@ -22,7 +22,10 @@ final class FleetCsv {
                 .collect(joining("", headerLine, ""));
     }
 
-    /** Sizes and slips are plain numbers, so that a spreadsheet can calculate with them. */
+    /**
+     * Formats one cell. The data size (in bytes) and the slip (in days) are plain numbers, so that a spreadsheet can
+     * calculate with them.
+     */
     private static String formatCell(FleetRow row, FleetColumn column) {
         if (column == FleetColumn.SIZE) {
             return Objects.toString(row.cluster().dataSize(), "");

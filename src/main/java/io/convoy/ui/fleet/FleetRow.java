@@ -27,9 +27,10 @@ import org.jspecify.annotations.Nullable;
 record FleetRow(ClusterSummary cluster, Optional<ClusterDates> dates) {
 
     /**
-     * Joins clusters with their dates.
+     * Creates a row for each cluster, with its dates from the schedule.
      *
-     * @param order the date column to sort by, with a leading minus for descending order; any other text keeps the clusters' order
+     * @param order the schedule column to sort by, such as {@code end}, with a leading minus for descending order; any
+     *     other text keeps the order of {@code clusters}
      */
     static List<FleetRow> listRows(List<ClusterSummary> clusters, ProgramSchedule schedule, String order) {
         Map<ClusterName, ClusterDates> dates = schedule.byCluster();

@@ -53,7 +53,7 @@ record FleetView(
                 .toList();
     }
 
-    /** A link that narrows the list to one state, or widens it again if that state is chosen. */
+    /** A link that filters the list by one migration state, or removes that filter if it is already active. */
     record StateChip(StateStyle style, long clusters, String address, boolean chosen) {}
 
     public List<StateChip> states() {
@@ -132,7 +132,10 @@ record FleetView(
                 .toList();
     }
 
-    /** Creates a header's link. The parameter is {@code sort} for the API's sort keys, and {@code order} for the schedule's columns. */
+    /**
+     * Creates the link in a column's header. {@code parameter} is the query parameter that carries the sort key:
+     * {@code order} for the columns that come from the schedule, and {@code sort} for the others.
+     */
     private ListLink sortLink(String title, String parameter, String sortKey, boolean isNumber) {
         String currentSort = Stream.of(address.value("order"), address.value("sort"))
                 .filter(key -> !key.isEmpty())

@@ -27,7 +27,10 @@ record ImportFailure(String summary, List<Row> rows, int more) {
      */
     record Row(int line, String message, String excerpt) {}
 
-    /** Describes problems in the user's file. Only a table is quoted, because other formats may hold secrets. */
+    /**
+     * Describes problems in the uploaded file. The offending lines are quoted only from a CSV table, because files in
+     * other formats may contain secrets.
+     */
     static ImportFailure inFile(Refusal refusal, SourceFile file, boolean isTable) {
         List<String> lines = isTable && !TableReader.isWorkbook(file.content())
                 ? TextDecoder.decodeAnyCharset(file.content(), new ProblemCollector())
@@ -41,14 +44,18 @@ record ImportFailure(String summary, List<Row> rows, int more) {
                         : new Row(problem.line(), problem.message(), quoteLine(lines, problem.line())));
     }
 
-    /** Describes problems that the chosen targets cause. Their lines refer to a generated file and are left out. */
+    /**
+     * Describes problems with the migration targets that the user chose in the form. Line numbers are omitted, because
+     * they refer to a generated inventory file that the user never sees.
+     */
     static ImportFailure inTargets(Refusal refusal) {
         return of(refusal, problem -> new Row(0, problem.message(), ""));
     }
 
     private static ImportFailure of(Refusal refusal, Function<Problem, Row> toRow) {
         List<Row> rows = refusal.problems().stream().map(toRow).distinct().toList();
-        // The form replaces the mapping file that the message proposes.
+        // The refusal advises writing a mapping file. On this page the user maps the columns in the form instead, so
+        // that advice is replaced.
         String summary =
                 refusal.detail().replaceFirst("(?s)\\. A mapping explains .*", ". Check how the columns are read");
         return new ImportFailure(summary, rows.stream().limit(MAX_ROWS).toList(), Math.max(0, rows.size() - MAX_ROWS));

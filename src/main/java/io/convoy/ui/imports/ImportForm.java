@@ -21,9 +21,10 @@ import org.jboss.resteasy.reactive.server.multipart.FormValue;
 import org.jboss.resteasy.reactive.server.multipart.MultipartFormDataInput;
 
 /**
- * The content of the import form.
+ * The content of the form that imports an inventory file. After the first upload, the form carries the file in a hidden
+ * field, so that the user need not choose it again.
  *
- * @param fields the text of each input that is not blank, without the file
+ * @param fields the text of each input that is not blank, by name, except for the inputs that hold the file
  */
 record ImportForm(String fileName, SourceFile file, SortedMap<String, String> fields) {
 
@@ -79,7 +80,7 @@ record ImportForm(String fileName, SourceFile file, SortedMap<String, String> fi
         }
     }
 
-    /** Returns the file in Base64, for the form to carry. */
+    /** Returns the file in Base64, for the form's hidden {@code content} field. */
     public String content() {
         return Base64.getEncoder().encodeToString(file.content());
     }
@@ -96,7 +97,10 @@ record ImportForm(String fileName, SourceFile file, SortedMap<String, String> fi
         return new TargetChoice(field("move"), field("provider"), field("region"), field("kafka"));
     }
 
-    /** Returns the file with the form's mapping, if it has one. */
+    /**
+     * Returns the importer's input: the file and, if the form maps columns or gives values for all rows, a mapping file
+     * generated from those inputs.
+     */
     ImportSources toSources() {
         Map<String, String> columns = new LinkedHashMap<>();
         for (int index = 0; fields.containsKey("header" + index); index++) {

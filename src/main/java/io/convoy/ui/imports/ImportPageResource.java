@@ -28,7 +28,10 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jboss.resteasy.reactive.server.multipart.MultipartFormDataInput;
 import org.jspecify.annotations.Nullable;
 
-/** Imports an inventory in two steps: a preview with the mapping and the targets as a form, and then the import itself. */
+/**
+ * Serves the page that imports an inventory file in two steps. The first shows a preview, in which the user can adjust
+ * the column mapping and the migration targets. The second runs the import.
+ */
 @Path("/ui/import")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -47,7 +50,8 @@ class ImportPageResource {
     /**
      * The template of the import page. Before a file is chosen, it has neither a preview nor a failure.
      *
-     * @param outdated whether the user has confirmed another preview than this one
+     * @param outdated whether the user confirmed an earlier preview that differs from this one, so that nothing was
+     *     imported
      */
     @CheckedTemplate(basePath = "imports", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record ImportPage(
@@ -67,7 +71,10 @@ class ImportPageResource {
         return new ImportPage(createView(), form, new MappingView(List.of(), form), null, null, false);
     }
 
-    /** Shows what the import would do. If the form confirms exactly that preview, the import is run instead. */
+    /**
+     * Shows a preview of the import. If the form's {@code confirmed} field holds the digest of that same preview, this
+     * runs the import instead.
+     */
     @POST
     @Consumes(MediaType.MULTIPART_FORM_DATA)
     @RequiresPermission(Permission.INVENTORY_IMPORT)

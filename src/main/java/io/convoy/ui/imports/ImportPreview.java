@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What an import would do.
+ * What importing an inventory file would do.
  *
- * @param sources the input that would be imported, with the chosen targets
+ * @param sources the input that would be imported, including the migration targets chosen in the form
  * @param report how the user's file was interpreted
  * @param fleet the clusters in {@code sources}, completed with their stored values
  */
@@ -29,7 +29,10 @@ record ImportPreview(ImportSources sources, ImportResult result, SourceReport re
     /** A cluster that the import would add. */
     record NewCluster(String name, String facts, String target) {}
 
-    /** Returns a digest of the outcome, with which the confirmation proves that the user has seen this preview. */
+    /**
+     * Returns a digest of the import's outcome. The form sends it back on confirmation, so that the import runs only if
+     * the outcome is still the one that the user saw.
+     */
     public String digest() {
         String outcome = InventoryExport.toJson(fleet) + result.added() + result.changed();
         return Digest.of(outcome.getBytes(StandardCharsets.UTF_8)).value();
@@ -55,7 +58,10 @@ record ImportPreview(ImportSources sources, ImportResult result, SourceReport re
         return fleet.clusters().stream().mapToInt(Cluster::nodeCount).sum();
     }
 
-    /** Returns how many stored clusters would lose their access settings, as they do in a rehearsal. */
+    /**
+     * Returns how many existing clusters would lose their access settings. Importing a cluster as a rehearsal (a
+     * simulated migration) removes those settings.
+     */
     public long losingAccessCount() {
         return result.changed().stream()
                 .filter(cluster -> cluster.facts().stream()

@@ -8,13 +8,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The part of the import form that maps a table's columns. It is empty for a file that is not a table. */
+/**
+ * The part of the import form that maps the columns of an uploaded table to inventory fields. It is empty for a file
+ * that is not a table.
+ */
 record MappingView(List<TableColumn> columns, ImportForm form) {
 
     /** An input for a value that applies to every row, because no column gives it. */
     record MissingValue(String name, String label, String value, boolean required) {}
 
-    /** Returns the label of each target that a column can have. */
+    /**
+     * Returns what a column can be mapped to, as a map from value to display text: an inventory field, a cluster label,
+     * or nothing.
+     */
     public Map<String, String> targets() {
         Map<String, String> targets = new LinkedHashMap<>();
         Arrays.stream(Column.values()).forEach(column -> targets.put(column.header(), labelOf(column)));

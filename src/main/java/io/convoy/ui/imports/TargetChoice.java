@@ -17,10 +17,11 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Where and how the imported clusters are to move.
+ * The migration target that the user chose in the import form. A rehearsal is a simulated migration, which touches no
+ * real cluster.
  *
  * @param move {@code real}, {@code rehearsal}, or anything else to take the targets from the file
- * @param kafkaStrategy the strategy of Kafka clusters in a real move; empty to let Convoy choose
+ * @param kafkaStrategy the strategy of Kafka clusters in a real migration; empty to let Convoy choose
  */
 record TargetChoice(String move, String provider, String region, String kafkaStrategy) {
 
@@ -37,8 +38,8 @@ record TargetChoice(String move, String provider, String region, String kafkaStr
     }
 
     /**
-     * Returns the fleet as an inventory file with the chosen targets. A rehearsal applies to every cluster. A real move
-     * applies to the clusters that have no target or only a rehearsal.
+     * Returns the fleet as an inventory file with the chosen targets. Choosing a rehearsal affects every cluster.
+     * Choosing a real migration affects only the clusters that have no target or a rehearsal target.
      */
     ImportSources applyTo(Fleet fleet) {
         String destination = isRehearsal() && provider.isEmpty() && region.isEmpty() ? "" : provider + "/" + region;
@@ -63,7 +64,7 @@ record TargetChoice(String move, String provider, String region, String kafkaStr
         }
     }
 
-    /** Returns the indexes of the clusters that have no target afterwards. */
+    /** Removes the rehearsal targets in place, and returns the indexes of all clusters that then have no target. */
     private static List<Integer> removeRehearsalTargets(JsonNode clusters) {
         for (JsonNode cluster : clusters) {
             if (cluster.at("/target/strategy").asText().equals(PRETEND)) {

@@ -51,7 +51,7 @@ class NotificationsResource {
     private static final String PAGE_PATH = "/ui/notifications";
     private static final int RECENT_NOTICES = 30;
 
-    /** What the form for a new route proposes. */
+    /** The initial values of the form for a new route. */
     private static final RouteReport NEW_ROUTE = new RouteReport(
             "",
             NotificationChannel.EMAIL.word(),
@@ -93,7 +93,7 @@ class NotificationsResource {
     /**
      * The template of the page.
      *
-     * @param edited the values of the route form; its name is empty for a new route
+     * @param edited the route whose values fill the form; its name is empty for a new route
      * @param mailProblem why this server cannot send e-mail; empty if it can
      */
     @CheckedTemplate(basePath = "notifications", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)

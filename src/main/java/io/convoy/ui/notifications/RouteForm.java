@@ -44,7 +44,7 @@ public class RouteForm {
     @Nullable
     String audience;
 
-    /** Validates the form. It ignores the fields that the page hides for the chosen channel. */
+    /** Validates the form and returns its route. The fields that the page hides for the chosen channel are ignored. */
     Route toRoute() {
         boolean isEmail = NotificationChannel.EMAIL.word().equals(channel);
         List<String> chosenEvents = NotificationChannel.PAGERDUTY.word().equals(channel)

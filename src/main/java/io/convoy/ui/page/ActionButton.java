@@ -3,12 +3,13 @@ package io.convoy.ui.page;
 import io.convoy.identity.roles.Permission;
 
 /**
- * A button that says what it will do and asks for a confirmation. The {@code act} tag renders it for users who have the
- * permission. The page stays where it is, and shows an error inside the button's form.
+ * A console button that, when clicked, expands into a form that explains the consequence and asks for confirmation. The
+ * Qute tag {@code tags/act.html} renders it for users who have the permission. If the action fails, the error appears
+ * inside that form without leaving the page.
  *
- * @param id the action's name, unique among the buttons of one subject
- * @param label the short text of the closed button
- * @param title the text of the button that confirms; it names the subject
+ * @param id the action's name, unique among the buttons for the same object, such as one cluster
+ * @param label the short text of the button before it is expanded, such as "Skip"
+ * @param title the text of the confirmation button, which names the object, such as "Skip orders"
  * @param url where the form is posted
  * @param requiresReason whether the form asks for a reason for the audit record
  */

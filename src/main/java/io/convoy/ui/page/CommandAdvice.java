@@ -3,7 +3,7 @@ package io.convoy.ui.page;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Removes the advice to type a command from an explanation, for pages that offer a button instead. */
+/** Removes the advice to run a {@code ./convoy} command from an explanation, for pages that offer a button instead. */
 public final class CommandAdvice {
 
     private static final Pattern IN_PARENTHESES = Pattern.compile(" \\(\\./convoy [^)]*\\)");

@@ -16,7 +16,11 @@ import org.jboss.resteasy.reactive.server.ServerResponseFilter;
  */
 class ConsoleResponseFilter {
 
-    /** Marks a form that {@code console.js} has sent. A script cannot read a redirect, so it gets 204 with the location. */
+    /**
+     * The request header with which {@code console.js} marks a form that it submits through {@code fetch}. A script
+     * cannot read a redirect response, so such a request gets status 204 with the {@code Location} header instead of
+     * 303.
+     */
     private static final String IN_PLACE_HEADER = "Convoy-In-Place";
 
     private final PageSupport pages;

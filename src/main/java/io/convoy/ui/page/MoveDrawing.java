@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster's old and new nodes, by datacenter and rack, for the {@code move} tag.
+ * The data for the diagram of a cluster's old and new nodes, grouped by datacenter and rack. The Qute tag
+ * {@code tags/move.html} renders it, with one tile per node.
  *
  * @param target empty if the cluster has no new datacenters, or has already moved to them
  */
@@ -36,7 +37,7 @@ public record MoveDrawing(List<Site> source, List<Site> target) {
             return racks.stream().flatMap(rack -> rack.nodes().stream()).toList();
         }
 
-        /** Returns how many nodes are in each state, as the legend of the tiles. */
+        /** Returns how many nodes are in each state, for the diagram's legend. */
         public List<NodeCount> counts() {
             return nodes().stream()
                     .collect(Collectors.groupingBy(NodeTile::style, LinkedHashMap::new, Collectors.counting()))
@@ -74,9 +75,11 @@ public record MoveDrawing(List<Site> source, List<Site> target) {
     }
 
     /**
-     * Combines the inventory with what was last observed. Until the first observation, the inventory's nodes are drawn.
+     * Creates the diagram from the nodes' last observed status. If no node has been observed yet, it shows the nodes
+     * that the inventory lists.
      *
-     * @param parts the current step's progress by node, which is used for nodes that report none themselves
+     * @param parts the progress of the run's current step for each node; used for nodes whose status reports no
+     *     progress
      */
     public static MoveDrawing of(Cluster cluster, List<NodeStatus> observed, List<Progress.Part> parts) {
         List<Datacenter> targets = cluster.target().stream()
