@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -139,6 +140,32 @@ class ReviewQueueTest {
                 .statusCode(200);
 
         reviews("&state=withheld").body("items", empty());
+    }
+
+    @Test
+    void fiveHundredPlansFitIntoOneRequestOfTheApiAndOfTheConsole() {
+        String digest = Objects.requireNonNull(digestsOf(first).get(0).get("digest"));
+        List<String> clusters = IntStream.range(0, 500)
+                .mapToObj(number -> wave + "-unknown-" + number)
+                .toList();
+
+        send(
+                        given(),
+                        "?dryRun=true",
+                        clusters.stream()
+                                .map(cluster -> Map.of("cluster", cluster, "digest", digest))
+                                .toList())
+                .body("items.size()", equalTo(500));
+        String ticked =
+                checkedPlans(get("/ui/plans/approval?wave=" + wave).asString()).get(0);
+        form().formParam(
+                        "plan",
+                        clusters.stream()
+                                .map(cluster -> ticked.replace(first, cluster))
+                                .toList())
+                .post("/ui/plans/approval/preview")
+                .then()
+                .statusCode(200);
     }
 
     @Test

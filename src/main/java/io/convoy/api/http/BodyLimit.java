@@ -26,7 +26,9 @@ final class BodyLimit {
             "/api/v1/program",
             "/ui/program/change",
             "/ui/import",
-            "/ui/bulk");
+            "/ui/bulk",
+            "/api/v1/reviews/approvals",
+            "/ui/plans/approval");
 
     private BodyLimit() {}
 

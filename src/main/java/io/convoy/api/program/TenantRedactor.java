@@ -26,6 +26,7 @@ final class TenantRedactor {
      * has a later start time.
      * <li>CLOSED: no maintenance window is open for long enough.
      * <li>UNREADY, BLOCKED, STALE: the plan is missing or not approved, has blocking findings, or is outdated.
+     * <li>REVIEW, CONTROL: a newer revision or a comment awaits a reviewer, or a readiness control is unmet.
      * <li>NOBODY: no API token may make a decision that the plan needs.
      * <li>OVER_LIMIT: the cluster alone exceeds a concurrency limit.
      * <li>PAUSED, NEEDS_ATTENTION, ASKS: the run is paused, is stuck, or waits for an operator's answer.
@@ -39,6 +40,8 @@ final class TenantRedactor {
             "AGREED_START",
             "AGREED_CUTOVER_AHEAD",
             "UNREADY",
+            "REVIEW",
+            "CONTROL",
             "BLOCKED",
             "STALE",
             "NOBODY",

@@ -68,10 +68,6 @@ public record InstalledOperator(Resource deployment, Optional<String> context, S
         return new Operator(deployment.namespace(), deployment.name(), context, Optional.empty());
     }
 
-    public boolean isCassOperator() {
-        return software.equals(CASS_OPERATOR);
-    }
-
     public boolean isRunning() {
         return deployment.intAt("spec", "replicas").orElse(1) > 0;
     }

@@ -57,8 +57,10 @@ final class KubernetesStepDescriptions {
             new StepDescription<>(
                     KeepVolumes.class,
                     s -> s.kept()
-                            ? "If a resource of " + codes(s.datacenters()) + " is deleted, its volumes stay."
-                            : "If a resource of " + codes(s.datacenters()) + " is deleted, its volumes go, as before.",
+                            ? "The volumes of " + codes(s.datacenters())
+                                    + " are kept if their CassandraDatacenter is deleted."
+                            : "The volumes of " + codes(s.datacenters())
+                                    + " are deleted with their CassandraDatacenter again, as before the migration.",
                     KubectlCommands::annotateDatacenters,
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
@@ -70,7 +72,7 @@ final class KubernetesStepDescriptions {
                             .collect(Collectors.joining(" ")),
                     s -> KubectlCommands.pauseOperators(s.operators(), true),
                     new ClientImpact(
-                            "Nothing: the nodes run on. Until the operators are back, changes of their resources are refused or have no effect."),
+                            "Nothing: the nodes keep running. Until the operators resume, changes of their resources are refused or have no effect."),
                     new ResidualRisk(
                             "A node that fails while its cass-operator is paused, during the decommissions, is not restarted until that pause ends.")),
             new StepDescription<>(
@@ -136,7 +138,7 @@ final class KubernetesStepDescriptions {
             new StepDescription<>(
                     DetachCluster.class,
                     s -> "The K8ssandraCluster " + code(s.name())
-                            + " names no datacenter and no seed outside of itself any more.",
+                            + " no longer lists the old datacenters in `externalDatacenters`, and has no `additionalSeeds`.",
                     s -> "kubectl $NEW patch k8ssandracluster " + s.name() + " --type merge -p"
                             + " '{\"spec\":{\"externalDatacenters\":null,\"cassandra\":{\"additionalSeeds\":null}}}'",
                     ClientImpact.NONE,
@@ -186,7 +188,8 @@ final class KubernetesStepDescriptions {
                     ResidualRisk.NONE),
             new StepDescription<>(
                     ClearRebuildTask.class,
-                    s -> "k8ssandra-operator has neither an order nor a task to rebuild " + code(s.datacenter()) + ".",
+                    s -> "k8ssandra-operator has no annotation or task that makes it rebuild " + code(s.datacenter())
+                            + ".",
                     s ->
                             "kubectl $NEW annotate k8ssandracluster NAME k8ssandra.io/rebuild-dc- k8ssandra.io/dc-replication-;"
                                     + " kubectl $NEW delete cassandratask DATACENTER-rebuild",

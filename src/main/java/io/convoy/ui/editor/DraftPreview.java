@@ -2,8 +2,8 @@ package io.convoy.ui.editor;
 
 import io.convoy.base.ClusterName;
 import io.convoy.program.decide.WaveState;
-import io.convoy.ui.program.ScheduleFigures;
-import io.convoy.ui.program.Slip;
+import io.convoy.ui.page.ScheduleFigures;
+import io.convoy.ui.page.Slip;
 import io.convoy.wave.service.ClusterDates;
 import io.convoy.wave.service.ProgramSchedule;
 import io.convoy.wave.timeline.Timeline;

@@ -94,8 +94,8 @@ record FleetRow(ClusterSummary cluster, Optional<ClusterDates> dates) {
                         .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
                         .orElse("");
             case SLIP ->
-                Optional.ofNullable(slip())
-                        .map(slip -> String.valueOf(slip.days()))
+                dates.flatMap(ClusterDates::slip)
+                        .map(slip -> String.valueOf(Math.round(slip.toHours() / 24.0)))
                         .orElse("");
         };
     }

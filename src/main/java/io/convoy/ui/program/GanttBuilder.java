@@ -4,6 +4,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.chart.GanttBar;
 import io.convoy.chart.GanttTracks;
 import io.convoy.program.times.Span;
+import io.convoy.ui.page.Slip;
 import io.convoy.ui.page.StateStyle;
 import io.convoy.wave.service.ClusterDates;
 import io.convoy.wave.service.ProgramSchedule;

@@ -1,5 +1,6 @@
 package io.convoy.ui.program;
 
+import io.convoy.ui.page.Slip;
 import io.convoy.ui.page.StateStyle;
 import io.quarkus.qute.RawString;
 import java.time.Instant;

@@ -8,6 +8,7 @@ import io.convoy.program.decide.Hold;
 import io.convoy.program.times.Span;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.PageView;
+import io.convoy.ui.page.ScheduleFigures;
 import io.convoy.ui.page.Section;
 import io.convoy.wave.service.ProgramSchedule;
 import io.convoy.wave.state.FleetStatus;

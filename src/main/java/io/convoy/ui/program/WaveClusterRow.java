@@ -1,6 +1,7 @@
 package io.convoy.ui.program;
 
 import io.convoy.program.decide.Phase;
+import io.convoy.ui.page.Slip;
 import io.convoy.ui.page.StateStyle;
 import io.convoy.wave.service.ClusterDates;
 import java.time.Instant;

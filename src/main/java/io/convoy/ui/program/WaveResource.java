@@ -12,6 +12,7 @@ import io.convoy.ui.page.ConsoleUrl;
 import io.convoy.ui.page.PageSupport;
 import io.convoy.ui.page.PageView;
 import io.convoy.ui.page.Section;
+import io.convoy.ui.page.Slip;
 import io.convoy.ui.page.StateStyle;
 import io.convoy.wave.service.ClusterDates;
 import io.convoy.wave.service.ProgramSchedule;

@@ -1,8 +1,8 @@
 package io.convoy.ui.today;
 
 import io.convoy.api.program.VisibleActionItems;
-import io.convoy.base.Plurals;
 import io.convoy.execution.run.Run;
+import io.convoy.ui.page.ScheduleFigures;
 import io.convoy.ui.page.Slip;
 import io.convoy.ui.page.StateStyle;
 import io.convoy.wave.service.BurnUp;
@@ -11,10 +11,8 @@ import io.convoy.wave.state.MigrationState;
 import io.convoy.wave.state.MigrationStatus;
 import io.convoy.wave.state.RunPosition;
 import java.time.Instant;
-import java.time.format.DateTimeFormatter;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -133,19 +131,7 @@ record OverviewView(
         return schedule.deadline().orElse(null);
     }
 
-    public String deadlineDay() {
-        return schedule.deadline()
-                .map(deadline ->
-                        DateTimeFormatter.ofPattern("d MMM uuuu", Locale.UK).format(deadline.date()))
-                .orElse("");
-    }
-
-    public String deadlineMargin() {
-        return schedule.deadline()
-                .flatMap(ProgramSchedule.Deadline::margin)
-                .map(margin -> (margin.isNegative()
-                        ? "missed by " + Plurals.format(margin.abs().toDays() + 1, "day")
-                        : Plurals.format(margin.toDays(), "day") + " to spare"))
-                .orElse("not met");
+    public ScheduleFigures figures() {
+        return new ScheduleFigures(schedule);
     }
 }

@@ -1,18 +1,13 @@
 package io.convoy.wave.timeline;
 
-import io.convoy.base.ClusterName;
 import io.convoy.program.times.Span;
-import io.convoy.wave.service.ClusterDates;
 import io.convoy.wave.service.ForecastService;
 import io.convoy.wave.service.ScheduleService;
 import io.convoy.wave.service.ScheduleSnapshot;
 import io.convoy.wave.timeline.Timeline.Outcome;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Provides the timeline of the fleet's migration, which is the schedule with its forecast, windows and holds. */
 @ApplicationScoped
@@ -34,12 +29,6 @@ public class TimelineService {
     public Outcome forecastEnd(Duration timeout) {
         ScheduleSnapshot snapshot = schedules.currentSnapshot();
         return TimelineBuilder.programEnd(snapshot.schedule(), forecasts.findRecent(snapshot, timeout));
-    }
-
-    /** Returns each cluster's start in the schedule. */
-    public Function<ClusterName, Optional<Instant>> expectedStarts() {
-        Map<ClusterName, ClusterDates> dates = schedules.current().byCluster();
-        return cluster -> Optional.ofNullable(dates.get(cluster)).flatMap(ClusterDates::start);
     }
 
     /**

@@ -1,4 +1,4 @@
-package io.convoy.ui.program;
+package io.convoy.ui.page;
 
 import io.convoy.base.DurationText;
 import io.convoy.wave.service.ProgramSchedule;
@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The headline figures of a schedule, for the template {@code program/figures.html}. */
+/** The end, deadline and slip of a schedule, as the console shows them at the top of a page. */
 public record ScheduleFigures(ProgramSchedule schedule) {
 
     public @Nullable Instant end() {
