@@ -107,8 +107,8 @@ public class RebuildStreamThrottle extends LeaseRestorer {
         changes.entrySet()
                 .removeIf(limit -> isSame(limit.getValue(), currentLimits.getOrDefault(limit.getKey(), -1.0)));
         if (!changes.isEmpty()) {
-            // The original limits stay recorded until the step ends, even if the throttle is relaxed, because client
-            // latency may rise again at any time.
+            // Record the node's original stream limits before changing them. The records (leases) are kept until the
+            // step ends, because the node may have to be throttled again whenever client latency rises.
             leases.acquireLeases(cluster, createMissingLeases(run, node, originalLimits, targetLimits, heldLeases));
             limits.writeLimits(changes);
         }

@@ -17,8 +17,8 @@ record StreamRateTarget(Optional<Long> plannedMebibytes, double share) {
     private static final int HALF_RATE_CONCURRENCY = 2;
 
     /**
-     * Cassandra's default stream limit in MiB/s. If a node has no limit and the plan specifies none, throttling takes a
-     * fraction of this value.
+     * Cassandra's default stream limit in MiB/s. It serves as the full rate when a node must be slowed down but neither
+     * the node nor the plan sets a limit.
      */
     private static final double DEFAULT_MEBIBYTES = 24;
 

@@ -34,7 +34,8 @@ public final class CassandraConnections implements AutoCloseable {
     /**
      * Creates the registry without opening any connection.
      *
-     * @param jumpCommands the commands that tunnel to JMX, by the names that inventories use
+     * @param jumpCommands the commands that open a tunnel to a node's JMX port, keyed by the name with which an
+     *     inventory refers to each
      */
     public CassandraConnections(CassandraLogins logins, Timeouts timeouts, Map<String, JumpCommand> jumpCommands) {
         this.logins = logins;

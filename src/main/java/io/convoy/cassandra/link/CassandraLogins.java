@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  */
 public final class CassandraLogins {
 
-    // This login is a placeholder, because the driver accepts no empty password. Clusters without authentication ignore
-    // it, and all others reject it.
+    // The login to use when no credentials are known, because the driver accepts no empty password. Clusters without
+    // authentication ignore it, and all others reject it.
     private static final Login ANONYMOUS = new Login("anonymous", "anonymous");
 
     private final CredentialResolver credentials;

@@ -149,7 +149,7 @@ public final class ClusterConnections implements AutoCloseable {
                 .forEach(this::closeJmx);
     }
 
-    /** Closes all CQL sessions, so that they are reopened with the logins that are valid then. */
+    /** Closes all CQL sessions, so that the next request to each node logs in again with the current credentials. */
     public void resetSessions() {
         List.copyOf(sessions.keySet()).forEach(this::closeSession);
     }

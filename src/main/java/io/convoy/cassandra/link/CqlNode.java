@@ -59,8 +59,8 @@ public final class CqlNode {
 
     /** Runs a query and returns all its rows. Use it only for small results. */
     public List<Row> queryRows(String query, Object... values) {
-        // Consistency level ONE lets any remaining replica serve the role tables. All other queried tables are local to
-        // the node.
+        // At consistency level ONE, the role tables in system_auth stay readable while any replica is up. The other
+        // tables that Convoy queries here are local to the node, so the level does not affect them.
         SimpleStatement statement =
                 SimpleStatement.newInstance(query, values).setConsistencyLevel(DefaultConsistencyLevel.ONE);
         return executeStatement(statement, timeouts.response());

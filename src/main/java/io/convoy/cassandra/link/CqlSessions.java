@@ -137,7 +137,10 @@ final class CqlSessions implements AutoCloseable {
         }
     }
 
-    /** Parsing the driver's defaults takes longer than opening a session, so all sessions share one configuration. */
+    /**
+     * Returns the driver configuration that all sessions share. It is built only once, because parsing the driver's
+     * defaults takes longer than opening a session.
+     */
     private synchronized DriverConfigLoader createDriverConfig() {
         if (sharedConfiguration == null) {
             sharedConfiguration = new FixedConfigLoader(parseConfiguration().getInitialConfig());

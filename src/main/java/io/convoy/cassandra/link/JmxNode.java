@@ -42,7 +42,8 @@ public final class JmxNode implements AutoCloseable {
      * The JMX endpoint of a node and the login for it.
      *
      * @param address the address by which the node's peers know it
-     * @param login is asked for every connection, because a platform that holds the login may not have answered before
+     * @param login supplies the JMX credentials. It is called for each new connection, because they may come from a
+     *     platform such as Kubernetes that was unreachable earlier.
      */
     record JmxTarget(String address, NodeSockets sockets, Supplier<Optional<Login>> login) {}
 

@@ -16,7 +16,10 @@ import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 
-/** Reads a node's counters of the requests that it coordinates. Table scans have no counter per consistency level. */
+/**
+ * Reads a node's counters of the requests that it coordinates. The counts by consistency level omit table scans,
+ * because Cassandra has no such counter for them.
+ */
 public final class RequestMetrics {
 
     private static final String METRICS_DOMAIN = "org.apache.cassandra.metrics:";
@@ -49,8 +52,8 @@ public final class RequestMetrics {
     }
 
     /**
-     * Returns the number of conditional writes that the node has coordinated. With Paxos v2 they appear in no counter
-     * of their table.
+     * Returns the number of conditional writes that the node has coordinated. With Paxos v2, Cassandra's per-table
+     * counters do not include these writes.
      */
     public static long readConditionalWrites(JmxNode jmx) {
         return jmx.call(beans -> readCount(beans, "type=ClientRequest,scope=CASWrite,name=Latency"));
@@ -109,8 +112,8 @@ public final class RequestMetrics {
         RequestCounts.AuthReadSettings defaults = RequestCounts.AuthReadSettings.DEFAULT;
         Map<String, Optional<String>> settings = views.readSettings();
         Function<String, Optional<String>> setting = name -> settings.getOrDefault(name, Optional.empty());
-        // With active cache updates, the node keeps rereading a role even after its last connection has closed. The
-        // default role "cassandra" must then be assumed to be in use.
+        // Cassandra reads the default role "cassandra" at QUORUM. With active cache updates it keeps rereading that
+        // role after the role's last connection has closed, so the role counts as in use even without a connection.
         boolean hasActiveCacheUpdates = Stream.of("roles_cache_active_update", "credentials_cache_active_update")
                 .anyMatch(name -> setting.apply(name).equals(Optional.of("true")));
         return new RequestCounts.AuthReadSettings(

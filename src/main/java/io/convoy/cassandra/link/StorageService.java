@@ -161,8 +161,8 @@ public final class StorageService {
      * Starts verifying the checksums of all SSTables of a keyspace. This neither changes their repair status nor
      * triggers the node's disk failure policy.
      *
-     * @return a future with 0 on success, or another number if compactions could not be interrupted; it fails if a file
-     *     is corrupt
+     * @return a future with 0 on success, or another number if Cassandra could not interrupt running compactions to
+     *     verify their files. The future fails if a file is corrupt.
      */
     public Future<Integer> startFileVerification(String keyspace) {
         String booleanType = boolean.class.getName();

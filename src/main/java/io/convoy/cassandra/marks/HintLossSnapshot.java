@@ -98,9 +98,9 @@ public record HintLossSnapshot(
     /**
      * Returns a copy whose counts of undelivered hints are capped at those of the earlier snapshot.
      *
-     * <p>The copy becomes the new baseline after a partial row comparison that was based on {@code earlier}. That
-     * comparison skips writes whose hints are newer than {@code earlier} and still undelivered. The cap makes those
-     * hints still show as an increase over the new baseline.
+     * <p>A snapshot is stored after each row comparison between datacenters, and a later rise in these counts reveals
+     * missing writes. A partial comparison does not check the writes whose hints have gone undelivered since {@code
+     * earlier}. Storing the capped copy keeps those hints visible as a rise.
      */
     public HintLossSnapshot withUndeliveredCappedAt(HintLossSnapshot earlier) {
         Map<String, Long> lowest = new HashMap<>(undelivered.orElse(Map.of()));

@@ -5,7 +5,8 @@ package io.convoy.cassandra.model;
  * one after each sample with normal client latency and is halved when the latency is high. It is always at least one,
  * so that the work finishes.
  *
- * @param concurrency the allowed load, from 1 to 8: that many eighths of the tasks may run, but at least that many tasks
+ * @param concurrency the allowed load, from 1 to 8. At 3, for example, three eighths of the tasks or three tasks may
+ *     run at once, whichever is more.
  * @param isLatencyHigh whether client latency was unusually high in the last sample
  */
 public record AdaptiveConcurrencyLimit(int concurrency, boolean isLatencyHigh) {
@@ -15,8 +16,8 @@ public record AdaptiveConcurrencyLimit(int concurrency, boolean isLatencyHigh) {
     private static final int MAX_CONCURRENCY = 8;
 
     /**
-     * The multiple of the baseline latency above which latency counts as high. It exceeds a cluster's normal daily
-     * variation.
+     * Client latency counts as high above this multiple of its mean since the nodes started. The factor is large enough
+     * to ignore a cluster's normal daily variation.
      */
     private static final double LATENCY_FACTOR = 3;
 

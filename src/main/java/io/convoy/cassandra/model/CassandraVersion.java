@@ -9,7 +9,7 @@ public record CassandraVersion(int major, int minor) {
 
     private static final Pattern FORMAT = Pattern.compile("(\\d{1,4})(?:\\.(\\d{1,4}))?.*");
 
-    /** Parses a version. Unrecognized text gives 0.0, so that no feature is assumed. */
+    /** Parses a version. Unrecognized text gives 0.0, so that callers treat it as too old for every feature. */
     public static CassandraVersion parse(String text) {
         Matcher matcher = FORMAT.matcher(text);
         if (!matcher.matches()) {

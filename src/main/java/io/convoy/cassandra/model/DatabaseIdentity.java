@@ -31,7 +31,7 @@ public record DatabaseIdentity(
         keyspaces = Set.copyOf(keyspaces);
     }
 
-    /** Returns why Convoy cannot even observe this database, or empty for Apache Cassandra 4.0 and later. */
+    /** Returns why Convoy cannot read this database, or empty for Apache Cassandra 4.0 and later. */
     public Optional<String> findUnsupportedReason() {
         return detectOtherProduct()
                 .map(product -> "it is " + product + ", not Apache Cassandra, and Convoy does not move it")

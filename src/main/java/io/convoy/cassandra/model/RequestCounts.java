@@ -24,8 +24,8 @@ public record RequestCounts(
     public static final String PREPARE_PREFIX = "Prepare/";
 
     /**
-     * The maximum number of reads of {@code system_auth.roles} that are attributed to one login. A login reads the
-     * password hash and the role, and a short session reads the role again when its cache entry expires.
+     * The maximum number of reads of {@code system_auth.roles} that one login is assumed to cause. Cassandra reads the
+     * password hash and the role at login, and reads the role again when its cache entry expires.
      */
     private static final int ROLE_READS_PER_LOGIN = 5;
 

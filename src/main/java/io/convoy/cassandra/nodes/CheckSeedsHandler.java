@@ -78,8 +78,8 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                 .reloadSeeds()
                 .orElseThrow(() -> new UnreachableException(
                         node + " cannot read the seeds from its cassandra.yaml; see its log")));
-        // The list that reloadSeeds returns omits the node itself. Only the seed list from the node's startup shows
-        // whether it is a seed.
+        // Cassandra's reloadSeeds operation omits the queried node from the seeds that it returns. Whether that node is
+        // itself a seed is therefore read from the settings with which it started.
         String configuredSeeds = settings.find("seed_provider.parameters.seeds").orElse("");
         if (Arrays.stream(configuredSeeds.split(",", -1))
                 .map(String::strip)

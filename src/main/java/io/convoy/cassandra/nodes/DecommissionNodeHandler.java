@@ -75,9 +75,11 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
     }
 
     /**
-     * Returns the step with its node's current address, which is looked up by host id. The step is returned unchanged
-     * if it has no host id or the host id is not in the ring. The exception is a node that has left and whose address
-     * now belongs to a node of another datacenter: the result is then empty.
+     * Returns the step with its node's current address, which is looked up by host id. A step without a host id is
+     * returned unchanged.
+     *
+     * <p>If the host id is no longer in the ring, the result is empty if a node of another datacenter now has the
+     * step's address, and the unchanged step otherwise.
      */
     static Optional<DecommissionNode> withCurrentAddress(DecommissionNode step, Ring ring) {
         if (step.hostId().isEmpty()) {

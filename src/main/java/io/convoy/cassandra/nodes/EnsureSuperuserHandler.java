@@ -58,9 +58,9 @@ final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, Ensur
             clusterConnections.resetSessions();
             return Outcome.done("The role " + step.role() + " is a superuser and has logged in to " + node.endpoint());
         }
-        // The previous poll set the password, but the login fails. Retry the step later instead of repeating ALTER ROLE
-        // at once: a role may not change its own SUPERUSER flag, and Cassandra 5.0 allows only one password change
-        // every five seconds.
+        // The previous poll set the password of Convoy's role, but logging in with it fails. Wait for a retry of the
+        // step before setting it again: Cassandra 5.0 allows only one password change every five seconds, and refuses
+        // this ALTER ROLE from the role itself because it sets the SUPERUSER flag.
         if (isSuperuserWithLogin && memory.get().isPresent()) {
             memory.clear();
             return Outcome.retry("The role " + step.role() + " is there, but " + node.endpoint()

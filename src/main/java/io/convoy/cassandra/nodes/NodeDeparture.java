@@ -256,7 +256,9 @@ final class NodeDeparture {
         }
     }
 
-    /** Returns another member in mode NORMAL, which can report on the leaving node. */
+    /**
+     * Returns a ring member in mode NORMAL other than the leaving node, so that it can be asked for that node's state.
+     */
     private static Optional<String> findObserver(ClusterConnections clusterConnections, Ring ring, String address) {
         List<String> otherAddresses = ring.addresses().stream()
                 .filter(otherAddress -> !otherAddress.equals(address))

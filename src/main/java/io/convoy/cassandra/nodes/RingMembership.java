@@ -92,8 +92,8 @@ final class RingMembership implements NodeMembershipCheck {
                             + ". Run 'nodetool decommission' on it. Convoy deletes it after it has left",
                     BLOCKED_POLL_INTERVAL);
         }
-        // pollDeparture() normally restarts a failed decommission. If its memory holds an attempt that has not failed,
-        // it reports the failure instead. Pass such an attempt, so that the decommission is not retried forever.
+        // Pass an attempt with failed=false, so that pollDeparture() reports a failed decommission instead of
+        // restarting it forever.
         StepMemory<DepartureAttempt> memory =
                 new StepMemory<>(Optional.of(new DepartureAttempt(member.address(), false)));
         NodeDeparture.DepartureState state =

@@ -107,8 +107,8 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
     }
 
     /**
-     * Asks the operator to start or remove the stopped nodes. Convoy does not remove them itself, because they may hold
-     * hints and replicas, and restarting them loses nothing.
+     * Asks the operator to start or remove the stopped nodes that block an ALTER KEYSPACE. Convoy does not remove them
+     * itself, because their hints and replicas would be lost, whereas a restart keeps them.
      */
     private static Outcome askForStoppedNodes(String description, List<Peer> stoppedNodes) {
         return Outcome.NeedsOperator.of(

@@ -168,7 +168,8 @@ public final class AddDatacenterPlanBuilder {
             return List.of();
         }
         List<StepDraft> drafts = new ArrayList<>();
-        // On K8ssandra, Reaper's seed is a service name that its API cannot change.
+        // Reaper, the repair scheduler, needs the new nodes as its seed hosts. K8ssandra is excluded, because there the
+        // seed is a Kubernetes service name that Reaper's API cannot change.
         if (SafetyPhase.hasReaper(migrations.get(0)) && !migrations.get(0).isOperatorManaged()) {
             drafts.add(createReaperSeedsStep(migrations.get(0).targetName()));
         }

@@ -43,9 +43,9 @@ final class ClientCutoverSteps {
         if (!migration.hasTransactions()) {
             return List.of(draftClientMove(), proof);
         }
-        // Each step's undo is the counterpart of its mirror image in the list: the first step pairs with the last, and
-        // so on. A rollback runs the undos in reverse order, so it too stops the clients, compares the data and starts
-        // the clients, this time moving them back to the old datacenter.
+        // The steps' undo actions are chosen so that a rollback, which runs them last to first, follows the same
+        // sequence as this list: stop the clients, compare the data, and start the clients, but this time in the old
+        // datacenter.
         return List.of(
                 draftComparisonBeforeStop(),
                 draftClientStop(),
@@ -200,8 +200,8 @@ final class ClientCutoverSteps {
     }
 
     /**
-     * Returns a call to the cutover webhook if the inventory configures one, and otherwise a gate: a step that waits
-     * for an operator to confirm the question.
+     * Returns a step that calls the cutover webhook if the inventory configures one. Otherwise returns a gate: a step
+     * that shows {@code question} to an operator and waits for confirmation.
      */
     private Step createGateOrWebhook(String purpose, String question) {
         return migration

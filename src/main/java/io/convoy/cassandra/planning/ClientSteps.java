@@ -73,9 +73,9 @@ final class ClientSteps {
     }
 
     /**
-     * Returns the step that checks that a datacenter receives no client requests for a period. If the migration
-     * replaces a datacenter, the inventory can set that period. Any other migration moves no clients, so a short period
-     * suffices. A driver that connects to all nodes may stay connected as long as it sends no request.
+     * Returns the step that checks that a datacenter receives no client requests for a period; idle connections are
+     * allowed. The period is the inventory's quiet period if one is set and the migration replaces a datacenter.
+     * Otherwise it is one sample interval.
      */
     static ProveNoClients createNoClientsProof(String datacenter, DatacenterMigration migration) {
         Duration quietPeriod = migration
@@ -86,8 +86,9 @@ final class ClientSteps {
     }
 
     /**
-     * Extends a step's time limit by four times the inventory's quiet period, the required time without client
-     * requests. This is for a step whose undo waits for that period, because a step and its undo share one limit.
+     * Returns a step's time limit plus four times the inventory's quiet period (the time for which a datacenter must
+     * receive no client requests). Use it for a step whose rollback waits for that period, because the limit also
+     * applies to the rollback.
      */
     static Duration limitWithQuietTime(Duration limit, DatacenterMigration migration) {
         return limit.plus(migration

@@ -161,9 +161,9 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     }
 
     /**
-     * Returns the plan's first new datacenter if it can serve as the rebuild source for this later one. It can if it
-     * has every keyspace of the old datacenter, including those that were migrated in an earlier batch. All are needed,
-     * because a plain {@code nodetool rebuild} streams every keyspace from one datacenter.
+     * Returns the plan's first new datacenter if the migration's own new datacenter can be rebuilt from it. The two
+     * must differ, and the first must replicate every keyspace of the old datacenter, because a plain {@code nodetool
+     * rebuild} streams all keyspaces from one datacenter.
      */
     private Optional<String> findFilledSibling(DatacenterMigration migration) {
         String firstTarget = firstMigration.targetName();
@@ -190,8 +190,9 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
     }
 
     /**
-     * Returns a step that clears the new nodes' record of streamed ranges. k8ssandra-operator has already rebuilt these
-     * nodes from an empty datacenter, and Convoy's own rebuild would skip the ranges recorded then.
+     * Returns a step that clears the new nodes' record of streamed ranges. k8ssandra-operator runs a rebuild of its own
+     * before any data is available, and Cassandra records its ranges as streamed. Convoy's rebuild would otherwise skip
+     * them.
      */
     private StepDraft draftForgetRebuild(String target) {
         return StepDraft.of(

@@ -82,8 +82,8 @@ public record KeyspaceMigration(
     }
 
     /**
-     * Returns the replication factor that the inventory requests for the new datacenter, or else the factor in the
-     * datacenter that the data is copied from.
+     * Returns the keyspace's replication factor for the new datacenter: the one that the inventory requests, or else
+     * that of the source datacenter.
      */
     private static int desiredReplicas(String name, Replication preparedReplication, DatacenterMigration migration) {
         return preparedReplication.replicasIn(migration.source()) == 0

@@ -27,8 +27,8 @@ public final class OperatorReplication {
 
     /**
      * Returns the replication that k8ssandra-operator will enforce for this keyspace in the existing datacenters: three
-     * replicas in each. It omits the new datacenter, which the operator runs. The result is empty if the operator does
-     * not manage the keyspace.
+     * replicas in each. The new datacenter is not included. The result is empty if k8ssandra-operator does not manage
+     * the keyspace.
      */
     static Optional<Replication> findInitialReplication(String keyspace, DatacenterMigration migration) {
         if (!isManagedByOperator(keyspace, migration)) {

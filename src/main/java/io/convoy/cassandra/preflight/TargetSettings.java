@@ -210,8 +210,8 @@ public final class TargetSettings {
             return Optional.of("The inventory names no address in " + migration.targetName());
         }
         // A new seed that cannot reach the old nodes starts alone and creates the role "cassandra" with the default
-        // password, at timestamp 0. If the cluster still has that role, the existing one wins. If the role was dropped
-        // long ago, this write brings it back.
+        // password. That write has timestamp 0, so it cannot overwrite an existing role, but it does bring back one
+        // that was dropped long ago.
         return migration
                 .observedTopology()
                 .filter(topology -> sourceSettings.requiresLogin()

@@ -37,7 +37,7 @@ public record WorkRates(
             Duration.ofMinutes(1));
 
     private static final Duration MAX_GRADUAL_REBUILD = Duration.ofHours(8);
-    /** The lowest estimate for one batch of concurrent rebuilds, and for a check of the SSTables. */
+    /** The minimum estimated duration of a group of concurrent node rebuilds, and of an SSTable checksum check. */
     private static final Duration MIN_REBUILD_DURATION = Duration.ofSeconds(10);
 
     private static final Duration MIN_COMPARISON_DURATION = Duration.ofSeconds(30);

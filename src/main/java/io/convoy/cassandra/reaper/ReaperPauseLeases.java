@@ -84,8 +84,8 @@ class ReaperPauseLeases extends LeaseRestorer {
     int pauseActiveJobs(Cluster cluster, RunId run, ReaperClient reaper, String reaperClusterName) {
         List<ReaperClient.ReaperJob> activeJobs = reaper.listActiveJobs(reaperClusterName);
         List<Lease> heldLeases = selectOwnLeases(leases.listLeases(cluster.name()));
-        // A job that an earlier run has paused is recorded for this run too, so that it stays paused until both are
-        // done.
+        // Also record for this migration run the Reaper jobs that another run has already paused, so that they stay
+        // paused until both runs are done.
         leases.acquireLeases(
                 cluster.name(),
                 Stream.concat(activeJobs.stream(), heldLeases.stream().map(ReaperPauseLeases::jobOf))

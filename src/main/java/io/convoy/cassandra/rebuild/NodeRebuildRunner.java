@@ -147,11 +147,9 @@ final class NodeRebuildRunner {
     }
 
     /**
-     * Determines the status of a JMX {@code rebuild} call from the node's system tables. If the tables have no record
-     * of the call, it is {@code LOST} and will be repeated. If its JMX response has already arrived, such a call counts
-     * as failed instead.
-     *
-     * @param unanswered whether the JMX call has not returned yet
+     * Determines the status of a JMX {@code rebuild} call from the node's system tables. A call of which the tables
+     * have no record has failed if the node has responded to it. Without a response, it is {@code LOST} and will be
+     * repeated.
      */
     private RebuildCallStatus evaluateCall(
             OpenRebuildCall openCall, List<StreamPlan> rebuildStreams, boolean unanswered) {

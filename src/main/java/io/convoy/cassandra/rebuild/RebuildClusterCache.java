@@ -89,7 +89,8 @@ final class RebuildClusterCache {
     synchronized DefaultSourceAssignment getDefaultAssignment(
             RebuildDatacenter step, Replication replication, List<OwnedRange> ranges, RebuildNodes nodes) {
         CachedAssignment cached = assignmentsByReplication.get(replication);
-        // Comparing the cached range list with the current one is usually cheap, because both are the same instance.
+        // The range lists are long, but equals() is usually cheap because the caller passes the same list instance at
+        // each poll.
         if (cached != null
                 && cached.ownedRanges().equals(ranges)
                 && cached.assignment().matchesNodes(nodes)) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The differences between two datacenters' versions of one row at one moment.
  *
- * @param mismatches the values that one side has and the other lacks, oldest write first
+ * @param mismatches the values that one datacenter has and the other lacks, oldest write first
  */
 record RowDifference(List<ColumnMismatch> mismatches) {
 
@@ -59,9 +59,9 @@ record RowDifference(List<ColumnMismatch> mismatches) {
                     column.name() + ":" + Digest.of(versions).brief(), newerWriteTime, DataColumn.NEVER_WRITTEN);
         }
         String side = leftWriteTime < rightWriteTime ? "left" : "right";
-        // The first argument is the signature by which a later read recognises the same mismatch. It normally contains
-        // the older write time. If one datacenter has no value, for example after a deletion, it has no write time
-        // either, so the signature contains the other datacenter's.
+        // The first argument is a signature by which a later read recognises the same mismatch. It contains the write
+        // time of the outdated value. If one datacenter has no value at all, it contains the write time of the value
+        // that this datacenter lacks.
         return new ColumnMismatch(
                 column.name() + ":" + side
                         + (olderWriteTime == DataColumn.NEVER_WRITTEN
@@ -100,7 +100,7 @@ record RowDifference(List<ColumnMismatch> mismatches) {
                 .orElseThrow();
     }
 
-    /** Returns the write time of the newest value that one side lacks. */
+    /** Returns the write time of the newest value that only one of the two datacenters has. */
     long newestWriteTime() {
         return mismatches.stream()
                 .mapToLong(ColumnMismatch::newerWriteTime)

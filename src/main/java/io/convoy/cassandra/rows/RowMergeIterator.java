@@ -124,7 +124,7 @@ final class RowMergeIterator implements Iterator<RowPair> {
         }
     }
 
-    /** Returns whether the next rows of both sides have the same key, which is true for nearly every row. */
+    /** Returns whether the next rows of both datacenters have the same key, which is true for nearly every row. */
     private boolean areNextRowsMatching(RowValues partitionRow) {
         RowValues leftRow = left.next;
         RowValues rightRow = right.next;
@@ -180,8 +180,8 @@ final class RowMergeIterator implements Iterator<RowPair> {
             readyPairs.add(side == left ? matchedPair(row, counterpart) : matchedPair(counterpart, row));
             rowsUpToMatch.clear();
         } else if (otherSide.unmatchedRows.isEmpty() && !otherSide.isInPartition(partitionRow)) {
-            // The other datacenter has no more rows in this partition. Buffered rows without a counterpart are emitted
-            // first, because a scan that resumes after this row would not return to them.
+            // Only one datacenter has rows left in this partition. Its buffered unmatched rows are emitted before the
+            // current row, because a scan that resumes after the current row would not return to them.
             side.unmatchedRows.forEach(unmatched -> emitUnmatched(side, unmatched, false));
             side.unmatchedRows.clear();
             emitUnmatched(side, row, true);

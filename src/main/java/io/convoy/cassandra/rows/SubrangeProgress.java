@@ -35,9 +35,8 @@ public record SubrangeProgress(
     static final int MAX_SUSPECTS = 50;
 
     /**
-     * The number of differing rows at which the scan pauses, including the rows that change constantly. The lower limit
-     * {@link #MAX_SUSPECTS} does not count constantly changing rows, but they need a limit too, because every poll
-     * reads them again.
+     * The total number of differing rows at which the scan pauses. Unlike {@link #MAX_SUSPECTS}, this limit also counts
+     * rows that clients change constantly, because every poll has to read those again too.
      */
     static final int MAX_CHANGING_ROWS = 500;
 

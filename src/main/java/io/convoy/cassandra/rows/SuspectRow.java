@@ -13,8 +13,8 @@ import java.util.Optional;
  * <li>The row is cleared as soon as both datacenters are equal, or the lagging one has caught up with the newest write
  * that it lacked at the first read. A row that is written constantly can therefore still be compared.
  * <li>The row counts as different only if the same mismatch is seen three times, {@link #CONFIRMATION_INTERVAL} apart.
- * Two reads are not enough: a write in flight can explain the first, and a deletion of that value in flight can explain
- * the second. By the third read, both have arrived.
+ * Two reads are not enough: the first may catch a write in flight, and the second the deletion of that value in flight.
+ * By the third read, the write and the deletion have reached both datacenters.
  * </ol>
  *
  * <p>Only Convoy's own clock is used for these intervals, because clients may write with arbitrary timestamps.

@@ -73,8 +73,8 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
     }
 
     /**
-     * Removes the options of encryption features that are off. Cassandra 5.0 prints keystores and their passwords as
-     * redacted even if they are not set, and only those in use may be copied to new nodes.
+     * Removes the options of encryption features that are off, so that they are not copied to new nodes. Cassandra 5.0
+     * prints keystores and their passwords as redacted even if they are not set, so they would appear to be in use.
      */
     private static void removeUnusedEncryptionOptions(Map<String, String> values) {
         Predicate<String> isOn = key -> Boolean.parseBoolean(values.get(key));

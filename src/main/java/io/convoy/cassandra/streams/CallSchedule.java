@@ -39,7 +39,10 @@ public final class CallSchedule {
     /** The maximum number of ranges in one call, which limits the size of the argument that is passed to Cassandra. */
     private static final int MAX_RANGES_PER_CALL = 2_000;
 
-    /** The factor that compensates for floating-point error in sums of fractions. */
+    /**
+     * Slightly enlarges a source node's byte budget in a rebuild call, so that floating-point error does not exclude a
+     * range that fits exactly.
+     */
     private static final double ROUNDING_MARGIN = 1.000001;
 
     /**

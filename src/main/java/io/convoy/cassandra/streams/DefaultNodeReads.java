@@ -70,8 +70,8 @@ final class DefaultNodeReads {
     }
 
     /**
-     * Returns the index of the pair of this token range and this source among the node's default reads, or -1 if it is
-     * not among them. The default reads are those that the node makes while every source is up.
+     * Returns the index of the read that streams this token range from this source node, or -1 if the new node makes no
+     * such read while all source nodes are up.
      */
     int findRead(int range, String source) {
         for (int readIndex = Math.max(0, firstReadOf(range));

@@ -84,9 +84,9 @@ final class QuorumCover {
     }
 
     /**
-     * Returns how many streams are missing to preserve every write that reached a quorum; 0 if none is. For each
-     * possible quorum of source replicas, it counts the additional new replicas that would have to stream from that
-     * quorum. The result is the sum of these counts.
+     * Returns how far {@code reads} is from preserving every write that reached a quorum; 0 means that all are
+     * preserved. For each possible quorum of source replicas, it counts the additional new replicas that would have to
+     * stream from that quorum. The result is the sum of these counts.
      *
      * @param reads the source replicas from which each new replica streams
      */

@@ -20,8 +20,8 @@ final class RangeSetCodec {
 
     static String encode(BitSet ranges) {
         String bitmap = HexFormat.of().formatHex(ranges.toByteArray());
-        // Listing the differences between indexes takes at least two characters for each range, so it cannot be shorter
-        // than the bitmap here.
+        // The alternative encoding, a list of differences between indexes, takes at least two characters for each
+        // range. If the bitmap is no longer than that, the list need not be built.
         if (2 * ranges.cardinality() >= bitmap.length()) {
             return bitmap;
         }

@@ -32,9 +32,9 @@ record ComparisonScope(
      * All data is compared if there was no earlier comparison. The same holds if a node has restarted or does not store
      * hints, because missed writes then cannot be traced to particular nodes.
      *
-     * <p>Otherwise the comparison is partial, and skips the writes whose hints have gone undelivered since the earlier
-     * one. The stored counts of undelivered hints are therefore capped at their earlier values, so that a later
-     * comparison still sees the increase.
+     * <p>Otherwise only the ranges of nodes for which hints were dropped are compared. That does not cover writes whose
+     * hints were stored but never delivered. The result therefore caps the counts of undelivered hints at their earlier
+     * values, so that a later check still notices the rise.
      */
     static ComparisonScope of(
             HintLossSnapshot currentSnapshot,

@@ -43,8 +43,8 @@ final class DatacenterComparison {
     private static final int MAX_CONCURRENT_KEYSPACES = 4;
 
     /**
-     * The number of cluster nodes for each preview repair that may run at the same time. Larger clusters thus run more
-     * previews at once. One preview makes about six nodes read their data.
+     * The limit on concurrent preview repairs is multiplied by the cluster's node count divided by this number, so that
+     * larger clusters run more at once. One preview makes about six nodes read their data.
      */
     private static final int NODES_PER_COMMAND = 16;
 

@@ -8,8 +8,8 @@ import java.util.Optional;
  * The stored progress of one keyspace's repair commands. A command is identified by its index in the list that {@link
  * RepairCommandPlanner} creates.
  *
- * @param placementFingerprint identifies the ring for which the commands were created; another ring needs other
- *     commands
+ * @param placementFingerprint identifies the ring for which the commands were created; the progress is invalid if the
+ *     ring has changed
  * @param size the size estimate with which they were created
  * @param completed the indexes of the commands that succeeded, encoded by {@link RunLengthCodec}
  * @param running the commands in progress, by index

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
  * The parsed result of a preview repair.
  *
  * @param inSync whether Cassandra reported no differences
- * @param differingRangesByTable the tables whose replicas differ, each with the differing ranges; the list is empty if
- *     Cassandra did not print all of them
+ * @param differingRangesByTable the tables whose replicas differ, each with its differing ranges. A table's list is
+ *     empty if Cassandra's output did not name all of its ranges.
  */
 record PreviewReport(boolean inSync, Map<String, List<TokenRange>> differingRangesByTable) {
 
@@ -62,7 +62,7 @@ record PreviewReport(boolean inSync, Map<String, List<TokenRange>> differingRang
         return rangesByTable;
     }
 
-    /** Parses the ranges in a line. Cassandra prints only the first thirty. */
+    /** Parses the token ranges in one line of a preview repair's output. Cassandra prints at most thirty in a line. */
     private static List<TokenRange> parseRanges(String line) {
         List<TokenRange> ranges = new ArrayList<>();
         Matcher rangeMatcher = TOKEN_RANGE.matcher(line);

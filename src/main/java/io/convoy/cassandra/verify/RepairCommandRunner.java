@@ -235,8 +235,7 @@ final class RepairCommandRunner {
      * Returns a digest of the keyspace's current tables. If it changes between the start of a repair and its failure, a
      * table was created or dropped meanwhile.
      *
-     * <p>The digest is cached, so each poll reads it at most twice: when checking running repairs and when starting new
-     * ones.
+     * <p>The digest is cached, so that it is not read from the cluster again for every repair command.
      */
     private String readTablesFingerprint(LedgerCommand entry) {
         return tablesFingerprints.computeIfAbsent(

@@ -159,8 +159,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
     }
 
     /**
-     * Returns whether the clients are stopped during this comparison, which then serves to check lightweight
-     * transactions. Those never read counter tables or materialized views, so both are left to a later comparison.
+     * Returns whether this comparison runs while the clients are stopped for the cutover. It then checks only data that
+     * lightweight transactions can read, and leaves counter tables and materialized views to a later comparison.
      */
     private static boolean isStandstill(VerifyDatacenter step) {
         return step.standstill().orElse(false);
@@ -188,8 +188,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
     }
 
     /**
-     * Returns whether the next poll should follow at once. If clients see high latency, a longer pause lets the nodes
-     * serve them.
+     * Returns whether the next poll should follow at once. It should not while client latency is high, so that the
+     * nodes get a pause from the comparison's reads.
      */
     private static boolean canContinueAtOnce(
             DatacenterComparison comparison, long deadlineNanos, AdaptiveConcurrencyLimit concurrencyLimit) {

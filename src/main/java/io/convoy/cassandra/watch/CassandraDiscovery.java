@@ -49,8 +49,8 @@ final class CassandraDiscovery implements ClusterDiscovery {
             Ring ring = Ring.of(clusterConnections, node);
             return RingToInventoryMapper.toCluster(ring, readDataSize(clusterConnections, ring), access);
         } catch (CredentialResolver.UnreadableSecretException e) {
-            // The message reveals neither the secret's name nor its content. An API client could otherwise use it to
-            // find out which secrets the server has.
+            // The error message is deliberately vague. Details would let an API client find out which secrets the
+            // server has.
             throw Refusal.invalidAt(
                     "/credentials",
                     "The server finds no usable user:password there: check convoy.secrets in its configuration");

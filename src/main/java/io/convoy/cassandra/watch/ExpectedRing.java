@@ -74,9 +74,9 @@ final class ExpectedRing {
         changingDatacenters = Stream.of(
                         position.startedSteps(ProvisionNodes.class).map(ProvisionNodes::datacenter),
                         position.startedSteps(JoinDatacenter.class).map(JoinDatacenter::datacenter),
-                        // If a Kubernetes operator starts the new nodes, the plan first runs a LeaveDatacenter step.
-                        // Outside a rollback, that step only checks that the new datacenter is empty. The nodes may
-                        // appear at any time after it.
+                        // If a Kubernetes operator starts the new nodes, they may appear at any time after the plan's
+                        // LeaveDatacenter step for the new datacenter. Despite its name, that step serves there to
+                        // check that the datacenter has no nodes yet.
                         position.startedSteps(LeaveDatacenter.class).map(LeaveDatacenter::datacenter),
                         // When a rollback stops new nodes that had not fully joined, the ring may still list them for a
                         // while.
