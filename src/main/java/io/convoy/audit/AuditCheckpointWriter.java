@@ -58,8 +58,8 @@ public class AuditCheckpointWriter {
     }
 
     /**
-     * Writes a checkpoint if the audit log has grown since the last one. Writing a checkpoint itself adds an audit
-     * entry, which does not count as growth. Two new entries are therefore read, because one may be that entry.
+     * Writes a checkpoint if the audit log has grown since the last one. The audit entry that records the last
+     * checkpoint does not count as growth, so up to two entries are read to find a different one.
      */
     @Scheduled(
             every = "{convoy.audit.checkpoint-every:10m}",

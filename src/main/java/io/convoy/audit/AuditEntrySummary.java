@@ -17,8 +17,8 @@ public record AuditEntrySummary(long sequence, Instant at, Actor actor, String c
     private static final JsonFactory JSON = new JsonFactory();
 
     /**
-     * Reads the comment from the beginning of an entry's JSON details. The keys are sorted, so the comment comes first
-     * and the rest may be truncated.
+     * Reads the comment from the beginning of an entry's JSON details. The JSON may be truncated. The {@code comment}
+     * key must come first, which it does because the keys are stored in alphabetical order.
      */
     static String extractComment(String detailsPrefix) {
         try (JsonParser parser = JSON.createParser(detailsPrefix)) {

@@ -132,8 +132,9 @@ public record SecretReference(@JsonValue String value) {
     }
 
     /**
-     * The rules for which of the server's secrets users may reference in inventories, programs and discoveries. Every
-     * read of a user-supplied reference applies them, so that no caller can forget the check.
+     * The rules for which of the server's secrets users may reference in inventories, migration programs and requests
+     * to discover a cluster. Every read of a user-supplied reference applies them, so that no caller can forget the
+     * check.
      *
      * @param variablePatterns the allowed environment variables; one {@code *} in a pattern matches any text, but never
      *     the {@code CONVOY_} or {@code QUARKUS_} prefix of the server's own variables

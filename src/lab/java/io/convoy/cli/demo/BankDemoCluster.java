@@ -22,11 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * The Cassandra cluster of {@code inventory/demo-bank.yaml}, which has mutual TLS, lightweight transactions, a view, an
- * index and stale replicas.
- *
- * <p>The {@code Lab} runs its nodes as local processes. A layout gives a datacenter's name, the first three octets of
- * its loopback addresses and its node count; {@code orders()} returns the specifications from which its nodes are
- * created.
+ * index and stale replicas. Its nodes run as local processes.
  */
 public final class BankDemoCluster implements DemoCluster {
 
@@ -75,8 +71,8 @@ public final class BankDemoCluster implements DemoCluster {
     }
 
     /**
-     * Creates the TLS key and starts the old nodes. The TLS secrets go into the lab's "machine image", a set of default
-     * settings for every node that is created later.
+     * Creates the TLS key and starts the old nodes. The TLS secrets become default settings (the "machine image") of
+     * every node that is created later.
      */
     @Override
     public void start() {
@@ -91,7 +87,7 @@ public final class BankDemoCluster implements DemoCluster {
     }
 
     /**
-     * Fills the keyspace {@code statements}, which has three replicas, and creates the tables that the bank's clients
+     * Fills the keyspace {@code statements}, which has three replicas, and creates the tables that the demo's clients
      * use.
      */
     @Override
@@ -123,8 +119,8 @@ public final class BankDemoCluster implements DemoCluster {
     }
 
     /**
-     * The bank's clients. They use lightweight transactions, so they stop in one datacenter before they start in the
-     * other.
+     * The clients of the demo cluster {@code bank}. They use lightweight transactions, so they stop in one datacenter
+     * before they start in the other.
      */
     private record BankWorkload(BankClient client, CqlClientConfig sourceConfig, CqlClientConfig targetConfig)
             implements DemoWorkload {

@@ -35,8 +35,8 @@ final class CassandraDemoWorkload implements DemoWorkload {
     private static final Duration DROP_INTERVAL = Duration.ofSeconds(12);
 
     /**
-     * The application. It writes numbered rows and reads them back, and reports at the end whether every acknowledged
-     * row still exists.
+     * The client that simulates an application. It writes numbered rows and reads them back, and reports at the end
+     * whether every acknowledged row still exists.
      */
     private final CassandraWitness witness;
 
@@ -56,9 +56,9 @@ final class CassandraDemoWorkload implements DemoWorkload {
     }
 
     /**
-     * Starts the clients.
+     * Starts the demo's Cassandra clients.
      *
-     * @param sourceConfig how they reach the cluster before the migration
+     * @param sourceConfig how the clients reach the cluster before the migration
      * @param targetConfig how they reach it afterwards; it is evaluated only from the cutover on
      */
     static CassandraDemoWorkload start(

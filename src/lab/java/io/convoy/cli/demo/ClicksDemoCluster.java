@@ -13,11 +13,7 @@ import java.util.Map;
 
 /**
  * The Kafka cluster {@code clicks} of {@code inventory/demo.yaml}. Its three brokers share a ZooKeeper ensemble with
- * another cluster, {@code views}, which is not migrated.
- *
- * <p>The {@code Lab} runs the servers as local processes. A layout gives their cluster, their datacenter, the first
- * three octets of their loopback addresses and their number; {@code orders()} returns the specifications from which
- * they are created.
+ * another cluster, {@code views}, which is not migrated. All servers run as local processes.
  */
 public final class ClicksDemoCluster implements DemoCluster {
 

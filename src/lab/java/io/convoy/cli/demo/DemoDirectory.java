@@ -13,8 +13,8 @@ import java.util.Comparator;
 import java.util.stream.Stream;
 
 /**
- * The directory in which the demo keeps its files. It includes a separate data directory for the demo's Convoy server,
- * which is recreated for each demo.
+ * The directory in which the demo keeps its files. It includes the data directory of the demo's Convoy server. That
+ * data is recreated for each demo.
  */
 public record DemoDirectory(Path directory) {
 

@@ -24,8 +24,8 @@ final class DemoMonitor {
     /** Pauses all runs once, midway, to demonstrate that feature. */
     private final DemoHold hold;
     /**
-     * The demo's migration schedule. It limits how many clusters of the tier {@code gold} migrate at a time. These are
-     * the clusters that run on local servers, as opposed to the simulated ones.
+     * The demo's migration schedule. It limits how many clusters of the tier {@code gold} migrate at a time. That tier
+     * holds the clusters that have real servers rather than simulated ones.
      */
     private final DemoProgram program;
 

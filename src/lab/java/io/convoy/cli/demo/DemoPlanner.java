@@ -9,10 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 
-/**
- * Creates the plans of the demo's clusters and approves each, as a reviewer would. An approval names the digest of the
- * plan's content.
- */
+/** Creates the plans of the demo's clusters and approves each, as a reviewer would. */
 final class DemoPlanner {
 
     private final ConvoyClient client;

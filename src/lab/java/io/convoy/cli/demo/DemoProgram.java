@@ -65,9 +65,10 @@ final class DemoProgram {
     }
 
     /**
-     * Sends the program (the waves and concurrency limits) to the server, and returns its waves. In the demo's
-     * inventory, the clusters with real servers are in the tier {@code gold}, and the simulated clusters belong to the
-     * team {@code neighbours}. The overall limit allows two simulated clusters in addition to those with real servers.
+     * Sends the migration program to the server, and returns its waves (groups of clusters that migrate together). In
+     * the demo's inventory, the clusters with real servers are in the tier {@code gold}, and the simulated clusters
+     * belong to the team {@code neighbours}. The overall limit allows two simulated clusters in addition to those with
+     * real servers.
      */
     private List<Map<String, Object>> saveProgram() {
         List<Map<String, Object>> waves = new ArrayList<>(List.of(Map.of("name", "pilot", "clusters", realClusters)));

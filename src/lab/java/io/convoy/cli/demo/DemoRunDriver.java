@@ -44,11 +44,11 @@ final class DemoRunDriver {
     }
 
     /**
-     * Fetches the run and answers its current step if that waits for an answer. The result is empty if the run has not
-     * started.
+     * Fetches the cluster's migration run and, if its current step waits for a person, acts as that person. The result
+     * is empty if the run has not started.
      *
-     * @param otherRunsActive whether other runs may still delay this run's start; if true, the start timeout begins
-     *     again
+     * @param otherRunsActive whether this run may still be queued behind other runs; if so, the timeout for its start
+     *     is reset
      */
     Optional<RunDetail> poll(boolean otherRunsActive) {
         Optional<RunSummary> latest = RunView.findLatest(client, cluster);
@@ -85,9 +85,9 @@ final class DemoRunDriver {
         boolean undoing = step.status().equals("UNDOING");
         workload.startPhase(undoing ? ROLLING_BACK : step.phase());
         String kind = RunView.findActiveKind(step);
-        // The leave-clients step waits for Kafka clients to reconnect with the new bootstrap servers. The demo restarts
-        // its clients only after the step's first poll. Convoy would assume that a client that connected before that
-        // poll still uses the old servers.
+        // The leave-clients step waits for Kafka clients to reconnect with the new bootstrap servers. It assumes that
+        // every client connected before its first poll still uses the old servers, so the demo restarts its clients
+        // only after that poll.
         boolean hasBeenPolled = !kind.equals("leave-clients") || step.progress().isPresent();
         if (INTERACTIVE_STEP_KINDS.contains(kind) && hasBeenPolled && answeredSteps.add(step.id() + undoing)) {
             answerStep(runId, step, undoing);

@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 /** A Convoy server that runs in a separate process, as an operator would run it. */
 final class DemoServer implements AutoCloseable {
 
-    /** A start takes seconds, but minutes on a machine that is starting clusters. A server that exits is noticed at once. */
+    /**
+     * The timeout is long, because the server takes minutes to start on a machine that is also starting clusters. If
+     * the server exits, the wait ends at once.
+     */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(8);
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
@@ -55,7 +58,7 @@ final class DemoServer implements AutoCloseable {
                 .redirectOutput(
                         ProcessBuilder.Redirect.appendTo(directory.serverLog().toFile()));
         command.environment().put("CONVOY_PROVISION_ADAPTER", "lab");
-        // Everything in the demo runs on this machine, so hooks must be allowed to call loopback addresses.
+        // Everything in the demo runs on this machine, so webhooks must be allowed to call loopback addresses.
         command.environment().put("CONVOY_HOOKS_LOOPBACK", "true");
         command.environment().put("CONVOY_HOME", directory.home().directory().toString());
         command.environment().put("CONVOY_PORT", Integer.toString(port));

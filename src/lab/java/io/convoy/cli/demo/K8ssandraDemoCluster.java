@@ -37,7 +37,8 @@ public final class K8ssandraDemoCluster implements DemoCluster {
      * The shape of the source cluster.
      *
      * @param datacenters its datacenters; the clients use {@code dc-old}
-     * @param dataPlanes the {@code k8sContext} of each datacenter, or none if all run in the control plane
+     * @param dataPlanes the {@code k8sContext} of each datacenter, or an empty list if all run in the Kubernetes
+     *     cluster of the control plane
      * @param extraSpec more keys of the K8ssandraCluster's {@code spec}, as YAML
      */
     record Layout(List<String> datacenters, List<String> dataPlanes, String extraSpec) {}

@@ -62,7 +62,8 @@ public final class OrdersDemoCluster implements DemoCluster {
         DataLoadSpec loadSpec = new DataLoadSpec(
                 List.of(
                         KeyspaceLayout.inDatacenter("orders", SOURCE_DATACENTER, NODE_COUNT),
-                        // Older clusters often still have a SimpleStrategy keyspace, which the plan converts.
+                        // Older clusters often still have a SimpleStrategy keyspace, which the migration converts to
+                        // NetworkTopologyStrategy.
                         new KeyspaceLayout.Simple("archive", NODE_COUNT)),
                 dataSize);
         DataLoader.load(operatorClientConfig(), loadSpec, progress -> {});

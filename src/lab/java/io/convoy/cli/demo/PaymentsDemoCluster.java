@@ -11,21 +11,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The Kafka cluster {@code payments} of {@code inventory/demo.yaml}. Its two brokers also form the KRaft quorum.
- *
- * <p>The {@code Lab} runs the brokers as local processes. One {@code KafkaLayout} describes the old brokers and another
- * the new ones: their cluster, datacenter, loopback address prefix and count. Its {@code orders()} method returns one
- * specification for each broker.
+ * The Kafka cluster {@code payments} of {@code inventory/demo.yaml}. Its two brokers run as local processes and also
+ * form the KRaft quorum.
  */
 public final class PaymentsDemoCluster implements DemoCluster {
 
     public static final ClusterName CLUSTER = new ClusterName("payments");
 
     private static final int BROKER_COUNT = 2;
-    /**
-     * The partition count of the topics of the witnesses, the demo's clients that write numbered records and check that
-     * none is lost.
-     */
+    /** The partition count of each topic to which the demo's test clients (witnesses) write. */
     private static final int WITNESS_PARTITIONS = 2;
 
     private static final Map<String, String> TWO_REPLICA_SETTINGS = Map.of(

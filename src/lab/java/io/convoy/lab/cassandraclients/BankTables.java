@@ -20,8 +20,8 @@ public final class BankTables {
 
     public static final int STALE_ROWS = 300;
     /**
-     * The number of accounts that the test client keeps updating. The table has twice as many, so half of its rows
-     * never change.
+     * The number of rows in {@code bank.accounts} that the test client keeps updating. The table has twice as many, so
+     * half of its rows never change.
      */
     static final int ACCOUNTS = 100;
     /** The number of distinct values in the column {@code branch}, on which the index and the view are built. */

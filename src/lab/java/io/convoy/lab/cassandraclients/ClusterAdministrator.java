@@ -56,7 +56,8 @@ public final class ClusterAdministrator implements AutoCloseable {
 
     /** Creates a superuser for the given login. If the role already exists, only its password is set. */
     public void upsertSuperuser(CqlClientConfig login) {
-        // Cassandra refuses a second change of a password within five seconds, so a new role is not altered as well.
+        // The role is either created or altered, never both, because Cassandra refuses to set a password twice within
+        // five seconds.
         boolean exists = session.execute("SELECT role FROM system_auth.roles WHERE role = ?", login.user())
                         .one()
                 != null;

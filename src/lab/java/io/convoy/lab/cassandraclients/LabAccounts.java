@@ -41,12 +41,15 @@ public final class LabAccounts {
         return new CqlClientConfig(contactPoints, localDatacenter, APPLICATION, PASSWORD);
     }
 
-    /** Creates both roles in a new single-datacenter cluster, and waits until both can log in to every node. */
+    /**
+     * Creates the roles {@code operator} and {@code application} in a new single-datacenter cluster, and waits until
+     * both can log in to every node.
+     */
     public static void createRoles(LabCluster cluster, String datacenter) {
         createRoles(operatorLogin(cluster.addresses(), datacenter));
     }
 
-    /** Creates both roles using the operator's connection settings, and waits until both can log in to every node. */
+    /** Creates the roles {@code operator} and {@code application}, and waits until both can log in to every node. */
     public static void createRoles(CqlClientConfig operator) {
         CqlClientConfig application = operator.withLogin(APPLICATION, PASSWORD);
         createInitialRoles(
@@ -118,8 +121,9 @@ public final class LabAccounts {
      * written while {@code system_auth} had one replica, so some nodes would otherwise not find it.
      */
     private static boolean tryReadRolesFromAllReplicas(CqlSession session) {
-        // A coordinator that still has the old replication reads only one replica, so each node coordinates once.
-        // One failure does not skip the other nodes: their read repair may be what lets the failed node log in.
+        // The read is sent to every node, because a coordinator that still has the old replication of system_auth reads
+        // only one replica. All nodes are tried even after one fails: a read repair through another node may give the
+        // failed node the role that it lacks.
         List<Boolean> results = session.getMetadata().getNodes().values().stream()
                 .filter(node -> node.getDistance() != NodeDistance.IGNORED)
                 .map(node -> tryReadRolesThrough(node, session))

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Blocking waits for the local test servers (the lab), which run as child processes. Only lab code blocks like this;
- * the rest of Convoy schedules Quartz triggers instead.
+ * Blocks the calling thread until a condition on the local test servers (the lab) holds. Only lab code may block like
+ * this; the rest of Convoy schedules Quartz triggers instead.
  */
 public final class LabWaits {
 

@@ -65,8 +65,8 @@ public final class ServerLaunchStore {
     }
 
     /**
-     * Cancels an attempt to start a server whose process has not appeared yet. A process starts only if it can create
-     * the attempt's pid file, so this method creates that file first.
+     * Cancels an attempt to start a server whose process has not appeared yet. The launch script exits if the attempt's
+     * pid file already exists, so this method creates that file.
      *
      * @return false if the process has already started and is alive
      */

@@ -22,7 +22,7 @@ import org.jboss.logging.Logger;
 
 /**
  * Creates a class data sharing (CDS) archive for a server by running one node briefly. There is one archive per set of
- * jars and Java version. Without an archive, the lab's nodes only start more slowly.
+ * jars and Java version. The archive is optional; it only makes the local test servers start faster.
  */
 final class ClassArchive {
 
@@ -39,8 +39,8 @@ final class ClassArchive {
     }
 
     /**
-     * Returns the archive, creating it on first use. The result is empty if this kind of server does not benefit from
-     * one or if creation failed.
+     * Returns the server's class data sharing archive, creating it on first use. The result is empty if this kind of
+     * server does not benefit from one or if creation failed.
      */
     Optional<Path> findOrCreate(ServerSoftware software) {
         Path archive = home.classArchiveDirectory().resolve(archiveNameOf(software) + ".jsa");
@@ -60,7 +60,10 @@ final class ClassArchive {
         return software.jars().artifact().fileName() + "-" + key.brief();
     }
 
-    /** Returns the path of the file that marks a failed creation, so that later starts do not try again. */
+    /**
+     * Returns the path of the file that records that the archive could not be created, so that later server starts do
+     * not try again.
+     */
     private static Path failureMarkerOf(Path archive) {
         return archive.resolveSibling(archive.getFileName() + ".failed");
     }
@@ -109,8 +112,8 @@ final class ClassArchive {
     }
 
     /**
-     * Starts a throwaway node, waits until it is ready and stops it gracefully, because the JVM writes the archive at
-     * exit. The {@code 1} passed to {@code process.start} marks the first launch attempt.
+     * Starts a throwaway node, waits until it is ready and stops it gracefully, because the JVM writes the class data
+     * sharing archive at exit.
      */
     private void runNodeOnce(
             ServerSoftware software, NodeDescription node, LabNodeDirectory directory, Path temporaryArchive) {

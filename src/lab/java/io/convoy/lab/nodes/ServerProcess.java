@@ -24,11 +24,11 @@ import java.util.concurrent.TimeUnit;
  * steps:
  *
  * <ol>
- * <li>An earlier launch that never wrote its pid is cancelled by creating its pid file.
- * <li>A {@link ServerLaunch} with a random id is stored as the intent.
- * <li>A forked shell links its own pid file into place, or exits if the launch was cancelled, and then replaces itself
- * with the server by {@code exec}.
- * <li>The pid and start time are added to the stored launch.
+ *   <li>An earlier launch that never wrote its pid is cancelled by creating its pid file.
+ *   <li>A {@link ServerLaunch} with a random id is stored before any process exists.
+ *   <li>A forked shell atomically creates the launch's pid file and replaces itself with the server by {@code exec}. If
+ *       that file already exists, the launch was cancelled and the shell exits.
+ *   <li>The pid and start time are added to the stored launch.
  * </ol>
  *
  * <p>Whichever process is killed between these steps, at most one server runs for the node, and it can be found.

@@ -131,9 +131,9 @@ final class CassandraCommandLine {
                 "cassandra-foreground=yes",
                 "cassandra.skip_wait_for_gossip_to_settle=0",
                 "cassandra.ring_delay_ms=2000",
-                // The gossip quarantine delay defaults to twice the ring delay. The lab's ring delay is only 2 s, so
-                // with that default a peer that is still starting would be evicted from gossip after one silent second.
-                // It would then lose its recorded messaging version and receive no more schema changes.
+                // Gossip evicts a silent peer that is still starting after a fraction of the quarantine delay. That
+                // delay defaults to twice the ring delay, which here would evict the peer after one second. The peer
+                // would then lose its recorded messaging version and receive no more schema changes.
                 "cassandra.gossip_quarantine_delay_ms=20000",
                 "cassandra.superuser_setup_delay_ms=0",
                 "cassandra.consistent.rangemovement=false",

@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The settings of a Kafka node in the lab. Besides {@code server.properties} keys, they include two keys for formatting
- * the storage, the JMX port, and Java system properties for keys that start with {@code -D}.
+ * The settings of a Kafka node in the lab. Besides {@code server.properties} keys, they include {@link #CLUSTER_ID} and
+ * {@link #INITIAL_CONTROLLERS}, with which the storage is formatted, and {@link #JMX_PORT}. Keys that start with {@code
+ * -D} are Java system properties.
  */
 public record KafkaNodeSettings(Map<String, String> values) {
 

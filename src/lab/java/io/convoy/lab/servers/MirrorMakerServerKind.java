@@ -48,7 +48,10 @@ record MirrorMakerServerKind() implements ServerKind {
         return List.of();
     }
 
-    /** Returns empty, because MirrorMaker cannot run without two Kafka clusters. */
+    /**
+     * Returns empty, so that no standalone process is run to create a JVM class data sharing archive. MirrorMaker
+     * cannot run without two Kafka clusters.
+     */
     @Override
     public Optional<Map<String, String>> standaloneSettings(String address) {
         return Optional.empty();

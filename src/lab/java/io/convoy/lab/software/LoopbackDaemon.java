@@ -126,7 +126,8 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
                         .getMethod("legacyAuthenticate", Map.class)
                         .invoke(authenticator, Map.of("username", login[0], "password", login[1]));
             }
-            // Threads that inherit a subject can fail under Cassandra's security manager, and nothing here needs one.
+            // The login is accepted without a JAAS Subject. None is needed, and threads that inherit one can fail under
+            // Cassandra's security manager.
             return null;
         } catch (ReflectiveOperationException e) {
             // The client does not have Cassandra's exception classes, so the cause is left out.

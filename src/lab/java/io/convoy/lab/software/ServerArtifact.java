@@ -25,7 +25,7 @@ public record ServerArtifact(String group, String name, String version, List<Str
         return new ServerArtifact("org.apache.kafka", "kafka_2.13", version, List.of("org.slf4j:slf4j-simple:1.7.36"));
     }
 
-    /** Returns Kafka's command-line tools, including those that are still in the server jar. */
+    /** Returns the artifact of Kafka's command-line tools plus the server jar, which contains some of the tools. */
     public static ServerArtifact forKafkaTools(String version) {
         return new ServerArtifact(
                 "org.apache.kafka",

@@ -33,7 +33,9 @@ import org.jspecify.annotations.Nullable;
 @Tag(name = "Audit")
 class AuditResource {
 
-    /** The maximum number of entries returned for one decision and the events that resulted from it. */
+    /**
+     * The maximum number of audit entries returned when listing a decision, such as an approval, with its consequences.
+     */
     private static final int MAX_CONSEQUENCES = 500;
 
     private final AuditLog auditLog;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The query parameters of an audit log search. An empty parameter counts as absent, because HTML forms send empty
  * fields.
  *
- * @param who the person who acted, with any of the person's API tokens
+ * @param who the person who acted; actions made with any of that person's API tokens match too
  * @param act a dotted action name or its prefix, such as {@code run.}
  * @param text a text to find in the entry's subject or details, ignoring case
  */

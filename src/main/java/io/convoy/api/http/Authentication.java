@@ -131,9 +131,9 @@ public class Authentication {
     }
 
     /**
-     * Returns whether the request is known, without a database lookup, to have the permission for every cluster. The
-     * request need only have passed {@link RequestGate}, the filter that rejects malformed requests. Returns false if
-     * the decision needs the database, or if the request would be rejected.
+     * Returns whether the request is known, without a database lookup, to have the permission for every cluster. It may
+     * be called before the authentication filter has run, but only after {@link RequestGate} has rejected malformed
+     * requests. Returns false if the decision needs the database, or if the request would be rejected.
      */
     public boolean isAllowedWithoutLookup(HttpServerRequest request, Permission permission) {
         String actor = request.getHeader(ACTOR_HEADER);

@@ -52,7 +52,10 @@ public class FourEyesPolicy {
         this.caller = caller;
     }
 
-    /** Rejects the approval if the caller created the plan or started the cluster's wave. */
+    /**
+     * Rejects the approval if the four-eyes rule applies and the caller created the plan or started the cluster's wave
+     * (the group of clusters with which it migrates).
+     */
     public void checkApproval(PlanRevision plan) {
         findApprovalObjection(plan.cluster(), plan.createdBy()).ifPresent(objection -> {
             throw new MissingPermissionException(Permission.PLAN_APPROVE, objection);

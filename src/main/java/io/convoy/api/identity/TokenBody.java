@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The JSON form of an API token.
  *
- * @param name the person or program that holds the token
+ * @param name the person or application that holds the token
  * @param roles for example {@code operator@environment:staging}, or {@code operator} for the whole fleet
  * @param expiresAt the expiry time, or null if the token never expires
  * @param lastUsedAt the time of the last use to the minute, or null if the token was never used

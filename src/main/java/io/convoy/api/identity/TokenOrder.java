@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The request body for creating a token.
  *
- * @param name the person or program that will hold the token
+ * @param name the person or application that will hold the token
  * @param roles the roles to grant, for example {@code automation@tenant:acme}
  * @param expiresAt the expiry time; absent for a token that never expires
  */

@@ -48,8 +48,8 @@ public class CallerImports {
 
     /**
      * Rejects an import that would make Convoy send cluster credentials to a new host outside the configured address
-     * ranges. A caller with the fleet-wide {@code INVENTORY_DISCOVER} permission is exempt. Once a plan for a cluster
-     * has been approved, Convoy also logs in with its own Cassandra superuser, so the check then covers that login too.
+     * ranges. A caller with the fleet-wide {@code INVENTORY_DISCOVER} permission is exempt. The credentials include
+     * Convoy's own Cassandra superuser, which Convoy uses once a plan for the cluster has been approved.
      */
     private void checkCredentialDestinations(ImportSources sources, Optional<String> fleet) {
         if (!caller.grants().allows(Permission.INVENTORY_DISCOVER, FleetLocation.FLEET)) {

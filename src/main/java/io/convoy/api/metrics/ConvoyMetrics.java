@@ -52,9 +52,9 @@ class ConvoyMetrics implements MeterBinder {
      * All values that the metrics need from the database. They are read together, so that an unavailable database
      * causes only one timeout.
      *
-     * @param runs the run statistics, looked up by metric name and by run state or attempt result; the second key is
-     *     empty for a metric with a single value
-     * @param holds the number of active holds
+     * @param runs the statistics of the migration runs, by metric name and label value (a run state or an attempt
+     *     result); the label value is empty for a metric without labels
+     * @param holds the number of active holds (pauses of migrations)
      * @param limitsReached the number of limits on concurrent migrations that are fully used
      * @param unreadable the number of database rows that cannot be parsed
      */

@@ -40,8 +40,8 @@ class NotificationRoutesResource {
     }
 
     /**
-     * The request body for a {@link RouteDefinition}. It is a separate record because the API rejects unknown JSON keys
-     * in its own request records.
+     * The request body for a {@link RouteDefinition}. That record is not used directly, because unknown JSON keys are
+     * rejected only for records in the API's packages.
      */
     public record RouteOrder(
             @Nullable String channel,

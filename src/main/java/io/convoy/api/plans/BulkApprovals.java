@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
  * Approves many plans for the caller. Each plan must pass the same checks as a single approval: permission, the
  * four-eyes rule, digest, blocking findings, open comments and staleness.
  *
- * <p>Only a cluster's latest revision is approved, and never twice. A new approval restarts a cluster whose run has
- * ended, so this ensures that only a new plan can cause a restart. The preview warns of such a restart.
+ * <p>Only a cluster's latest revision is approved, and never twice. Approving the same plan again would restart the
+ * migration of a cluster whose run has ended. Approving a new plan does restart it, and the preview warns of that.
  */
 @ApplicationScoped
 public class BulkApprovals {

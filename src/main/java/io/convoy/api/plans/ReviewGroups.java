@@ -49,7 +49,7 @@ public class ReviewGroups {
     }
 
     /**
-     * Compares a group's plans with its reference.
+     * Compares a group of similar plans with its reference, the one plan that the reviewer reads in full.
      *
      * @param referenceName the cluster whose plan is the reference; if null or blank, {@link #chooseReference} picks
      *     one
@@ -97,7 +97,7 @@ public class ReviewGroups {
 
     /**
      * Chooses the plan with which the others are compared. An approved plan is preferred, because a reviewer has
-     * already read it. Among the candidates, the most common number of steps wins.
+     * already read it. The next criterion is that the plan has the number of steps that is most common in its group.
      */
     private static ReviewItem chooseReference(List<ReviewItem> alike, List<ReviewItem> members) {
         Map<Integer, Long> countsByLength = members.stream()

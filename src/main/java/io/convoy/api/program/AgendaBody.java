@@ -16,8 +16,7 @@ import java.util.Optional;
 /**
  * The tasks that currently wait for an operator, limited to those that the caller may see.
  *
- * @param standings the number of scheduled clusters that are migrated, migrating, waiting and so on; a coarser count
- *     than {@code states}
+ * @param standings the number of scheduled clusters in each broad category, such as migrated, migrating or waiting
  * @param states the number of scheduled clusters in each migration state; states without clusters are omitted
  */
 public record AgendaBody(Standings standings, Map<MigrationState, Long> states, List<Item> items) {

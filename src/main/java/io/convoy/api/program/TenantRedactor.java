@@ -141,8 +141,8 @@ final class TenantRedactor {
      * Returns the explanation of why a cluster is waiting, with its reason hidden if that kind of reason may mention
      * other clusters.
      *
-     * @param reasonRedactor redacts a reason that is not hidden; the text stored with the cluster's run may still quote
-     *     an earlier pause that covered other clusters too
+     * @param reasonRedactor is applied to all other kinds of reason, because their text may still quote an earlier
+     *     pause that also covered other tenants' clusters
      */
     static Explanation redactExplanation(Explanation explanation, UnaryOperator<String> reasonRedactor) {
         boolean isClusterLocal = explanation

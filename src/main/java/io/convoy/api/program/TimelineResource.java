@@ -49,8 +49,8 @@ class TimelineResource {
 
     static Instant parseInstant(String name, String text) {
         try {
-            // Only four-digit years are accepted. In ISO 8601 any other year starts with a sign, and it is too distant
-            // to be shown in a calendar.
+            // The text must start with a digit. This rejects years that do not have four digits, which ISO 8601 writes
+            // with a leading sign and a calendar cannot show.
             return Instant.parse(text.matches("\\d.*") ? text : "");
         } catch (DateTimeParseException e) {
             throw Refusal.invalidAt("", name + " is a time such as 2026-12-18T00:00:00Z");

@@ -24,8 +24,8 @@ public class VisibleTimeline {
     private static final Duration FORECAST_TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * How long a request waits for the forecast to be computed if it needs only the expected end of the fleet's
-     * migration. The timeout is short, because such requests are frequent.
+     * How long a request that needs only the end date of the fleet's migration waits for the forecast. The timeout is
+     * short, because such requests are frequent.
      */
     private static final Duration END_FORECAST_TIMEOUT = Duration.ofMillis(300);
 

@@ -18,8 +18,8 @@ import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Serves and controls waves. A wave is a group of clusters whose migrations are started and tracked together; the
- * program is the fleet's migration schedule, which defines the waves.
+ * Serves and controls waves. A wave is a group of clusters whose migrations are started and tracked together. The
+ * migration program, the fleet's schedule, defines the waves.
  */
 @Path("/api/v1/waves")
 @Blocking

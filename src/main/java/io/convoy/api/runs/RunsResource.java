@@ -172,8 +172,8 @@ class RunsResource {
     /**
      * The request body for overriding a step, which marks it as done by hand.
      *
-     * @param lose the names of the data losses that the operator accepts; if a safety check objects to the step, they
-     *     must be exactly the losses that it reports
+     * @param lose the names of the data losses that the operator accepts; if a safety check blocks the step, the list
+     *     must name exactly the losses that the check reports
      */
     public record OverrideRequest(
             @Nullable String reason, @Nullable List<String> lose) {}
@@ -194,7 +194,8 @@ class RunsResource {
     /**
      * The request body for a waiver, which excludes named clients, consumer groups or tables from the run's checks.
      *
-     * @param names the names under which the current step reports them as obstacles, for example {@code group:reports}
+     * @param names the names of those clients, groups or tables, exactly as the blocked step reports them, for example
+     *     {@code group:reports}
      */
     public record WaiverRequest(
             @Nullable String reason, @Nullable List<String> names) {}

@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statuses of the selected clusters. The two flags are true only if this page is known to contain every selected
- * cluster, there is at least one, and the condition holds for each.
+ * The statuses of the selected clusters. {@code fullyAvailable} and {@code schemaChangesAllowed} are false if the
+ * selection is empty or this page may not contain all of it.
  *
  * @param fullyAvailable whether every selected cluster is fully available
  * @param schemaChangesAllowed whether every selected cluster allows schema changes
@@ -24,7 +24,7 @@ public record FleetStatusBody(
     }
 
     /**
-     * Summarises the items.
+     * Creates the response from one page of cluster statuses.
      *
      * @param isComplete whether the items are known to be all the selected clusters
      */

@@ -138,8 +138,8 @@ class PermitResource {
         UUID permitId = parsePermitId(id);
         requireManageablePermit(cluster.name(), permitId);
         SchemaPermits.validateTimeToLive(requestOrEmpty.timeToLive());
-        // Check that schema changes are allowed only if the permit is still open. For an unknown or expired permit,
-        // renew() reports a more specific error.
+        // An unknown or expired permit skips the check whether schema changes are allowed, because renew() reports a
+        // more specific error for it.
         if (permits.listOpen(cluster.name()).stream()
                 .anyMatch(openPermit -> openPermit.id().equals(permitId))) {
             requireSchemaChangesAllowed(cluster);

@@ -20,9 +20,9 @@ import java.util.stream.Collectors;
  * replicated there, these requests fail. Once the replication is extended, they would wrongly return no rows until the
  * data has been streamed.
  *
- * <p>The nodes' request counters are cumulative, so one poll normally suffices. If there were requests, the step waits
- * for a short period without any. If the new nodes have only just begun to accept logins, it also waits until drivers
- * that may use all datacenters have had time to reconnect.
+ * <p>The nodes count requests from their start, so one poll normally suffices. If there were requests, the step waits
+ * until none has arrived for a short period. If the new nodes have only just begun to accept logins, it also gives
+ * drivers that are not restricted to one datacenter time to connect to them.
  *
  * <p>Each sending client is reported as an objection, a named reason not to continue. The operator can waive a client,
  * which excludes it from the check.
@@ -63,9 +63,9 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
         ClientActivityLog previousLog = tracker.findOrCreateLog().clearAlertIfWaived(datacenter, context);
         ClientActivity activity = previousLog.computeActivity(sample, ownReads, context);
         Set<String> senders = activity.isQuiet() ? Set.of() : listSenders(previousLog, sample, activity, context);
-        // A new client's first requests cannot be told from those of its login. They are therefore attributed to no
-        // client, which raises an alert for the operator. Once the client is identified, the alert is dropped and the
-        // client is reported by name.
+        // A new client's first queries cannot be distinguished from its login messages, so they count as coming from an
+        // unknown sender, which raises an alert for the operator. Once the client is identified, the alert is dropped
+        // and the client is reported by name.
         ClientActivityLog log = senders.isEmpty()
                 ? previousLog.addSample(sample, activity, activity.hasUnknownSender())
                 : previousLog.withoutAlert().addSample(sample, activity, false);
@@ -108,8 +108,8 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
 
     /**
      * Gives drivers up to {@code reconnectWait} to connect to new nodes that have only just begun to accept logins. The
-     * wait is needed only if a client of another datacenter has a driver that may use all datacenters. Returns the
-     * waiting outcome, or empty if no wait is needed.
+     * wait is needed only if a client of another datacenter has a driver that may also send requests to the new one.
+     * Returns the waiting outcome, or empty if no wait is needed.
      */
     private Optional<Outcome> awaitDrivers(CheckEmptyDatacenter step, ClientActivityLog log, StepContext context) {
         Duration elapsed = Duration.between(log.begun(), context.now());

@@ -37,9 +37,9 @@ record ClientActivity(
     static final ClientActivity NONE = new ClientActivity(Map.of(), Set.of(), false, Set.of(), Set.of());
 
     /**
-     * The number of requests that are subtracted from the table counters for each protocol message of a client that the
-     * operator has excluded from the check. It exceeds one, because a message can be a batch over several tables and a
-     * node's counters are not read atomically.
+     * The maximum number of table requests that one protocol message is assumed to cause. It is used to discount the
+     * traffic of clients that the operator has excluded from the check for clients. It exceeds one, because a message
+     * can be a batch over several tables and a node's counters are not read atomically.
      */
     private static final int REQUESTS_PER_MESSAGE = 2;
 
@@ -144,8 +144,9 @@ record ClientActivity(
         }
 
         /**
-         * Returns the node's new requests by table. Conditional writes may be missing from all per-table counters. If
-         * no other request was counted, they are therefore reported in one entry that names {@code preparedKeyspaces}.
+         * Returns the node's new requests by table. The per-table counters may miss conditional writes. So if only
+         * conditional writes occurred, the result has a single entry for them, whose key lists {@code
+         * preparedKeyspaces}.
          *
          * @param tablesWithOwnReads the tables whose reads may be Convoy's own and are left out
          * @param preparedKeyspaces the keyspaces that had Paxos prepares between the two samples

@@ -28,7 +28,8 @@ import java.util.TreeSet;
  * @param clients every client that was connected at a sample, by name
  * @param lastRequest the time of the latest sample that found new requests
  * @param alert the unexpected requests that the operator has not acknowledged yet
- * @param compared when each table last had reads that Convoy itself may have made to compare datacenters
+ * @param compared by table, the time of the last reads that may have been Convoy's own, made to compare rows between
+ *     datacenters
  * @param gaps what could not be observed, one sentence each
  */
 record ClientActivityLog(
@@ -42,9 +43,9 @@ record ClientActivityLog(
         Set<String> gaps) {
 
     /**
-     * The time without reads of a table after which Convoy's comparison of that table between datacenters counts as
-     * finished. Later reads of the table are attributed to clients. A running comparison is never idle that long,
-     * because at every poll it rereads the rows that seem to differ.
+     * Convoy reads tables itself to compare their rows between datacenters. Once a table has had no reads for this
+     * long, its comparison counts as finished, and later reads are attributed to clients. A running comparison is never
+     * idle that long, because at every poll it rereads the rows that seem to differ.
      */
     private static final Duration COMPARISON_IDLE_TIMEOUT = Duration.ofMinutes(2);
 

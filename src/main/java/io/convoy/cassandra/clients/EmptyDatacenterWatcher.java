@@ -21,12 +21,10 @@ import java.util.stream.Stream;
 
 /**
  * Warns about clients that use a new datacenter while its data is incomplete: from when the first user keyspace is
- * replicated there until its rows have been verified against the old datacenter. It does not stop the run, because
- * these clients miss rows until the rebuild has ended, so stopping would prolong the harm.
+ * replicated there until its rows have been verified against the old datacenter. It does not stop the run: these
+ * clients get incomplete results until the data has been streamed, and stopping would only delay that.
  *
- * <p>A {@code Position} is the run's current step and direction in its plan. The client log accumulates samples of the
- * datacenter's connections and request counters. It holds an alert until the operator acknowledges (waives) the
- * requests.
+ * <p>The warning remains until the operator acknowledges (waives) the clients' requests.
  */
 @Singleton
 final class EmptyDatacenterWatcher implements RunWatcher {

@@ -9,8 +9,8 @@ import java.util.Optional;
  * The clients and the request counters of one node. The counters cover only the keyspaces of applications.
  *
  * @param startMillis when the node's process started, in epoch milliseconds
- * @param reads the single-partition reads by {@code keyspace.table}; {@code scans} and {@code writes} have the same
- *     keys
+ * @param reads the single-partition reads by {@code keyspace.table}; {@code scans} and {@code writes} are keyed the
+ *     same way
  * @param conditionalWrites the conditional writes that the node has coordinated, in any keyspace
  * @param prepares the Paxos rounds in which the node was a replica, by keyspace
  */

@@ -24,8 +24,8 @@ import java.util.TreeMap;
  * application's table, even for a short-lived client. The last counter values are stored, so that {@link
  * ReturnedClientsGuard} can detect later requests.
  *
- * <p>The step's {@code apart} is the length of the quiet period. A connected application is reported as an objection, a
- * named reason not to continue. The operator can waive a client, which excludes it from the check.
+ * <p>The length of the quiet period is the step's parameter {@code apart}. A connected application is reported as an
+ * objection, a named reason not to continue. The operator can waive a client, which excludes it from the check.
  */
 @Singleton
 final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNoClientsHandler.Memory> {
@@ -67,7 +67,8 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
         LeavingDatacenterClientTracker tracker =
                 new LeavingDatacenterClientTracker(sampler, step.datacenter(), context);
         ClientSample sample = tracker.takeSample();
-        // A node that gossip reports as down may still serve clients, unless it refuses connections.
+        // A node that could not be read may still serve clients, so it blocks the step. It is ignored only if gossip
+        // reports it as down and it also refuses connections.
         Map<String, String> unreadNodes = new TreeMap<>(sample.unread());
         unreadNodes
                 .entrySet()

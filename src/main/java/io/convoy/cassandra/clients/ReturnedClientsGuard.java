@@ -31,9 +31,7 @@ import java.util.stream.Stream;
  * have passed since then, in which a periodic job can appear. The guard rereads the request counters at the point of no
  * return and before each user keyspace loses its replicas in the datacenter.
  *
- * <p>This guard protects clients, whose requests would fail, rather than stored data. In this class, a "proof" is a
- * {@code ProveNoClients} step, whose {@code apart} is the required time without client requests. An objection is a
- * named reason not to continue, which an operator can overrule.
+ * <p>This guard prevents failed client requests, not data loss. The operator can overrule it.
  */
 @Singleton
 final class ReturnedClientsGuard implements DeletionGuard {

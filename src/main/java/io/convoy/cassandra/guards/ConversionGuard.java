@@ -23,8 +23,9 @@ import java.util.Optional;
 
 /**
  * Guards the conversion of a keyspace from SimpleStrategy to NetworkTopologyStrategy when that moves replicas to other
- * nodes. Only one of a row's current replicas may remain a replica, so each of them must have every write. The guard
- * therefore requires a full repair, and that no hint has been lost since that repair began; otherwise it repairs again.
+ * nodes. The conversion can leave a row with just one of its current replicas, so every replica must have every write
+ * beforehand. The guard therefore requires a full repair, and that no hint has been lost since that repair began;
+ * otherwise it repairs again.
  *
  * <p>A {@code HintLossSnapshot}, which messages call a "mark", holds the nodes' start times and lost-hint counters. The
  * baseline is the snapshot from when the repair began.
@@ -49,8 +50,8 @@ final class ConversionGuard implements DeletionGuard {
      * Returns the repair step that directly follows this replication change. The result is empty during a rollback and
      * once a new datacenter has joined.
      *
-     * <p>The repair step marks the change as risky: in the plans of every Convoy release, it is present if and only if
-     * the change moves replicas to other nodes.
+     * <p>Every Convoy release plans that repair step if and only if the change moves replicas to other nodes, so its
+     * presence identifies the changes that need this guard.
      */
     private static Optional<RepairKeyspace> findRepairAfter(Step step, Position position) {
         if (!(step instanceof SetReplication change)

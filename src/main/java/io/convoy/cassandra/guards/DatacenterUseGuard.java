@@ -67,8 +67,8 @@ final class DatacenterUseGuard implements DeletionGuard {
             return List.of(leave.datacenter());
         }
         if (step instanceof RetireNodes retire) {
-            // Kafka plans also contain RetireNodes steps. They are recognised by their lack of a new Cassandra
-            // datacenter, and ignored.
+            // The RetireNodes steps of Kafka plans are ignored. A Kafka plan is recognised by adding no Cassandra
+            // datacenter.
             return PlanQueries.listNewDatacenters(plan).isEmpty() ? List.of() : List.of(retire.datacenter());
         }
         if (step instanceof DeleteCluster) {

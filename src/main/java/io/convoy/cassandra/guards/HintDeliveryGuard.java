@@ -24,9 +24,10 @@ import java.util.stream.Collectors;
  * Blocks the removal of a datacenter's replicas while its nodes hold hints for another datacenter. Each pending hint is
  * a write that the remaining datacenter does not have yet.
  *
- * <p>{@link ReplicaComparisonGuard} alone could miss such a write. It trusts an earlier comparison of the datacenters'
- * rows unless a hint has been lost since, and a pending hint does not count as lost. Guards run in the alphabetical
- * order of their class names, so this guard waits for the hints before that one compares rows.
+ * <p>{@link ReplicaComparisonGuard} alone could miss such a write. That guard trusts an earlier comparison of the
+ * datacenters' rows unless a hint has been lost since, and a pending hint does not count as lost. Guards run in the
+ * alphabetical order of their class names, so this guard waits for the hints before {@code ReplicaComparisonGuard}
+ * compares rows.
  */
 @Singleton
 final class HintDeliveryGuard implements DeletionGuard {

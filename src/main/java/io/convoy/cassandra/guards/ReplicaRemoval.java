@@ -128,8 +128,8 @@ record ReplicaRemoval(
     }
 
     /**
-     * Joins the distinct keyspace or datacenter names of the removals with {@code +}. The result becomes part of the
-     * name of a possible data loss, which an operator must give to accept that loss.
+     * Joins the distinct keyspace or datacenter names of the removals with {@code +}. The result is part of the
+     * identifier that an operator must enter to accept the possible data loss from these removals.
      */
     static String joinNames(List<ReplicaRemoval> removals, Function<ReplicaRemoval, String> property) {
         return removals.stream().map(property).distinct().sorted().collect(Collectors.joining("+"));

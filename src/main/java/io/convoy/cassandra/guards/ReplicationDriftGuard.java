@@ -66,9 +66,10 @@ final class ReplicationDriftGuard implements DeletionGuard {
      * Returns whether the step must not overwrite the keyspace's current replication.
      *
      * <ul>
-     * <li>If the step would change the replication strategy, the result is whether new nodes are in the ring.
-     * <li>Otherwise the result is true if the replication has changed since planning and now has more replicas in a
-     * datacenter than any step of the plan sets there.
+     *   <li>If the step would change the replication strategy, the result is true once nodes of a new datacenter have
+     *       joined the ring.
+     *   <li>Otherwise the result is true if the replication has changed since planning and now has more replicas in a
+     *       datacenter than any step of the plan sets there.
      * </ul>
      */
     private static boolean isUnplannedReplication(
