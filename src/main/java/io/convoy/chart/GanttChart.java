@@ -20,10 +20,10 @@ final class GanttChart {
     /** A part of a cluster's bar, with a CSS class of its own. */
     record Segment(Instant from, Instant to, String cssClass) {}
 
-    /** A cluster. Its span is empty if it does not finish. */
+    /** The chart row of one cluster. The span is empty if the cluster's migration does not finish. */
     record Row(String name, Optional<Span> span, List<Segment> segments) {}
 
-    /** A wave. Its span is empty if it does not finish. */
+    /** The rows of one wave, a group of clusters. The span is empty if the wave's migration does not finish. */
     record Group(String name, Optional<Span> span, List<Row> rows) {}
 
     private final List<Group> waves;
@@ -72,9 +72,8 @@ final class GanttChart {
         List<TimeAxis.Tick> ticks = axis.ticks();
         double nextTickX = Double.MAX_VALUE;
         double nextHeadingX = Double.MAX_VALUE;
-        // Ticks are drawn from right to left, and a label that would overlap its right neighbour is omitted. This order
-        // makes the first tick lose any collision. Its label is the one to omit, because that tick lies before the
-        // chart's start and is drawn at the left edge instead.
+        // Ticks are drawn from right to left, so that of two overlapping labels the left one is omitted. That suits the
+        // first tick, which lies before the chart's start and is only moved to the left edge.
         for (int index = ticks.size() - 1; index >= 0; index--) {
             TimeAxis.Tick tick = ticks.get(index);
             double x = axis.toX(tick.at());

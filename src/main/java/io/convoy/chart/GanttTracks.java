@@ -113,7 +113,10 @@ public final class GanttTracks {
         return svg.endTag("svg").toString();
     }
 
-    /** Draws the periods of maintenance windows or freezes, each with its lane's name and reason as a tooltip. */
+    /**
+     * Draws maintenance windows or change freezes on one track. Each lane holds the periods of one window or freeze,
+     * whose name and reason appear as a tooltip.
+     */
     public String drawLanes(String cssClass, List<Lane> lanes) {
         SvgWriter svg = startTrack(CLUSTER_HEIGHT);
         for (Lane lane : lanes) {
@@ -177,7 +180,7 @@ public final class GanttTracks {
                         span -> drawRect(svg, "span tone-" + bar.tone() + (critical ? " critical" : ""), span, 5, 12));
         drawReference(svg, bar, 5, 12);
         markers.forEach((marker, at) -> {
-            // The cutover and no-return markers would hide a short bar, so such a bar gets only the agreed date.
+            // A short bar gets only the marker of the agreed cutover date, because the other markers would hide it.
             if (isVisible(at)
                     && (marker == Marker.AGREED
                             || bar.span().filter(span -> widthOf(span) >= 3).isPresent())) {

@@ -104,8 +104,8 @@ public final class SimulationChart {
     }
 
     /**
-     * Maps the name of a simulated step to its entry in the legend. The simulator also uses {@code back} for a
-     * rollback, {@code attention} for a wait for an operator, and an empty name for any other wait.
+     * Maps the name of a simulated step to its entry in the legend. Three names are not steps: {@code back} is a
+     * rollback, {@code attention} is time spent waiting for an operator, and "" is any other waiting time.
      */
     private static String toActivity(String step) {
         return switch (step) {

@@ -21,7 +21,8 @@ final class TimeAxis {
     private static final int MIN_TICK_SPACING = 44;
 
     /**
-     * A tick interval, with the formats of the tick labels and of the heading above the first tick of each larger unit.
+     * An interval between ticks, with the date formats of the tick labels (such as the hour) and of the headings above
+     * them (such as the day).
      */
     private enum TickScale {
         HOUR(Duration.ofHours(1), "HH:mm", "EEEE d MMMM uuuu"),

@@ -35,8 +35,8 @@ record CustomerTasks(Cluster cluster, String strategy, MigrationStatus status, O
                 .isPresent();
 
         boolean hasStarted = status.run().filter(run -> !run.state().isFinal()).isPresent();
-        // A missing cutover date normally means that the cutover has begun. But the schedule also omits the date if the
-        // migration cannot currently finish, for the reason in neverBecause.
+        // The schedule omits the cutover date in two cases: the cutover has begun, or the migration cannot currently
+        // finish (neverBecause is set). In the second case the cutover still counts as ahead.
         boolean isSwitchAhead = !hasStarted
                 || dates.filter(known -> known.cutover().isPresent()
                                 || known.neverBecause().isPresent())

@@ -11,7 +11,10 @@ public final class AdvisoryLocks {
 
     private AdvisoryLocks() {}
 
-    /** Does the work under the lock, in a new transaction. Returns empty at once if the lock is taken. */
+    /**
+     * Runs {@code work} in a new transaction that holds the advisory lock for {@code key}. Returns empty at once if
+     * another transaction holds that lock.
+     */
     public static <T> Optional<T> tryWithLock(
             EntityManager entityManager, String key, Duration timeout, Callable<T> work) {
         return QuarkusTransaction.requiringNew()

@@ -41,8 +41,8 @@ record DatabaseOutage(
 
     /**
      * Returns the delay before work that failed in this outage is retried: a quarter of the outage's duration so far,
-     * between 1 and 15 seconds. A short outage thus causes little delay. A long one does not make Convoy resend, every
-     * second, webhooks whose delivery it cannot record.
+     * between 1 and 15 seconds. The delay grows because a retry may resend a webhook whose delivery could not be
+     * recorded.
      */
     Duration retryDelay(Instant now) {
         Duration quarter = durationAt(now).dividedBy(4);

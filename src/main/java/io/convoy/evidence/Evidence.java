@@ -207,9 +207,9 @@ public record Evidence(
     }
 
     /**
-     * Returns whether the report lists a step as a check. A step that waits for new Kafka servers is a check only if it
-     * also verifies their settings. In older plans these steps have no settings. Listing them as checks would change
-     * the reports of past runs, whose digests are already recorded.
+     * Returns whether the report lists a step as a check. A step that waits for new Kafka servers counts only if it has
+     * settings to verify, which it lacks in older plans. This keeps the reports of past runs, whose digests are already
+     * recorded, unchanged.
      */
     private static boolean isCheck(Step step) {
         return CHECK_STEP_KINDS.contains(step.tag())

@@ -7,7 +7,7 @@ import java.util.Optional;
  * Describes the database in a backup. Later releases must be able to read this record as it is stored.
  *
  * @param takenAt the time of the snapshot by the database's clock, in ISO-8601
- * @param migrations the migrations that had been applied, in their order
+ * @param migrations the Flyway migrations that had been applied, in their order
  * @param beforeData the statements that create functions, sequences and tables
  * @param tables the quoted names of the tables; each has one entry in the archive
  * @param afterData the statements that create constraints, indexes and triggers, and that position the sequences
@@ -22,7 +22,7 @@ record BackupManifest(
 
     static final int FORMAT = 1;
 
-    /** A row of Flyway's history. The script is a file, with or without its directory, or the name of a class for a migration in Java. */
+    /** A row of Flyway's history. {@code script} is the name or path of an SQL file, or the name of a Java class. */
     record Migration(String version, String script) {
 
         private boolean isSql() {
@@ -45,8 +45,8 @@ record BackupManifest(
     }
 
     /**
-     * Finds a Flyway migration of the backup that this release lacks, which shows that a newer release wrote the
-     * backup. A missing Java migration is ignored if this release knows a later migration of the backup, because it may
+     * Finds a Flyway migration that is in the backup but not in this release, which shows that a newer release wrote
+     * the backup. An unknown Java migration that is followed by a known migration is ignored, because its class may
      * only have been renamed.
      */
     Optional<Migration> findUnknownMigration() {

@@ -20,8 +20,8 @@ import java.util.zip.ZipOutputStream;
 import org.apache.commons.codec.digest.DigestUtils;
 
 /**
- * Writes a backup: a ZIP file that only its owner can read, whose last entry lists the SHA-256 of all others as {@code sha256sum}
- * does. The file gets its name only when it is complete and on disk.
+ * Writes a backup as a ZIP file that only its owner can read. The last entry lists the checksums of all other entries
+ * in {@code sha256sum} format. The file is renamed to its final name only when it is complete and on disk.
  */
 final class BackupWriter implements AutoCloseable {
 

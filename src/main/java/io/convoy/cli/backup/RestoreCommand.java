@@ -114,7 +114,8 @@ public final class RestoreCommand implements Callable<Integer> {
                 }
                 PostgresProcesses.stopIfRunning(home.databaseDirectory());
                 moveAside(existing, home);
-                // The database comes last, so that it can never start without its audit key.
+                // The database is moved into place last, so that a server never starts on it without the audit log's
+                // signing key.
                 extractAuditFiles(backup, server.auditDirectory());
                 Files.move(scratch.home().databaseDirectory(), home.databaseDirectory());
             }

@@ -8,8 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads the statements that recreate the schema {@code public} from PostgreSQL's catalog. The embedded PostgreSQL has no
- * {@code pg_dump}. This class knows only the kinds of object that Convoy's migrations create, and refuses a schema with others.
+ * Generates, from PostgreSQL's catalog, the statements that recreate the schema {@code public}, because the embedded
+ * PostgreSQL has no {@code pg_dump}. It supports only the kinds of object that Convoy's Flyway migrations create, and
+ * refuses a schema with others.
  */
 final class SchemaReader {
 

@@ -45,8 +45,8 @@ record ServerFiles(ConvoyHome home, Path auditDirectory) {
     }
 
     /**
-     * Finds a setting in the sources that Quarkus reads, in the same order. Commands other than {@code up} run without
-     * Quarkus.
+     * Finds a server setting without Quarkus, which only the {@code up} command starts. Like Quarkus, it tries the
+     * system properties, the environment and {@code config/application.properties}, in that order.
      */
     private static Optional<String> findSetting(String name, Map<String, String> environment) throws IOException {
         Properties file = new Properties();

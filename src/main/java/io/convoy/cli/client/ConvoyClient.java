@@ -118,8 +118,8 @@ public final class ConvoyClient {
     }
 
     /**
-     * Makes an update of the program conditional, so that it cannot overwrite a concurrent change. It sends the current
-     * ETag in {@code If-Match}, or {@code If-None-Match: *} if there is no program yet.
+     * Makes an update of the migration program conditional, so that it cannot overwrite a concurrent change. It sends
+     * the current ETag in {@code If-Match}, or {@code If-None-Match: *} if no migration program is stored yet.
      */
     private HttpCall withProgramPrecondition(HttpCall call) {
         return send(newCall("GET", "/program", JSON))

@@ -103,8 +103,8 @@ final class BulkApprovalClient {
     }
 
     /**
-     * Prints the approvals for scripts. A single selected cluster gives an object instead of a list, as {@code convoy
-     * approve CLUSTER} does.
+     * Prints the approvals in a machine-readable format: as an object if only one cluster was selected and approved,
+     * and otherwise as a list.
      */
     private void printApprovals(ArrayNode approvals, int clusters) {
         if (clusters == 1 && approvals.size() == 1) {

@@ -90,8 +90,8 @@ final class PlanCommand implements Callable<Integer> {
         List<String> blockers = plan.describeBlockers();
         session.printMessages(blockers);
         session.printList(revision.at("/plan/steps"), STEP_COLUMNS);
-        // Print the plan's blockers again after the table of steps, which is longer than a screen. Scripts read the
-        // first line of the output, but users see only the last lines.
+        // The problems that block the plan were printed first, for scripts. They are repeated here for users, because
+        // the table of steps scrolls them off the screen.
         session.printMessages(plan.describeWarnings());
         session.printMessages(blockers);
         return blockers.isEmpty() ? 0 : EXIT_BLOCKED;

@@ -92,8 +92,8 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     /**
-     * Makes the {@code state} column show each cluster's migration state, with the same labels as the summary line
-     * above the table. Machine-readable output keeps the original column, the state of the cluster's latest run.
+     * Replaces the {@code state} column, which shows the state of each cluster's latest run, with one that shows the
+     * cluster's migration state in the words of {@link FleetSummary}.
      */
     private static List<Column> withStateLabels(List<Column> columns) {
         return columns.stream()

@@ -33,8 +33,8 @@ public final class Narrator implements AutoCloseable {
     }
 
     /**
-     * Returns the writer for callers that print directly. The narrator prints a status line after a few seconds of
-     * silence, and output through this writer also restarts that timer.
+     * Returns a writer for direct output. Writing to it postpones the status line that is printed after a few seconds
+     * without output.
      */
     public PrintWriter out() {
         return out;

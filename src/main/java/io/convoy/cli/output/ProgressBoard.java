@@ -51,8 +51,8 @@ public final class ProgressBoard {
     }
 
     /**
-     * Prints a finished or undone step once: its title, its duration and its first observation. The columns before the
-     * observation take about 60 characters.
+     * Prints a finished or undone step once: its title, its duration and the first line of evidence that it recorded.
+     * The columns before the evidence take about 60 characters.
      */
     private void printIfEnded(String runId, String prefix, StepView step) {
         boolean hasEnded = step.status().equals("DONE") || step.status().equals("UNDONE");

@@ -11,9 +11,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
-/**
- * The {@code --watch} option. It prints a list once and, if the option is set, keeps printing the items that change.
- */
+/** Prints a list and, if its {@code --watch} option is set, keeps printing the items that change. */
 public final class WatchOption {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
@@ -27,7 +25,7 @@ public final class WatchOption {
         printList(session, items.get(), items, columns);
     }
 
-    /** Prints a list that the caller has already fetched once. */
+    /** Prints {@code initialItems}. With {@code --watch}, it then polls {@code items} and prints those that change. */
     public void printList(
             CommandSession session, JsonNode initialItems, Supplier<? extends JsonNode> items, List<Column> columns) {
         JsonNode previous = initialItems;

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 
 /**
  * Writes orders into a directory, in the layout that {@code docs/provisioning.md} describes. An order specifies one
- * node to be provisioned, including its configuration files. The files of an order whose action is {@code start} go
- * into a folder named after the node. Those of any other action go into a subfolder named after the plan's step.
+ * node to be provisioned, including its configuration files. Each node's folder holds the files of the plan step that
+ * starts the node. The files of any other step go into a subfolder named after that step.
  */
 final class OrderFiles {
 
@@ -23,7 +23,7 @@ final class OrderFiles {
 
     /**
      * The fields that the API adds to an order (the specification of a node to provision). They are removed, so that
-     * {@code order.json} is exactly what a provisioning program would receive.
+     * {@code order.json} is exactly what Convoy would send to an external tool that creates the node.
      */
     private static final List<String> PLAN_FIELDS = List.of("planRevision", "blocked", "step", "action");
 

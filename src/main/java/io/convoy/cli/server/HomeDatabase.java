@@ -38,8 +38,8 @@ public final class HomeDatabase implements AutoCloseable {
     }
 
     /**
-     * Returns whether the embedded database is protected by passwords. Convoy's first release used none, and can no
-     * longer open a database after {@link #start} has set passwords on it.
+     * Returns whether the embedded database is protected by passwords. A database of Convoy's first release is not.
+     * {@link #start} would set passwords on it, after which that release could no longer open it.
      */
     public static boolean hasPasswords(ConvoyHome home) {
         return Files.exists(home.postgresPasswordFile());

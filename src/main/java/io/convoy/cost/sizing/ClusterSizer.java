@@ -39,7 +39,7 @@ public record ClusterSizer(PriceList prices, int headroomPercent) {
      */
     private record Candidate(MachineChoice choice, Amount rankingPrice) {}
 
-    /** Sizes each target datacenter. A cluster without a target is sized in the regions and racks that it has. */
+    /** Proposes nodes for each of the cluster's new datacenters or, if none is planned, for each existing one. */
     public Sizing size(Cluster cluster) {
         List<MigrationTarget.TargetDatacenter> targets =
                 cluster.target().map(MigrationTarget::datacenters).orElse(List.of());

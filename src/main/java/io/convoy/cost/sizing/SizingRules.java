@@ -22,7 +22,10 @@ record SizingRules(Workload workload, List<MachineType> oldNodes, int oldCount, 
     private static final double MEMORY_GIB_PER_VCPU = 4;
     private static final double BYTES_PER_MEGABIT = 125_000;
 
-    /** Returns whether some number of nodes of this type can meet the rules. */
+    /**
+     * Returns whether the machine type suits the workload in memory, local disks and processor architecture, and has a
+     * known bandwidth if the network load is to be checked.
+     */
     boolean isSuitable(MachineType type) {
         double minMemory = Math.min(
                 isCassandra() ? 16 : 8,

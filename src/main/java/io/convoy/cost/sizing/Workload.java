@@ -73,7 +73,7 @@ public record Workload(
         return Integer.parseInt(text);
     }
 
-    /** The percent sign is required, because 0.4 could mean 40 % or 0.4 %. */
+    /** Parses a percentage into a fraction. The % sign is required, because 0.4 could mean 40 % or 0.4 %. */
     private static double parseShare(String text) {
         if (!text.matches("(100|[1-9]\\d?(\\.\\d+)?) ?%")) {
             throw new IllegalArgumentException(text);

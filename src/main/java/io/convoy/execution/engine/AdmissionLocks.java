@@ -13,8 +13,8 @@ import javax.sql.DataSource;
  * PostgreSQL advisory locks. Without them, a step could start in a transaction that read the rules just before a new
  * hold was committed.
  *
- * <p>A transaction that changes a rule goes ahead of all readers that request the lock later. {@code
- * docs/development.md} gives the order in which these and other locks must be taken.
+ * <p>A transaction that waits to change a rule gets the lock before readers that request it later.
+ * {@code docs/development.md} gives the order in which all of Convoy's locks must be taken.
  */
 @ApplicationScoped
 public class AdmissionLocks {

@@ -32,11 +32,10 @@ final class ClaimContextReader {
     }
 
     /**
-     * Reads the run's current step and whatever may block it, or returns empty if the stored plan cannot be parsed. If
-     * the plan does not exist, it throws, or returns empty if {@code hasRequest} is true.
+     * Reads the run's current step and whatever may block it. Returns empty if the run's plan is unreadable.
      *
-     * @param hasRequest whether an operator has requested a pause or rollback, which must be answered even without a
-     *     plan
+     * @param hasRequest whether an operator has requested a pause or rollback. If so, a missing plan also gives an
+     *     empty result, so that the request can be answered; otherwise it causes an exception.
      */
     Optional<ClaimContext> read(Run run, boolean hasRequest, Instant now) {
         return (hasRequest ? plans.findReadablePlan(run) : findReadablePlan(run))

@@ -80,8 +80,8 @@ public class RunCommands {
     }
 
     /**
-     * Locks the run against concurrent polls and operator commands until the transaction ends, and then reads it. The
-     * lock is taken by requesting an immediate poll, so the run is polled soon afterwards.
+     * Locks the run against concurrent polls and operator commands until the transaction ends, and then reads it. As a
+     * side effect, the run is polled right afterwards, because {@code wakeUp} is what takes the lock.
      */
     Run lockAndRead(RunId id) {
         if (store.count("id", id.value()) == 0) {

@@ -104,8 +104,8 @@ public class RunService {
         if (!(run.state() instanceof Active state)) {
             return false;
         }
-        // A run with an unreadable plan counts as past its point of no return, so that the limit on the number of such
-        // runs is never exceeded.
+        // A concurrency limit caps the runs that are past their point of no return. A run with an unreadable plan
+        // counts as one of them, so that the limit is never exceeded.
         return plans.findReadablePlan(run)
                 .map(plan -> hasPassedPointOfNoReturn(run, plan, state))
                 .orElse(true);
@@ -257,8 +257,8 @@ public class RunService {
         Direction direction = run.state().currentDirection();
         Optional<Step> answerableStep =
                 direction.selectStep(requireStep(run, step)).filter(Step::acceptsConfirmation);
-        // A step that normally needs no confirmation, such as a deletion, cannot be confirmed in advance. It can be
-        // confirmed only while it is asking for a confirmation.
+        // A step for which acceptsConfirmation() is true can be confirmed in advance. Any other step, such as a
+        // deletion, can be confirmed only while it is asking for a confirmation.
         boolean awaitsConfirmation = findRequest(run, step, direction)
                 .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
                 .isPresent();

@@ -152,9 +152,9 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
     }
 
     /**
-     * Returns whether a failed step's time limit allows another retry. The limit applies only to steps that report no
-     * measured progress. Without it, such a step could be retried forever, because any change in its handler's stored
-     * state counts as progress and resets the failure count.
+     * Returns whether a failed step's time limit allows another retry. A step that reports its completed fraction
+     * always has time left. Other steps need the limit, because any change in their handler's stored state resets the
+     * failure count, so they could be retried forever.
      */
     private static boolean hasTimeLeft(ClaimedStep claimedStep, FailureCounters failureCounters, Instant now) {
         Instant startedAt = failureCounters.timeLimitStart(claimedStep.attempt().startedAt());

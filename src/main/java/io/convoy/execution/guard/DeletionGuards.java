@@ -24,9 +24,9 @@ public class DeletionGuards {
     private final List<DeletionGuard> guards;
 
     public DeletionGuards(@All List<DeletionGuard> guards) {
-        // The guards are sorted by class name, because CDI's order is undefined and the first guard that objects
-        // determines which loss an operator must accept. Take care when renaming one: the guard that checks hint
-        // delivery must precede the one that compares replicas.
+        // The guards are sorted by class name, because CDI's order is undefined and an operator must accept the data
+        // loss that the first failing guard reports. Take care when renaming one: HintDeliveryGuard must precede
+        // ReplicaComparisonGuard.
         this.guards = guards.stream()
                 .sorted(Comparator.comparing(guard -> guard.getClass().getName()))
                 .toList();

@@ -6,8 +6,8 @@ import io.convoy.execution.run.StepContext;
 import java.util.Optional;
 
 /**
- * Observes a cluster across several steps of a run, and warns the operator without stopping the step. Use a watcher
- * where stopping would prolong the harm.
+ * Observes a cluster across several steps of a run, and warns the operator of a problem without stopping the current
+ * step. Use a watcher for problems that would last longer if the run stopped.
  */
 public interface RunWatcher {
 

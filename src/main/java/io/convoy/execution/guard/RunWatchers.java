@@ -47,8 +47,8 @@ public class RunWatchers {
     }
 
     /**
-     * Calls a watcher and logs any exception. The handler has already acted, so its outcome must be stored even if a
-     * watcher fails.
+     * Calls a watcher, and logs any exception instead of throwing it. The step's handler has already acted on the
+     * cluster in this poll, and an exception would lose the handler's outcome.
      */
     private static Optional<Outcome> watchSafely(RunWatcher watcher, Position position, StepContext context) {
         try {

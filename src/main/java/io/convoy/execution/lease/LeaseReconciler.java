@@ -33,7 +33,7 @@ public class LeaseReconciler {
 
     private static final Logger LOG = Logger.getLogger(LeaseReconciler.class);
 
-    /** The key of {@code loggedProblems}, which keeps the same problems from being logged repeatedly. */
+    /** The kind of lease and the cluster for which problems have been logged, so that they are not logged again. */
     private record Subject(LeaseKind<?> kind, ClusterName cluster) {}
 
     private final LeaseHolders holders;

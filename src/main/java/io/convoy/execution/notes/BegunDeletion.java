@@ -5,7 +5,7 @@ import java.time.Instant;
 
 /**
  * Records, for the rest of a run, that a step's handler has requested the irreversible deletion of nodes. The checks
- * against data loss run again in every poll, and use this record to accept that those nodes are now down.
+ * against data loss, which are repeated in every poll, then do not fail because those nodes are down.
  */
 public record BegunDeletion(Instant at) {
 

@@ -27,7 +27,7 @@ public record StepObjection(Kind kind, String name, String detail) {
     }
 
     /**
-     * Creates a reason to stop a step that an operator can overrule by excluding the named item from the check.
+     * Creates an objection that an operator can overrule by exempting the named client, group or table from the check.
      *
      * @param type {@code client}, {@code group}, {@code table} or {@code transactions}, as under {@code target.waivers}
      *     in the inventory

@@ -31,8 +31,8 @@ public record FailureCounters(
     }
 
     /**
-     * Restarts the clock of the step's time limit, because time spent waiting for the operator does not count against
-     * it.
+     * Returns a copy in which the step's time limit is counted from now. Call this while the step waits for an
+     * operator, so that the waiting time does not count against the limit.
      */
     public FailureCounters restartClock(Instant now) {
         return new FailureCounters(looks, attempts, OptionalDouble.empty(), memory, Optional.of(now));

@@ -30,7 +30,6 @@ public record OperatorRequest(Need need, List<String> instructions, Optional<Lis
         objections = objections.map(List::copyOf);
     }
 
-    /** Creates a request without objections, which are the reasons for stopping that an operator can overrule. */
     public OperatorRequest(Need need, List<String> instructions) {
         this(need, instructions, Optional.empty());
     }

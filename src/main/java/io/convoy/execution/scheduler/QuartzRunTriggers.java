@@ -39,9 +39,9 @@ class QuartzRunTriggers implements RunTriggers {
 
     private static final String SET_WAKE_UP = "update run set wake_up = ? where id = ?";
     /**
-     * The SQL that tests whether this instance may poll a run. The trigger's firing must still be recorded, which shows
-     * that no other instance has recovered it. Also, no instance of an older Convoy release may be alive, because that
-     * instance would poll the runs itself.
+     * The SQL that tests whether this instance may poll a run. The poll's row in {@code qrtz_fired_triggers} must still
+     * exist, which shows that no other instance has taken the poll over. Also, no instance of an older Convoy release
+     * may be alive, because that instance would poll the runs itself.
      */
     private static final String MAY_CLAIM = """
             select exists (select from qrtz_fired_triggers where sched_name = 'runs' and entry_id = ?) and not
@@ -169,8 +169,8 @@ class QuartzRunTriggers implements RunTriggers {
 
     private void write(Map<RunId, Optional<Instant>> nextPolls) {
         audit.flush();
-        // A single trigger is updated directly, without Quartz's cluster-wide lock. Several go through Quartz, which
-        // takes that lock first, because locking two trigger rows without it could deadlock with Quartz.
+        // One trigger is updated with plain SQL, which avoids Quartz's cluster-wide lock. Several triggers are updated
+        // through Quartz's API, because locking two trigger rows without that lock could deadlock with Quartz.
         if (nextPolls.size() == 1 && tryToMove(nextPolls.entrySet().iterator().next())) {
             return;
         }
@@ -187,8 +187,8 @@ class QuartzRunTriggers implements RunTriggers {
      * missing or is to be deleted. Quartz's API is bypassed so that an ordinary poll does not hold Quartz's
      * cluster-wide lock while its commit waits for the disk.
      *
-     * <p>This is safe because Quartz overwrites the time only when it fires the trigger, and the poll that it then
-     * starts sees this transaction's changes.
+     * <p>Quartz may overwrite the new time, but only by firing the trigger. That is harmless, because the resulting
+     * poll sees this transaction's changes.
      */
     private boolean tryToMove(Map.Entry<RunId, Optional<Instant>> nextPoll) {
         if (nextPoll.getValue().isEmpty()) {
@@ -215,9 +215,9 @@ class QuartzRunTriggers implements RunTriggers {
     }
 
     /**
-     * Converts a time on the database's clock into a fire time for Quartz, which uses this machine's clock. The time is
-     * normally unchanged. If it is already due but this machine's clock has not reached it, the machine's current time
-     * is returned, so that the poll is not delayed.
+     * Converts a time on the database's clock into a fire time for Quartz, which uses this machine's clock. If the time
+     * is due by the database's clock but not yet by the machine's, the machine's current time is returned, so that the
+     * poll is not delayed. In a sandbox, simulated time is converted to real time.
      */
     private Instant toFireTime(Instant at) {
         Instant machineTime = Clock.systemUTC().instant();

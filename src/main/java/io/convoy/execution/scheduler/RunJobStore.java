@@ -34,9 +34,9 @@ final class RunJobStore extends FastFailoverJobStore {
      * The statement that begins each of Quartz's own transactions. It turns off synchronous commit, because these
      * transactions hold a cluster-wide lock and should not wait for the disk.
      *
-     * <p>A database crash can thus lose the record that a trigger fired. That record is safe once the trigger's poll
-     * has committed its first transaction, because this synchronous commit also flushes the earlier part of the
-     * write-ahead log. {@link #repairTriggers} recovers from any other Quartz commits that a crash loses.
+     * <p>A database crash can thus lose Quartz's latest commits, from which {@link #repairTriggers} recovers. The
+     * record that a trigger fired is durable before the run's step is executed: the poll first makes a synchronous
+     * commit of its own, which also flushes all earlier commits.
      */
     private static final String CONFIGURE_TRANSACTION =
             "select set_config('synchronous_commit', 'off', true), " + LIMIT_IDLE_TIME;
@@ -77,7 +77,7 @@ final class RunJobStore extends FastFailoverJobStore {
     /** The network timeout of the pool's connections; negative until it is known. */
     private volatile int poolTimeoutMillis = -1;
 
-    /** Creates a store whose instances check in four times per {@code failureTimeout}. */
+    /** Creates the store. Each Convoy instance sends four heartbeats (check-ins) per {@code failureTimeout}. */
     RunJobStore(String dataSourceName, Duration failureTimeout) {
         super(failureTimeout.minus(failureTimeout.dividedBy(4)));
         setClusterCheckinInterval(failureTimeout.dividedBy(4).toMillis());

@@ -67,8 +67,8 @@ class RunScheduler {
     private final ReadWriteLock pollsInProgress = new ReentrantReadWriteLock();
 
     /**
-     * The job store. It recovers the polls of another instance that has not checked in for the failure timeout, which
-     * the settings call {@code lease}.
+     * The job store, which takes over the polls of any instance that has sent no heartbeat for the time that the
+     * {@code lease} setting gives.
      */
     private final RunJobStore store;
 
@@ -95,8 +95,8 @@ class RunScheduler {
         } catch (SchedulerException | InvalidConfigurationException e) {
             throw new IllegalStateException("The scheduler of runs cannot be created", e);
         }
-        // Quartz's JVM-wide registry allows only one scheduler per name. Nothing looks this one up, so it is removed,
-        // which lets another be created in the same JVM.
+        // Quartz's JVM-wide registry allows only one scheduler per name. Convoy does not use the registry, so this
+        // scheduler is removed from it, which lets another with the same name be created in this JVM.
         SchedulerRepository.getInstance().remove(NAME);
     }
 

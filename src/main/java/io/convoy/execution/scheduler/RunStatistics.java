@@ -11,9 +11,8 @@ import java.util.stream.Collectors;
 @ApplicationScoped
 public class RunStatistics {
 
-    // The query for all run metrics. Each poll writes its run twice, so the number of polls is half the sum of the
-    // runs' version numbers (column epoch). Quartz's triggers cannot provide that count, because they are deleted when
-    // their runs end.
+    // The query for all run metrics. The number of polls is half the sum of the runs' version numbers (column epoch),
+    // because each poll writes its run twice.
     private static final String FIGURES = """
             select 'runs' as name, state as kind, cast(count(*) as float8) as value from run group by state
             union all

@@ -38,9 +38,9 @@ class ActiveRunRestrictions implements RunRestrictions {
     }
 
     /**
-     * Returns why the run's current step rules out schema changes, if it does. The removal of a datacenter rules them
-     * out only once its first step has begun. Finding that out takes a database query, so the code first tests whether
-     * a step that has begun would rule them out at all.
+     * Returns why the run's current step rules out schema changes, if it does. {@code isDatacenterLeaving} is first
+     * called with the assumption that the step has begun, so that the database query in {@code hasBegun} runs only if
+     * its result matters.
      */
     private Optional<String> findReason(Run run) {
         Position position = Position.of(run, plans.requirePlan(run));

@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /**
  * Delays a step that needs a stable schema (see {@link SchemaWindows}) while a client job still holds a permit, which
- * is a time-limited right to change the schema. No new permit can be granted after this check: the step's attempt is
- * already committed, so {@link ActiveRunRestrictions} rejects requests.
+ * is a time-limited right to change the schema. Only existing permits matter: {@link ActiveRunRestrictions} refuses new
+ * ones from the moment the step's attempt is stored, which is before this check.
  */
 @Singleton
 class OpenPermitsPrecondition implements StepPrecondition {

@@ -92,8 +92,8 @@ class DriftLedger {
         boolean hasAdvanced = findWatchedRun(id)
                 .filter(current -> current.position().isSameAs(watchedRun.position()))
                 .isEmpty();
-        // Read the accepted differences after the run's state, not before it. An operator may have just accepted
-        // differences and continued the run, and this order ensures that those differences are included.
+        // Read the accepted drift only after the run's state. An operator accepts drift by continuing the run, so this
+        // order never sees a continued run without the drift that was accepted with it.
         DriftStore.DriftState driftState = driftStore.findDriftState(id).orElseThrow();
         if (hasAdvanced) {
             driftStore.saveObservedDrift(id, driftState.observed(), now.plus(settings.again()));

@@ -10,8 +10,7 @@ public final class GracePeriods {
 
     /**
      * The tolerated delay between a scheduling decision, such as starting a step, and the timestamp of its audit entry.
-     * Both belong to one transaction but not to the same instant, and a new hold (an operator's pause) may take up to a
-     * second to take effect.
+     * It is also the time that a new hold (an operator's pause) is given to take effect.
      */
     public static final Duration DECISION = Duration.ofSeconds(1);
 

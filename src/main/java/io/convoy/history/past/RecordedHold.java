@@ -29,8 +29,8 @@ public record RecordedHold(String scope, Instant since, Optional<Instant> until,
     }
 
     /**
-     * Returns whether the hold must have prevented a step from starting at this instant: it has not expired, and it was
-     * set more than the tolerated recording delay earlier.
+     * Returns whether the hold forbids starting a step at this instant. A hold applies from
+     * {@link GracePeriods#DECISION} after it was set until it expires.
      */
     public boolean isActiveAt(Instant instant) {
         return since.plus(GracePeriods.DECISION).isBefore(instant)

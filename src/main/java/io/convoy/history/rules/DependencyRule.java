@@ -14,8 +14,8 @@ import java.util.stream.Stream;
  * Checks that a cluster starts only after the clusters on which it depends have been migrated and their observation
  * period (soak) has passed.
  *
- * <p>Dependencies select clusters by attributes, which the audit log shows only once a cluster starts. When a cluster
- * first starts, the rule therefore also looks back for clusters that should have waited for it.
+ * <p>The audit log records a cluster's attributes, by which dependencies select it, only when the cluster starts. At a
+ * cluster's first start, the rule therefore also reports the clusters that depend on it but started earlier.
  */
 final class DependencyRule implements HistoryRule {
 

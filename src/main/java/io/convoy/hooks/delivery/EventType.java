@@ -22,7 +22,8 @@ public enum EventType {
     WAVE_PAUSED("wave.paused"),
     WAVE_ABORTED("wave.aborted"),
     AUDIT_CHECKPOINT("audit.checkpoint"),
-    // The following names avoid the prefixes above, so that a subscription to run.* or step.* keeps its meaning.
+    // The following types were added later. Their names use new prefixes, so that existing subscriptions to patterns
+    // such as run.* or step.* do not receive them.
     GATE_WAITING("gate.waiting"),
     ACTION_WAITING("action.waiting"),
     WAIT_ENDED("wait.ended"),

@@ -67,8 +67,8 @@ final class HookClient {
                 new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
         var unused = timedOut.thenAccept(hasTimedOut -> cancelIf(hasTimedOut, request));
         try {
-            // Resolve the receiver's host only to check that its address is allowed. With a proxy, the HTTP client
-            // would resolve, and thus check, only the proxy's name.
+            // The resolver throws if the receiver's address is not allowed. It is called explicitly because, with a
+            // proxy, the HTTP client would pass it only the proxy's host name.
             resolver.resolve(request.getAuthority().getHostName());
             return execute(request);
         } catch (IOException e) {
@@ -88,8 +88,8 @@ final class HookClient {
     }
 
     /**
-     * Sends the request and reads the body up to the size limit. The response is not closed, because that would read
-     * the rest of the body; the connection is released at the end of the body or by cancelling.
+     * Sends the request and reads the body up to the size limit. Closing the response would read an oversized body to
+     * its end, so the request is cancelled instead. A body that is read completely releases the connection by itself.
      */
     private Response execute(HttpPost request) throws IOException {
         ClassicHttpResponse response = client.executeOpen(null, request, null);
