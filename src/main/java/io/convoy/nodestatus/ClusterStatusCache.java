@@ -162,9 +162,9 @@ class ClusterStatusCache {
     }
 
     /**
-     * Evicts idle entries, reloads the statuses that may be outdated, and marks the others as confirmed. Twice per time
-     * to live, it reloads even unchanged statuses. The database records each reload as a request, so that
-     * {@link StatusMonitor} keeps probing these clusters.
+     * Evicts idle entries, reloads the statuses that may be outdated, and marks the others as still valid. Unchanged
+     * statuses are also reloaded whenever half of {@code config.timeToLive()} has passed, because a reload counts as a
+     * client's request and so makes {@link StatusMonitor} keep probing the cluster.
      */
     private void refreshEntries(StatusChangeFeed.Snapshot stored, long startedAt) {
         Duration idleTime = config.timeToLive();

@@ -21,7 +21,10 @@ class ProbedInventory {
      */
     record Snapshot(long version, Map<ClusterName, Cluster> clusters, Map<ClusterName, Cluster> asPlanned) {
 
-        /** Returns the datacenters from before the cluster's last migration; empty while it has a target. */
+        /**
+         * Returns the datacenters from before the cluster's last migration, or none while the inventory gives the
+         * cluster a migration target.
+         */
         List<Datacenter> listFormerDatacenters(Cluster cluster) {
             return cluster.target().isPresent()
                     ? List.of()

@@ -178,7 +178,7 @@ class StatusStore {
         try {
             return json.readValue(text, ClusterObservation.class);
         } catch (JsonProcessingException e) {
-            // Another version of Convoy wrote it, and the next probe replaces it.
+            // Another Convoy release wrote this JSON. Treat the cluster as unobserved until the next probe.
             return ClusterObservation.NONE;
         }
     }

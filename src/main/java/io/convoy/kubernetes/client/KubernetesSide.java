@@ -65,8 +65,8 @@ public record KubernetesSide(KubernetesAccess location, KubernetesClients client
     }
 
     /**
-     * Searches for plain datacenters in the namespaces that the inventory gives for the cluster and its datacenters, in
-     * every kubeconfig context that it names.
+     * Searches for CassandraDatacenters that cass-operator manages without k8ssandra-operator, in every kubeconfig
+     * context and namespace that the inventory gives for the cluster.
      */
     private Optional<K8ssandraCluster> findPlainDatacenters() {
         List<Optional<String>> k8sContexts = new ArrayList<>(List.of(Optional.empty()));

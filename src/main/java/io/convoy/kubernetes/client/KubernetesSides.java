@@ -8,12 +8,12 @@ import io.convoy.inventory.model.KubernetesAccess;
 import java.util.List;
 import java.util.Optional;
 
-/** The old and the new side of a K8ssandra migration. */
+/** The Kubernetes clusters of a K8ssandra migration's source (old side) and target (new side). */
 public record KubernetesSides(KubernetesSide source, KubernetesSide target) {
 
     /**
-     * Reads both sides from the inventory. Throws if the inventory lacks the
-     * access settings for either.
+     * Reads the Kubernetes access settings of the migration's source and target from the inventory, and throws if
+     * either is missing.
      */
     public static KubernetesSides of(Cluster cluster, KubernetesClients kubernetesClients) {
         KubernetesAccess sourceAccess = requireKubernetesAccess(cluster, cluster.access(), "/access/kubernetes");

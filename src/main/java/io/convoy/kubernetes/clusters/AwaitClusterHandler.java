@@ -48,7 +48,7 @@ final class AwaitClusterHandler implements StatelessHandler<AwaitCluster> {
                     KubernetesSides.of(context.cluster(), kubernetesClients).target();
             K8ssandraCluster cluster = side.requireCluster();
             int generation = cluster.resource().intAt("metadata", "generation").orElse(0);
-            // Operators before 1.19 do not have this field.
+            // k8ssandra-operator before 1.19 does not set status.observedGeneration.
             int observedGeneration =
                     cluster.resource().intAt("status", "observedGeneration").orElse(generation);
             if (cluster.error().isEmpty() && observedGeneration >= generation) {

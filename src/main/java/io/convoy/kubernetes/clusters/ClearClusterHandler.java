@@ -63,9 +63,9 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
                             side.api(),
                             InstalledOperator.K8SSANDRA_OPERATOR,
                             side.location().namespace());
-            // Other migrations may keep k8ssandra-operator paused, so that it cannot remove the K8ssandraCluster yet.
-            // Once the datacenters are gone, this run does not wait for that, because its next steps set up the new
-            // cluster's backups and repairs.
+            // While other migrations keep k8ssandra-operator paused, it cannot remove the old K8ssandraCluster. This
+            // run then waits only for the datacenters to go, so that the setup of the new cluster's backups and repairs
+            // is not delayed.
             boolean isRemovalDeferred = step.locations().isPresent()
                     && !pausingClusters.isEmpty()
                     && cluster.filter(Resource::isBeingDeleted).isPresent();

@@ -90,8 +90,8 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
      * an update by k8ssandra-operator can briefly remove.
      */
     private static Outcome removeLeftovers(DeleteCluster step, KubernetesSide side) {
-        // This cluster's datacenters are gone. One that still exists under the same name is another cluster's, and so
-        // are its claims.
+        // The deleted cluster's CassandraDatacenters are gone by now. If one with the same name exists, it belongs to
+        // another cluster, so its volume claims must be kept.
         List<DatacenterLocation> locations = step.locations().orElse(List.of()).stream()
                 .filter(location -> side.findDatacenter(location).isEmpty())
                 .toList();

@@ -64,7 +64,8 @@ record ResourceCopier(KubernetesSides sides) {
                             + " and has other contents than this cluster's. Make the two equal, or move this cluster to another namespace",
                     true);
         }
-        // A merge patch adds to the labels of other clusters, whereas a server-side apply would replace them.
+        // The copy has one label for each cluster that uses it. A merge patch keeps the existing labels, whereas a
+        // server-side apply would replace them.
         Map<String, Object> labels = new HashMap<>();
         Stream.concat(otherUsers.stream(), Stream.of(cluster()))
                 .forEach(user -> labels.put(USER_LABEL_PREFIX + user, "true"));

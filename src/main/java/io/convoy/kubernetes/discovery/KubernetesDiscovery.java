@@ -77,7 +77,8 @@ final class KubernetesDiscovery implements PlatformDiscovery {
         listPlainClusters(api, namespace)
                 .flatMap(tree -> importCassandra(tree, accessOptions))
                 .forEach(discovered::add);
-        // If other clusters were found, a missing k8ssandra-operator is not an error.
+        // Listing K8ssandraClusters fails if k8ssandra-operator is not installed. That error is wanted only if no
+        // cluster of any other kind was found.
         if (discovered.isEmpty() || api.supportsKind(ResourceKind.K8SSANDRA_CLUSTER)) {
             api.list(ResourceKind.K8SSANDRA_CLUSTER, namespace).stream()
                     .flatMap(resource -> importCassandra(resource.tree(), accessOptions))

@@ -54,7 +54,8 @@ public record ClusterManifestBuilder(
                                 findDatacenterTemplate(
                                         template, datacenter.planned().name())))
                         .toList());
-        // The copied rebuild.sourceDc names an old datacenter, which the new k8ssandra-operator would wait for.
+        // Remove the rebuild.sourceDc inherited from the old specification. It names an old datacenter, for which the
+        // new k8ssandra-operator would wait.
         if (cassandra.get("rebuild") instanceof Map<?, ?> rebuild) {
             cassandra.put("rebuild", MergePatch.apply(rebuild, Collections.singletonMap("sourceDc", null)));
         }

@@ -68,9 +68,9 @@ public record DatacenterSpecBuilder(K8ssandraDatacenter replaced, Datacenter pla
     }
 
     /**
-     * Returns the datacenter's entry without the {@code skip-user-creation} annotation, which stops cass-operator from
-     * setting the passwords of the superuser, Reaper and Medusa. The manifest does not need the annotation, because
-     * k8ssandra-operator adds it for as long as the cluster has external datacenters.
+     * Returns the datacenter's entry without the {@code skip-user-creation} annotation. That annotation stops
+     * cass-operator from setting the passwords of the superuser, Reaper and Medusa. k8ssandra-operator adds it by
+     * itself while the cluster has external datacenters, so the manifest does not need it.
      */
     public static Map<String, Object> withUserCreation(Resource datacenter) {
         Map<String, Object> annotations = new LinkedHashMap<>(

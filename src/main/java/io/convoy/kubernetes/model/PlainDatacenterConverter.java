@@ -60,7 +60,10 @@ public final class PlainDatacenterConverter {
             Map.entry("podTemplateSpec/spec/securityContext", "podSecurityContext"),
             Map.entry("podTemplateSpec/spec/priorityClassName", "podPriorityClassName")));
 
-    /** The keys that are converted in code, or that only describe the old datacenter's state. */
+    /**
+     * The CassandraDatacenter keys that are not reported as lost in the conversion, because they are converted
+     * individually or only describe the old datacenter's state.
+     */
     private static final List<String> OTHER_KNOWN_KEYS = List.of(
             "clusterName",
             "serverType",
@@ -121,7 +124,8 @@ public final class PlainDatacenterConverter {
     private static Map<String, Object> toDatacenterSpec(Member member) {
         Resource resource = member.datacenter().resource();
         Resource spec = resource.childAt("spec");
-        // K8ssandra's default is CassandraAuthorizer, under which the existing roles would have no permissions.
+        // Default to Cassandra's AllowAllAuthorizer. K8ssandra would default to CassandraAuthorizer, under which the
+        // existing roles would have no permissions.
         Map<String, Object> converted = new LinkedHashMap<>(Map.of(
                 "metadata", Map.of("name", resource.name(), "namespace", resource.namespace()),
                 "config", Map.of("cassandraYaml", Map.of("authorizer", "AllowAllAuthorizer"))));

@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 import org.jboss.logging.Logger;
 
 /**
- * Lets the background job that maintains temporary settings (leases) manage paused Kubernetes operators. An operator is
- * kept paused while a run needs that, and is resumed when no run does.
+ * Keeps a Kubernetes operator paused while a run needs that, and resumes it when no run does. The background job that
+ * maintains a run's temporary settings (leases) calls this class.
  */
 @Singleton
 class OperatorPauseLeases implements LeaseKind<OperatorPause> {

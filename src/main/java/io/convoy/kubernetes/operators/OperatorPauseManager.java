@@ -55,8 +55,8 @@ public class OperatorPauseManager {
         Resource deployment = findDeployment(api, operator).orElse(Resource.EMPTY);
         List<OperatorPause> pauses = findPausesLike(operator, uid);
         if (operator.keepsRunning() && pauses.isEmpty() && PauseMethod.isInDataPlaneMode(deployment)) {
-            // No pause is recorded, because ending it would switch the operator to control-plane mode, which it was not
-            // in before.
+            // The operator was in data-plane mode before any run paused it. No pause is recorded, because ending the
+            // pause would wrongly switch it to control-plane mode.
             return new ScalingStatus(true, operator + " runs in data-plane mode anyway");
         }
         int originalReplicas = pauses.stream()

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Records which runs need which Kubernetes operators paused. A pause is recorded before the operator is scaled down,
- * and stays recorded until it has been scaled up again.
+ * Records which runs need which Kubernetes operators paused. The record is written before the operator is paused, and
+ * is kept until the operator has been resumed.
  */
 public interface PauseLedger {
 
-    /** Returns one record for each run that needs this operator Deployment scaled to zero. */
+    /** Returns one record for each run that needs this operator Deployment paused. */
     List<OperatorPause> findPauses(String deploymentUid);
 
     List<OperatorPause> listAllPauses();

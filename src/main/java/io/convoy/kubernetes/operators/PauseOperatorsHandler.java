@@ -10,7 +10,7 @@ import io.convoy.plan.model.KubernetesStep.PauseOperators;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** Pauses the step's Kubernetes operators on the old side. */
+/** Pauses the Kubernetes operators that the step lists, which manage the migration's source cluster. */
 @Singleton
 final class PauseOperatorsHandler implements StatelessHandler<PauseOperators> {
 

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Resumes the paused Kubernetes operators on the old side. */
+/** Resumes the paused Kubernetes operators that manage the migration's source cluster. */
 @Singleton
 final class ResumeOperatorsHandler implements StatelessHandler<ResumeOperators> {
 

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * The input of a K8ssandra plan. The source K8ssandraCluster is replaced by a new one on another Kubernetes cluster,
  * which joins the same Cassandra ring.
  *
- * @param snapshot the state of both sides, or empty if an API server could not be read
+ * @param snapshot the state of the source and target Kubernetes clusters, or empty if an API server could not be read
  * @param template the user's overrides for the new K8ssandraCluster resource
  */
 record KubernetesMigration(Cluster cluster, Optional<KubernetesSnapshot> snapshot, Resource template) {

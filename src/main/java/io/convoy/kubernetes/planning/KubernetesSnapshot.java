@@ -16,11 +16,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The state of the old (source) and the new (target) side at one moment. */
+/** The state of the Kubernetes clusters of a migration's source (old side) and target (new side) at one moment. */
 record KubernetesSnapshot(SideSnapshot source, SideSnapshot target, Prerequisites prerequisites) {
 
     /**
-     * The state of one side's control plane, and of its datacenters in the data planes.
+     * The Kubernetes state of a migration's source or target: its control plane, which holds the K8ssandraCluster, and
+     * its datacenters.
      *
      * @param version the version of the control plane's API server
      * @param cluster the cluster that the inventory names, if it exists

@@ -85,8 +85,8 @@ final class KubernetesStateReader {
             List<InstalledOperator> controlPlanes = watching.stream()
                     .filter(KubernetesStateReader::isControlPlane)
                     .toList();
-            // If no operator is in control-plane mode, another migration may have paused it by switching it to
-            // data-plane mode. All operators that watch the namespace are then taken.
+            // Another migration may have paused k8ssandra-operator by switching it to data-plane mode. So if none is in
+            // control-plane mode, use every k8ssandra-operator that watches the namespace.
             operators = controlPlanes.isEmpty() ? watching : controlPlanes;
         }
         boolean hasMedusa = cluster.filter(K8ssandraCluster::hasMedusa).isPresent();
@@ -124,7 +124,8 @@ final class KubernetesStateReader {
                 schedules.stream()
                         .filter(schedule -> schedule.textAt("spec", "backupSpec", "cassandraDatacenter")
                                 .equals(Optional.of(location.name())))
-                        // The new operator creates its own schedule for purging old backups.
+                        // Skip the schedule that purges old backups, because the target's k8ssandra-operator creates
+                        // its own.
                         .filter(schedule -> !schedule.name().endsWith("-medusa-purge"))
                         .toList());
     }

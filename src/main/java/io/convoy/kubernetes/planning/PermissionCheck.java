@@ -59,8 +59,8 @@ final class PermissionCheck {
     }
 
     /**
-     * Lists resources in all namespaces, or only in the place's namespace if Convoy may list no more. The list is empty
-     * if Convoy may do neither.
+     * Lists resources in all namespaces if Convoy has that permission, and otherwise only in the namespace of {@code
+     * place}. The list is empty if Convoy lacks that permission too.
      */
     List<Resource> listVisible(ResourceKind kind, Place place) {
         return Stream.of(KubernetesApi.ALL_NAMESPACES, place.namespace())

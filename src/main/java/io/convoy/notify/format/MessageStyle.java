@@ -64,7 +64,7 @@ public record MessageStyle(URI consoleUrl, Optional<String> label) {
         return message.notices().stream().limit(MAX_CHAT_NOTICES).toList();
     }
 
-    /** Returns a text such as {@code 202 more} if a chat message cannot list all notices. */
+    /** Returns a text such as {@code 202 more in Convoy} if a chat message cannot list all notices. */
     static Optional<String> describeOmitted(Message message) {
         int omitted = message.notices().size() - MAX_CHAT_NOTICES;
         return omitted > 0 ? Optional.of(omitted + " more in Convoy") : Optional.empty();

@@ -6,7 +6,7 @@ import java.util.List;
  * One or more notices that are sent together.
  *
  * @param id identifies the message. A retried delivery has the same id and the same notices.
- * @param address the recipient's e-mail address; empty for the other channels
+ * @param address the recipient's e-mail address; empty for channels other than e-mail
  */
 public record Message(String id, Route route, String address, List<Notice> notices) {
 

@@ -7,8 +7,8 @@ import java.time.Instant;
  * What one reader is told about one event. The title and the text are single lines without control characters.
  *
  * @param event the event's name, such as {@code gate.waiting}
- * @param key links related notices, such as those about one cluster's plan, or those that report that a run waits for a
- *     person and that this wait has ended
+ * @param key a value that related notices share, such as the notice that a run waits for a person and the notice that
+ *     it has stopped waiting
  * @param subject what the event is about, such as a cluster or the scope of a hold
  * @param path the console page on which the reader acts
  */

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param channel {@code email}, {@code slack}, {@code teams} or {@code pagerduty}
  * @param to for e-mail: addresses, {@code owner} and {@code on-call}
- * @param secret for the other channels: a reference such as {@code env:CHAT_HOOK} to the webhook URL or routing key
+ * @param secret for channels other than e-mail: a reference such as {@code env:CHAT_HOOK} to the webhook URL or routing
+ *     key
  * @param events event names or patterns; by default all that the channel can carry
  * @param select a selector of clusters; by default the whole fleet
  * @param audience {@code operators} or {@code customers}; by default {@code customers} if there is a selector

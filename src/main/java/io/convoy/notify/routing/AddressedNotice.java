@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param recipient the entry in the route's recipient list from which the address was resolved, such as {@code owner};
  *     empty for channels other than e-mail
- * @param address the e-mail address; empty for the other channels, and if there is a problem
+ * @param address the e-mail address; empty if the channel is not e-mail or no address was found
  * @param problem why no address was found for the recipient; empty if the notice can be sent
  */
 public record AddressedNotice(String recipient, String address, Notice notice, Optional<String> problem) {}

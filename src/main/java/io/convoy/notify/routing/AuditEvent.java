@@ -53,8 +53,8 @@ public record AuditEvent(String id, String action, String subject, String actor,
     }
 
     /**
-     * Returns the key that links related notices. Events about the same wait of a run for a person share a key, as do
-     * review requests for the same cluster's plan. Any other event has a key of its own.
+     * Returns the key that related notices share. The events with which a run starts and stops waiting for a person
+     * have the same key, as do review requests for the same cluster's plan. Any other event has a key of its own.
      */
     String keyFor(NoticeKind kind) {
         return switch (kind) {

@@ -84,8 +84,8 @@ public final class NoticeRouter {
                     .filter(cluster -> cluster.isCoveredBy(scope))
                     .toList();
         }
-        // The subject "program" means the whole program. A cluster with that name has the subject "cluster:program", so
-        // this check must use the subject with its prefix.
+        // The subject "program" means the whole migration program, whereas a cluster named "program" has the subject
+        // "cluster:program". This check must therefore not strip the "cluster:" prefix.
         if (kind == NoticeKind.FORECAST_SLIPPED && event.subject().equals("program")) {
             return List.of();
         }

@@ -45,9 +45,10 @@ record ScheduleChanges(Map<String, Instant> announced, List<Event> events) {
     }
 
     /**
-     * Creates an event for each expected end date, of the program or of an unfinished cluster, that has slipped by at
-     * least {@code threshold}. The slip is measured from the date in {@code previous}. If there is none, it is measured
-     * from the baseline's end date or, without a baseline, from the first end date that this method saw.
+     * Creates an event for each expected end date, of the migration program or of an unfinished cluster, that has
+     * slipped by at least {@code threshold}. The slip is measured from the date in {@code previous}. If there is none,
+     * it is measured from the end date in the baseline schedule or, without a baseline, from the first end date that
+     * this method saw.
      */
     static ScheduleChanges ofEnds(ProgramSchedule schedule, Map<String, Instant> previous, Duration threshold) {
         ScheduleChanges changes = new ScheduleChanges(new HashMap<>(), new ArrayList<>());

@@ -34,7 +34,10 @@ public class WaitMonitor {
     private final EventListeners listeners;
     private final AuditLog audit;
 
-    /** Caches the last result for each run, so that its steps are read again only when its state or reason changes. */
+    /**
+     * Caches whether and why each run waits for a person, so that its steps are read again only when its state or
+     * status text changes.
+     */
     private final Map<RunId, Observation> observations = new ConcurrentHashMap<>();
 
     WaitMonitor(RunService runs, AnnouncementStore announcements, EventListeners listeners, AuditLog audit) {
@@ -46,7 +49,10 @@ public class WaitMonitor {
 
     private record Observation(List<Object> fingerprint, Optional<RunWait> found) {}
 
-    /** A wait that has been announced and has not ended. If a run waits again at the same step, it gets a new id. */
+    /**
+     * An announcement that a run is waiting for a person, kept until the run stops waiting. If the run later waits at
+     * the same step again, that announcement gets a new id.
+     */
     private record OpenWait(String id, String cluster, String need, String direction, String step) {
 
         static OpenWait of(String id, Run run, RunWait wait) {
@@ -127,7 +133,8 @@ public class WaitMonitor {
         int step = state instanceof RunState.Active active ? active.step() : -1;
         List<Object> fingerprint = List.of(state.word(), step, state.currentDirection(), state.reason());
         Observation observation = observations.get(run.id());
-        // Another instance may have announced or ended a wait since this one last read the run.
+        // Also read the run again if the cached result contradicts the stored announcement, because another Convoy
+        // instance may have seen the run start or stop waiting.
         if (observation == null
                 || !observation.fingerprint().equals(fingerprint)
                 || observation.found().isPresent() != isAnnounced) {

@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Replaces the cluster and datacenter names in a reference plan with those of another plan, so that a comparison
- * reports each differing name once instead of at every occurrence. If the other plan uses a different name in some
- * place, that place still appears as a difference.
+ * Replaces the cluster and datacenter names in a reference plan with those of the plan that it is compared with, so
+ * that each differing name is reported once instead of at every occurrence. Where the compared plan has an unexpected
+ * name, the comparison still shows a difference.
  */
 final class NameSubstitution {
 
@@ -27,8 +27,8 @@ final class NameSubstitution {
             Set.of("step", "phase", "strategy", "severity", "weight", "software");
 
     /**
-     * The fields that hold explanations, in which a cluster's name can occur as an ordinary word. Such a text is left
-     * unchanged if the other plan contains the same text.
+     * The fields that hold explanations, in which a cluster's name can occur as an ordinary word. No name is
+     * substituted in such a text if both compared plans contain it.
      */
     private static final Set<String> PROSE_FIELDS = Set.of("why", "summary", "message", "remedy");
 
@@ -80,8 +80,8 @@ final class NameSubstitution {
     }
 
     /**
-     * Substitutes names in an object's values. Inside a step it also substitutes them in the keys, because maps can be
-     * keyed by datacenter, unless two keys would become equal.
+     * Substitutes cluster and datacenter names in an object's values. Inside a plan step, where maps can be keyed by
+     * datacenter, it also substitutes them in the keys, unless two keys would become equal.
      */
     private ObjectNode substituteFields(JsonNode object, boolean isInStep) {
         boolean substitutesKeys = isInStep

@@ -87,9 +87,9 @@ final class ZooKeeperStepDescriptions {
     }
 
     /**
-     * Describes how to split the new ZooKeeper servers off into a separate ensemble (a fork) by hand. The first server
-     * keeps serving the brokers while all others are stopped. Enough of those are then started for the first server's
-     * restart to complete a majority of the new ensemble.
+     * Describes how to split the new ZooKeeper servers off into a separate ensemble (a fork) by hand. All servers but
+     * the first are stopped, and then started until they are one short of a majority. The first server serves the
+     * brokers meanwhile, and its restart completes the majority.
      */
     private static String describeManualFork(ForkMetadata step) {
         List<String> names = step.servers().stream().map(PlannedServer::node).toList();

@@ -95,8 +95,8 @@ public sealed interface CassandraStep extends Step {
     record ExtendRoles(String source, String datacenter) implements CassandraStep {}
 
     /**
-     * Revokes access to {@code datacenter} from every role whose {@code ACCESS TO DATACENTERS} list includes {@code
-     * source}.
+     * Undoes {@link ExtendRoles} by removing {@code datacenter} from every role's {@code ACCESS TO DATACENTERS} list
+     * that includes {@code source}.
      */
     record RestrictRoles(String source, String datacenter) implements CassandraStep {}
 
@@ -111,7 +111,7 @@ public sealed interface CassandraStep extends Step {
         }
     }
 
-    /** Removes all nodes of the datacenter from the ring, without discarding data that a quorum needs. */
+    /** Removes all nodes of the datacenter from the ring, one at a time, once no keyspace needs them. */
     record LeaveDatacenter(String datacenter) implements CassandraStep {}
 
     /**

@@ -11,7 +11,9 @@ import java.util.TreeMap;
 /** The steps that apply to any kind of cluster. */
 public sealed interface GeneralStep extends Step {
 
-    /** Waits until an operator answers the question with yes ({@code POST /runs/{id}/steps/{stepId}/confirmation}). */
+    /**
+     * Waits until an operator answers {@code question} with yes ({@code POST /runs/{id}/steps/{stepId}/confirmation}).
+     */
     record Gate(String question) implements GeneralStep {
         @Override
         public boolean waitsForOperator() {

@@ -99,10 +99,9 @@ public sealed interface KafkaStep extends Step {
     record NameClients(boolean named) implements KafkaStep {}
 
     /**
-     * Waits until the clients have left these brokers. No client may be seen at the brokers. In addition, clients that
-     * have run without a restart since the step began may still be configured with the old addresses, so all of them
-     * must have been inactive for the duration {@code quiet}. An operator can exempt individual clients, or confirm the
-     * step although clients remain.
+     * Waits until no client uses these brokers or is known to have them in its bootstrap list. Every client that was
+     * running when the step began must have restarted or stopped, and its old instance must not have been seen for the
+     * duration {@code quiet}. An operator can exempt individual clients, or confirm the step although clients remain.
      */
     record LeaveClients(String datacenter, List<PlannedBroker> brokers, Duration quiet) implements KafkaStep {
         public LeaveClients {

@@ -22,9 +22,9 @@ public sealed interface KubernetesStep extends Step {
     record CheckKubernetes() implements KubernetesStep {}
 
     /**
-     * A namespace in one of the Kubernetes clusters of the old or the new side.
+     * A namespace in one of the Kubernetes clusters of a migration's source or target.
      *
-     * @param context the kubeconfig context of a data plane; empty for the side's control plane
+     * @param context the kubeconfig context of a data plane; empty for the control plane
      */
     record Place(Optional<String> context, String namespace) {
         @Override
@@ -70,7 +70,7 @@ public sealed interface KubernetesStep extends Step {
 
     /**
      * Pauses these Kubernetes operators, so that they do not revert the plan's changes. Their replica counts are stored
-     * until they are restored.
+     * for {@link ResumeOperators}.
      */
     record PauseOperators(List<Operator> operators) implements KubernetesStep {
         public PauseOperators {
@@ -78,7 +78,7 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Restores the replicas of these Kubernetes operators, unless another run still needs them paused. */
+    /** Resumes these Kubernetes operators, unless another run still needs them paused. */
     record ResumeOperators(List<Operator> operators) implements KubernetesStep {
         public ResumeOperators {
             operators = List.copyOf(operators);
@@ -86,7 +86,7 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * Identifies the Deployment of a Kubernetes operator on the old side.
+     * Identifies the Deployment of a Kubernetes operator in the migration's source.
      *
      * @param context the kubeconfig context of a data plane; empty for the control plane
      * @param dataPlaneMode true if this k8ssandra-operator is paused by switching it to data-plane mode instead of
@@ -129,8 +129,8 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * Copies other Kubernetes resources that the new cluster needs, such as ConfigMaps. A resource that already exists
-     * on the new side is left unchanged, unless Convoy copied it there.
+     * Copies Kubernetes resources that the new cluster needs, such as ConfigMaps. A resource that already exists in the
+     * migration's target is left unchanged, unless Convoy copied it there.
      */
     record CopyResources(List<ResourceCopy> resources) implements KubernetesStep {
         public CopyResources {
@@ -138,7 +138,7 @@ public sealed interface KubernetesStep extends Step {
         }
     }
 
-    /** Deletes the resources that {@link CopyResources} copied to the new side, unless another cluster uses them. */
+    /** Deletes the copies that {@link CopyResources} made, unless another cluster uses them. */
     record DeleteCopies(List<ResourceCopy> resources) implements KubernetesStep {
         public DeleteCopies {
             resources = List.copyOf(resources);
@@ -146,7 +146,7 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * A resource that is copied from the old side to the new one.
+     * A Kubernetes resource that is copied from the migration's source to its target.
      *
      * @param kind its Kubernetes kind, for example {@code ConfigMap}
      */
@@ -296,7 +296,7 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * A Helm release on the old side.
+     * A Helm release in the migration's source.
      *
      * @param context the kubeconfig context of a data plane; empty for the control plane
      */

@@ -19,8 +19,8 @@ public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoC
     }
 
     /**
-     * Returns whether an operator's confirmation can complete this step. The step may either wait only for the
-     * confirmation, or accept it in place of the condition that it waits for.
+     * Returns whether this step is expected to wait for an operator. The operator's confirmation is either all that the
+     * step waits for, or a substitute for the condition that it waits for.
      */
     default boolean waitsForOperator() {
         return false;

@@ -30,8 +30,8 @@ public class ClusterBatchRunner {
     private static final int TIMEOUT_SECONDS = 20;
 
     /**
-     * The key is the worker's number. Tasks with the same key run one after another, so concurrent requests together
-     * use at most {@code CONCURRENCY} of these workers.
+     * The workers that process clusters in the background, keyed by worker number. Tasks with the same key run one
+     * after another, so concurrent requests together use at most {@code CONCURRENCY} workers.
      */
     private final KeyedTasks<Integer> backgroundWorkers;
 

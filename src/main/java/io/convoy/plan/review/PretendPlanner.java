@@ -46,8 +46,8 @@ final class PretendPlanner implements Planner {
     private static final Duration PERMIT_WAIT = Duration.ofHours(2);
 
     /**
-     * The real time allowed for one slow poll. It is scaled and added to each step's time limit, because on a sandbox's
-     * accelerated clock a single slow poll could otherwise exceed that limit.
+     * The wall-clock time allowed for one slow poll of a step. In a sandbox it is scaled to the accelerated clock and
+     * added to each step's time limit, which a single slow poll could otherwise exceed.
      */
     private static final Duration POLL_SLACK = Duration.ofMinutes(1);
 
@@ -103,7 +103,8 @@ final class PretendPlanner implements Planner {
         if (!chooseSteps(cluster).equals(FULL)) {
             return PretendSteps.draftShortPlan(duration.orElse(DEFAULT_DURATION));
         }
-        // Realistic durations are the default only in a sandbox, because its clock is accelerated.
+        // Without a duration label, a sandbox uses realistic step durations, because its clock is accelerated. Outside
+        // a sandbox, the whole plan lasts DEFAULT_DURATION.
         return PretendSteps.draftFullPlan(
                 cluster,
                 sandbox.isEnabled() ? duration : duration.or(() -> Optional.of(DEFAULT_DURATION)),

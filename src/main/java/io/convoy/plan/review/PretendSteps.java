@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Drafts the steps of a simulated migration. The full plans have the phases of the real strategies. */
+/** Drafts the steps of a simulated migration: either a short plan, or a full plan with a real migration's phases. */
 final class PretendSteps {
 
     private static final long BYTES_PER_SECOND_PER_NODE =
@@ -56,7 +56,7 @@ final class PretendSteps {
      * Returns the steps of a realistic migration, with a cutover gate and a point of no return.
      *
      * @param total the sum of the steps' durations, or empty to estimate each from the cluster's size
-     * @param permitWait how long the schema freeze may wait for permits
+     * @param permitWait how long the schema freeze may wait for client jobs to finish their permitted schema changes
      */
     static List<StepDraft> draftFullPlan(Cluster cluster, Optional<Duration> total, Duration permitWait) {
         List<StepDraft> realistic = new PretendSteps(cluster, permitWait, 1).draftAll();

@@ -35,7 +35,7 @@ public final class AdmissionTracker {
     private final BitSet behindCluster = new BitSet();
     /** The clusters that are known to wait for a preceding wave. It is cleared whenever a wave ends. */
     private final BitSet behindWave = new BitSet();
-    /** The clusters that the current decision has yet to consider. */
+    /** The clusters that the current call of {@link #startAdmitted} has yet to consider. */
     private final BitSet candidates = new BitSet();
 
     private Instant nextDecision = Instant.MAX;
@@ -161,8 +161,8 @@ public final class AdmissionTracker {
     }
 
     /**
-     * Checks the cluster's maintenance window. Call this after all other checks, because a closed window schedules
-     * another decision for its next opening. A cluster that can never start would otherwise cause one at every opening.
+     * Returns whether the cluster's maintenance window is open. If it is closed, this schedules a recheck for its next
+     * opening. Call this after all other checks, so that a cluster that cannot start anyway causes no such rechecks.
      */
     private boolean isWindowOpen(ProgramMember member, Instant now) {
         if (mustWait(ClusterAdmission.checkWindow(member, now))) {
@@ -173,8 +173,8 @@ public final class AdmissionTracker {
     }
 
     /**
-     * Returns whether a reason is present. If the reason ends at a known time, this also ensures that
-     * {@code nextDecision} is no later than that time.
+     * Returns whether there is a reason for the cluster to wait. If the reason ends at a known time, this also moves
+     * {@code nextDecision} so that the waiting clusters are checked again by then.
      */
     private boolean mustWait(Optional<WithholdReason> reason) {
         if (reason.isEmpty()) {

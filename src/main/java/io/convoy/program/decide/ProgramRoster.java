@@ -128,8 +128,8 @@ public final class ProgramRoster {
     }
 
     /**
-     * Returns the index, which is built on first use because only simulations need it. No lock is needed: concurrent
-     * callers may each build an index, but the results are equal.
+     * Returns the precomputed sets of clusters that share a limit, window, wave or dependency. They are built on first
+     * use, because only simulations need them. No lock is needed, because concurrent callers build equal results.
      */
     RosterIndex index() {
         RosterIndex current = index;

@@ -66,17 +66,17 @@ final class RosterIndex {
         return byOpenTimes.getOrDefault(member.open(), NONE);
     }
 
-    /** Returns the place of the first cluster of the given cluster's wave. The clusters of a wave are adjacent. */
+    /** Returns the roster index of the first cluster in the member's wave. The clusters of a wave are adjacent. */
     int waveBegin(ProgramMember member) {
         return member.place() - member.placeInWave();
     }
 
-    /** Returns the place after the last cluster of the given cluster's wave. */
+    /** Returns the roster index that follows the last cluster in the member's wave. */
     int waveEnd(ProgramMember member) {
         return waveBegin(member) + waveSizes.getOrDefault(member.wave().name(), 0);
     }
 
-    /** Returns the places of the clusters that depend on the given one. */
+    /** Returns the roster indexes of the clusters that depend on the given one. */
     int[] dependentsOf(ProgramMember member) {
         return dependents[member.place()];
     }

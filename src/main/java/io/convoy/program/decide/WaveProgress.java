@@ -22,15 +22,18 @@ final class WaveProgress {
     private ClusterTally currentWaveCounts = programCounts;
     private final Program program;
 
-    /** The counts of finished, unfinished and failed clusters in one wave or in the whole program. */
+    /** The counts of finished, unfinished and failed clusters in one wave or in all waves. */
     private static final class ClusterTally {
         int clusters;
         int unfinished;
         int failed;
         int unfinishedPilots;
-        /** When the wave's observation period after its last finished cluster ends, or {@code Instant.MIN}. */
+        /** When the observation period after the wave ends, or {@code Instant.MIN} if no cluster has finished. */
         Instant soakEnd = Instant.MIN;
-        /** When the observation period of the last finished pilot ends, or {@code Instant.MIN} if none has finished. */
+        /**
+         * When the observation period after the wave's pilots (the clusters that migrate first) ends, or {@code
+         * Instant.MIN} if no pilot has finished.
+         */
         Instant pilotsSoakEnd = Instant.MIN;
     }
 
@@ -54,9 +57,9 @@ final class WaveProgress {
     }
 
     /**
-     * Updates the counts after a cluster's progress has changed. The soak end times are not reset when a finished
-     * cluster is retried. That is safe, because they are ignored while the cluster is unfinished, and move later when
-     * it finishes again.
+     * Updates the counts after a cluster's progress has changed. When a finished cluster is retried, the end times of
+     * the observation periods are not reset. That is safe, because they are ignored while the cluster is unfinished,
+     * and move later when it finishes again.
      */
     void recount(ProgramMember member, ClusterProgress before, ClusterProgress after) {
         ClusterTally waveCounts = countsOf(member.wave().name());

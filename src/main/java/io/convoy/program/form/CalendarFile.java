@@ -115,8 +115,8 @@ public final class CalendarFile {
     }
 
     /**
-     * Drops outdated versions of events, which a merged file may contain. All events with the highest sequence number
-     * are kept, because some programs give every event the same UID.
+     * Drops outdated versions of events, which a merged file may contain. If several events with one UID share the
+     * highest sequence number, all are kept, because some calendar applications give every event the same UID.
      */
     private static List<VEvent> keepLatestVersions(List<VEvent> events) {
         Map<String, Integer> maxSequences = new HashMap<>();

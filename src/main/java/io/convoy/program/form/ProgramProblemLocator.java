@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** Maps JSON pointers to positions in a program's text, so that problems can be reported with line and column. */
+/** Maps JSON pointers to lines and columns in the YAML or JSON text of a migration program, for error messages. */
 public final class ProgramProblemLocator {
 
     private static final YAMLFactory YAML = new YAMLFactory();
@@ -31,7 +31,10 @@ public final class ProgramProblemLocator {
         }
     }
 
-    /** Runs an action on a program's text. If the action rejects the program, each problem gets its line and column. */
+    /**
+     * Runs an action that reads a migration program. If the action rejects the program, each problem gets its line and
+     * column in {@code text}.
+     */
     public static <T> T withProblemLocations(String text, Supplier<T> action) {
         try {
             return action.get();

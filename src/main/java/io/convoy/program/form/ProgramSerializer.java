@@ -75,15 +75,15 @@ public final class ProgramSerializer {
     private ProgramSerializer() {}
 
     /**
-     * Parses a program and validates it with {@link ProgramValidator}. A rejection gives the line and column of each
-     * problem.
+     * Parses a migration program and validates it with {@link ProgramValidator}. A rejection gives the line and column
+     * of each problem.
      */
     public static Program parse(String text) {
         checkLength(text);
         return ProgramProblemLocator.withProblemLocations(text, () -> parseAndValidate(text));
     }
 
-    /** Rejects a program or calendar that is too long, because parsing needs far more memory than the text itself. */
+    /** Rejects an overlong migration program or calendar, because parsing needs far more memory than the text. */
     static void checkLength(String text) {
         if (text.length() > MAX_LENGTH) {
             throw Refusal.tooLarge("This has " + text.length() + " characters, and at most " + MAX_LENGTH
@@ -112,9 +112,9 @@ public final class ProgramSerializer {
     }
 
     /**
-     * Rejects aliases and multiple documents, because Jackson would read an alias as plain text and ignore a second
-     * document. The check reuses the inventory's parser, so its advice about a {@code defaults} section, which programs
-     * lack, is removed from the messages.
+     * Rejects YAML aliases and multiple documents, because Jackson would read an alias as plain text and ignore a
+     * second document. The check reuses the parser for inventory files, and removes from its messages the advice to use
+     * a {@code defaults} section, which only inventory files have.
      */
     private static void rejectYamlReferences(String text) {
         if (!REFERENCE.matcher(text).find()) {
@@ -149,7 +149,7 @@ public final class ProgramSerializer {
         return serialize(YAML, program);
     }
 
-    /** A program with the optional {@code apiVersion} and {@code kind} header of a program file. */
+    /** A migration program with the optional {@code apiVersion} and {@code kind} header of its file. */
     private record ProgramDocument(
             Optional<String> apiVersion,
             Optional<String> kind,
@@ -208,8 +208,8 @@ public final class ProgramSerializer {
         return builder.addModules(new Jdk8Module(), new JavaTimeModule(), module)
                 .defaultPropertyInclusion(
                         JsonInclude.Value.construct(JsonInclude.Include.NON_EMPTY, JsonInclude.Include.ALWAYS))
-                // Write empty selectors and strings too. An empty selector means all clusters, and a program with a
-                // missing name could not be read back.
+                // Write empty selectors and strings too. An empty selector means all clusters, and omitting an empty
+                // name would make the document unreadable.
                 .withConfigOverride(Selector.class, selectors -> selectors.setIncludeAsProperty(EVEN_IF_EMPTY))
                 .withConfigOverride(String.class, texts -> texts.setIncludeAsProperty(EVEN_IF_EMPTY))
                 .withConfigOverride(List.class, lists -> lists.setSetterInfo(ABSENT_IS_EMPTY))

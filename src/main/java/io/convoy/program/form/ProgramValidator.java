@@ -38,7 +38,7 @@ public final class ProgramValidator {
         this.program = program;
     }
 
-    /** Rejects an invalid program, listing all of its problems. */
+    /** Rejects an invalid migration program, listing all of its problems. */
     public static void validate(Program program) {
         ProgramValidator validator = new ProgramValidator(program);
         validator.checkLimits();

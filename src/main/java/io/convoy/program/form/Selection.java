@@ -24,8 +24,8 @@ import java.util.stream.Collectors;
 public record Selection(String pointer, String select, long clusters) {
 
     /**
-     * Counts the matching clusters for every selector in the program, and for every limit that is restricted to a
-     * single value, such as one region.
+     * Counts the matching clusters for every selector in the migration program, and for every limit that is restricted
+     * to a single value, such as one region.
      */
     public static List<Selection> of(Program program, List<SchedulingSubject> fleet) {
         List<Selection> selections = new ArrayList<>();
@@ -52,8 +52,8 @@ public record Selection(String pointer, String select, long clusters) {
     }
 
     /**
-     * Finds the selectors, limits and cluster names in a program that match no cluster. They are risky, because a
-     * maintenance window or a limit that matches no cluster restricts nothing.
+     * Finds the selectors, limits and cluster names in a migration program that match no cluster. They are risky,
+     * because a maintenance window or a limit that matches no cluster restricts nothing.
      */
     private static List<Problem> findEmptySelections(Program program, List<SchedulingSubject> fleet) {
         List<Problem> problems = new ArrayList<>();
@@ -106,7 +106,7 @@ public record Selection(String pointer, String select, long clusters) {
                         .orElse("");
     }
 
-    /** Returns all selectors of a program, keyed by JSON pointer. */
+    /** Returns all cluster selectors of a migration program, keyed by JSON pointer. */
     static Map<String, Selector> collectSelectors(Program program) {
         Map<String, Selector> selectors = new LinkedHashMap<>();
         for (int i = 0; i < program.windows().size(); i++) {

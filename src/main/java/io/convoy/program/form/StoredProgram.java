@@ -23,7 +23,7 @@ public record StoredProgram(Program program, List<Problem> hookProblems) {
     }
 
     /**
-     * Parses a stored program, and throws {@link IllegalArgumentException} if any part other than a webhook
+     * Parses a stored migration program, and throws {@link IllegalArgumentException} if any part other than a webhook
      * subscription cannot be parsed.
      */
     public static StoredProgram parse(String json) {

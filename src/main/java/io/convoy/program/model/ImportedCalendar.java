@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public record ImportedCalendar(
         String name, String as, Optional<Selector> select, int events, Instant from, Instant until) {
 
-    /** Returns all imported calendars of a program, sorted by name. */
+    /** Returns all calendars that were imported into the migration program, sorted by name. */
     public static List<ImportedCalendar> listAll(Program program) {
         Stream<String> names = Stream.concat(
                 program.freezes().stream().flatMap(freeze -> findCalendar(freeze).stream()),

@@ -64,8 +64,8 @@ public record Limits(Optional<Integer> clusters, Optional<OnCall> onCall, List<L
     }
 
     /**
-     * Returns the path of the setting in the program file that defines the bound, such as {@code limits.onCall} or
-     * {@code limits.rules.2}.
+     * Returns the path of the setting that defines the bound in the migration program's file, such as {@code
+     * limits.onCall} or {@code limits.rules.2}.
      */
     public String keyOf(LimitBound bound) {
         if (findFleetBound().filter(bound::equals).isPresent()) {

@@ -48,7 +48,7 @@ public record Program(
         cutovers = List.copyOf(cutovers);
     }
 
-    /** Creates a program that has only limits and waves. */
+    /** Creates a migration program that has only limits and waves. */
     public static Program of(Limits limits, List<Wave> waves) {
         return new Program(
                 limits,
