@@ -7,8 +7,7 @@ import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Restricts the deserialization of a remote JMX response to the classes that JMX itself and the MBeans that Convoy
- * reads need.
+ * Allows a remote JMX response to contain only the classes needed by JMX itself and by the MBeans that Convoy reads.
  *
  * <p>RMI's client has no per-connection filter, so this filter is installed JVM-wide and applies only while a
  * thread-local flag is set. A JVM accepts only one such filter, but Quarkus' dev mode and tests load this class

@@ -39,10 +39,10 @@ public class FreezeReconciler {
     }
 
     /**
-     * Sets the freeze's guardrails on nodes that still allow tables to be dropped.
+     * Sets a schema freeze's guardrails on nodes that still allow tables to be dropped.
      *
-     * @param isPastFreezeStep whether the run has moved past the step that freezes the schema. If so, a freeze that is
-     *     still in state {@code REQUESTED} is enforced too; that state remains if an operator overrode the step.
+     * @param isPastFreezeStep whether the run has moved past the step that freezes the schema. If an operator overrode
+     *     that step, the freeze is still only {@code REQUESTED}, and this method enforces it.
      */
     public void maintain(Cluster cluster, SchemaFreeze freeze, boolean isPastFreezeStep) {
         if (freeze.state() == FreezeState.ENFORCED) {
@@ -62,7 +62,7 @@ public class FreezeReconciler {
         return originals.listClustersWithLeftovers();
     }
 
-    /** Enforces the freeze on the nodes that allow drops, and returns those nodes. */
+    /** Enforces the schema freeze again on nodes that allow tables to be dropped, and returns their addresses. */
     private List<String> reapplyFreeze(Cluster cluster) {
         // Read the freeze again under the lock, because its release may have started meanwhile.
         List<SchemaFreeze> enforcedFreezes = ledger.findFreeze(cluster.name()).stream()

@@ -18,8 +18,8 @@ import java.util.Optional;
 
 /**
  * Stores the schema freezes that operators set by hand, during which Cassandra refuses to drop or truncate tables, and
- * records their changes in the audit log. Each method runs in its own transaction. Changes take the lock under which
- * client jobs are granted permits to change tables, so that the two cannot overlap.
+ * records their changes in the audit log. Each method runs in its own transaction. Writes take the lock under which
+ * jobs get permits to change tables, so no permit is granted while a freeze is being set or ended.
  */
 @ApplicationScoped
 @Transactional(TxType.REQUIRES_NEW)
@@ -75,7 +75,7 @@ class OperatorFreezeLedger {
                 });
     }
 
-    /** Moves the end of the freeze to now. */
+    /** Makes the operator's schema freeze expire now, unless it has already expired. */
     void liftFreeze(ClusterName cluster, Actor actor) {
         lock.lockPermits(cluster);
         store.findByCluster(cluster).filter(freeze -> !freeze.isExpired(now())).ifPresent(freeze -> {

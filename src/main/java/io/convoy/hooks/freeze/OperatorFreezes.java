@@ -70,7 +70,10 @@ public class OperatorFreezes {
         return ledger.find(cluster);
     }
 
-    /** Sets the freeze, or replaces its reason and end, and enforces it as far as possible now. */
+    /**
+     * Sets an operator's schema freeze, or replaces the reason and end time of the existing one. It tries once to
+     * enforce the freeze on the nodes, and does not wait for that to succeed.
+     */
     public OperatorFreeze setFreeze(Cluster cluster, String reason, Instant until, Actor actor) {
         validate(reason, until);
         if (!guardrails.canGuard(cluster)) {

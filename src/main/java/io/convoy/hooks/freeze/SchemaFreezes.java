@@ -47,8 +47,8 @@ public class SchemaFreezes {
     }
 
     /**
-     * Advances the freeze as far as possible now. Returns {@link WaitingForPermits}, {@link NotEnforced} or {@link
-     * Enforced}.
+     * Requests a schema freeze for the run and tries to enforce it on the nodes. Call this again until the result is
+     * {@link Enforced} rather than {@link WaitingForPermits} or {@link NotEnforced}.
      */
     public FreezeProgress advance(Cluster cluster, RunId run, String reason) {
         requestFreeze(cluster.name(), run, reason);

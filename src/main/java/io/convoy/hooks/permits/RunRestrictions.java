@@ -13,6 +13,9 @@ public interface RunRestrictions {
      */
     Optional<String> findReason(ClusterName cluster);
 
-    /** Lists the clusters with an active run, even if that run cannot be read. No other cluster has a reason. */
+    /**
+     * Lists the clusters with an active run, even if that run cannot be read. {@link #findReason} returns empty for all
+     * other clusters.
+     */
     List<ClusterName> listClustersWithRuns();
 }

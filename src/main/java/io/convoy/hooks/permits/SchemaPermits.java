@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Grants short-lived permits to jobs that drop, truncate or alter tables. Unlike polling the cluster's status, a permit
- * guarantees that no freeze takes effect between the check and the change: a freeze waits for every permit that was
- * granted before it.
+ * Grants short-lived permits to jobs that drop, truncate or alter tables. A schema freeze waits for every permit that
+ * was granted before it. A job that only checked the cluster's status could instead be surprised by a freeze between
+ * that check and its change.
  */
 @ApplicationScoped
 public class SchemaPermits {

@@ -29,8 +29,9 @@ class EventSender {
     }
 
     /**
-     * Repeatedly reserves (claims) the events of the next audit entry, sends them, and records (settles) the result. It
-     * stops when nothing is due or the reservation has been superseded.
+     * Sends the subscriber its due events, one audit entry at a time. Each delivery is first reserved in the database,
+     * and its result is recorded afterwards. Stops when nothing is due, or when another sender or a redelivery request
+     * has invalidated the reservation.
      */
     void deliverDueEvents(HookSubscription subscription) {
         Optional<SubscriberLedger.Claim> claim = ledger.claimNextDelivery(subscription);
@@ -42,8 +43,9 @@ class EventSender {
     }
 
     /**
-     * Sends the events of the claim (a batch reserved for delivery) in order until one is not accepted, and returns the
-     * last answer. A claim has at least one event, so the placeholder answer with status 0 is never returned.
+     * Sends the events of a reserved delivery in order, stops at the first that the subscriber does not accept, and
+     * returns the last response. A delivery has at least one event, so the initial value of {@code answer} is never
+     * returned.
      */
     private WebhookAnswer sendEvents(SubscriberLedger.Claim claim) {
         WebhookAnswer answer = new WebhookAnswer.Agreed(0);

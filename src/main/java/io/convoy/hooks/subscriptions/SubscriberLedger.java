@@ -67,9 +67,9 @@ class SubscriberLedger {
     }
 
     /**
-     * Reads the next page of the audit log and reserves the first entry that produces events for the subscriber. The
-     * subscriber's position moves past the entries before it. For n events, the reservation lasts n + 2 webhook
-     * timeouts; the extra two are a margin.
+     * Reserves the delivery of the first entry in the next page of the audit log that produces events for the
+     * subscriber. Earlier entries are marked as processed. The reservation lasts one webhook timeout per event, plus
+     * two timeouts as a margin.
      */
     private Optional<Claim> claimFirstMatchingEntry(HookSubscription subscription, SubscriberRow row, Instant now) {
         List<AuditEntry> page = audit.listEntries(row.position, PAGE_SIZE, Optional.empty());

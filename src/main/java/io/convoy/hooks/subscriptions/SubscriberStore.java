@@ -30,8 +30,9 @@ class SubscriberStore implements PanacheRepositoryBase<SubscriberRow, String>, U
     }
 
     /**
-     * Lists rows whose receiver is not a valid secret reference and therefore gets no events. The stored value may be a
-     * secret, so it is masked unless it is a short plain name.
+     * Lists the subscribers that get no events because their {@code receiver} column is not a valid secret reference,
+     * such as {@code env:NAME}. The column may then hold a literal secret, so it is masked unless it is a short plain
+     * name.
      */
     @Override
     public List<Unreadable> findUnreadableRows() {

@@ -27,7 +27,7 @@ public record Token(
         return expiresAt.map(now::isBefore).orElse(true);
     }
 
-    /** Returns the token's holder. Its actor names both the user and the token, so that the audit record shows both. */
+    /** Returns the token's holder, identified by both user name and token id so that the audit log shows both. */
     TokenHolder holder() {
         return new TokenHolder(Actor.withToken(name, id), grants);
     }

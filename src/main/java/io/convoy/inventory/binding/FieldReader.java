@@ -24,7 +24,8 @@ final class FieldReader {
     private final ProblemCollector problems;
     private final int problemsBefore;
     /**
-     * The known keys that were suggested as the correction of a misspelled key. They are not also reported as missing.
+     * The valid keys that an error message has already suggested in place of a misspelled key. They are not reported a
+     * second time as missing.
      */
     private final Set<String> misspelledKeys = new HashSet<>();
 
@@ -74,7 +75,7 @@ final class FieldReader {
         return findItem(key).isPresent();
     }
 
-    /** Returns the key's text without validating it. */
+    /** Returns the key's value without validating it; empty if it is absent or not a scalar. */
     Optional<String> findRawText(String key) {
         return findItem(key)
                 .filter(Scalar.class::isInstance)
@@ -115,8 +116,8 @@ final class FieldReader {
     }
 
     /**
-     * Records a problem with a key. If the mapping was built from a table row, the message names the key's column
-     * instead.
+     * Records a problem with a key if {@code hasProblem} is true. For values imported from a table, the message names
+     * the table's column instead of the key.
      */
     private void reportIf(boolean hasProblem, String key, String message) {
         if (!hasProblem || misspelledKeys.contains(key)) {

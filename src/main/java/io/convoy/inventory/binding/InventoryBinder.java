@@ -69,8 +69,8 @@ final class InventoryBinder {
             }
         }
         clusters.forEach(cluster -> kinds.put(cluster.name(), cluster.kind()));
-        // A cluster that failed validation has no known kind, but other clusters may declare that they share ZooKeeper
-        // with it. Treat it as Kafka, so that those declarations cause no follow-up errors.
+        // It is unknown whether an invalid cluster runs Cassandra or Kafka. Assume Kafka, so that another cluster that
+        // claims to share ZooKeeper with it does not get a follow-up error.
         placesByName.keySet().forEach(name -> kinds.putIfAbsent(name, ClusterKind.KAFKA));
         zooKeeperSharing.checkDeclarations(kinds, problems);
         return clusters;

@@ -28,8 +28,10 @@ final class KafkaMetadataBinder {
     }
 
     /**
-     * Converts a cluster's {@code metadata} section. Its {@code sharedWith} list, which names the other clusters on the
-     * same ZooKeeper ensemble, is registered for cross-checking only if this cluster has a valid name.
+     * Converts a Kafka cluster's {@code metadata} section; returns empty if it is invalid.
+     *
+     * @param cluster the cluster's name; if empty because the name is invalid, the section's ZooKeeper settings are not
+     *     checked against those of other clusters
      */
     Optional<KafkaMetadata> bind(SourceItem item, Optional<ClusterName> cluster) {
         return FieldReader.of(item, problems, KEYS).flatMap(fields -> {

@@ -116,9 +116,9 @@ final class TargetBinder {
     }
 
     /**
-     * Reads {@code target.access}, the connection settings for the migration's target. New Cassandra nodes join the
-     * existing cluster and are reached with its settings, so a Cassandra target may have this section only if it names
-     * a Kubernetes cluster.
+     * Reads {@code target.access}, the connection settings for the new nodes. For Cassandra, the section is allowed
+     * only if it has a {@code kubernetes} key, because other new nodes are reached with the existing cluster's
+     * settings.
      */
     private Optional<Access> bindAccess(SourceItem item, Optional<ClusterKind> kind) {
         Optional<Access> access = new AccessBinder(problems).bind(item, kind);

@@ -53,8 +53,8 @@ public record CredentialsPolicy(List<AddressRange> ranges) {
     }
 
     /**
-     * Checks a discovery request, in which the caller supplies both an address and the credentials with which to log in
-     * there. Returns why the credentials may not be sent to that address; empty if they may.
+     * Checks a request to discover a running cluster, in which the API caller supplies both an address and a reference
+     * to credentials. Returns why the credentials may not be sent to that address; empty if they may.
      */
     Optional<String> findDiscoveryObjection(
             Endpoint address, SecretReference credentials, List<Cluster> knownClusters) {
@@ -68,11 +68,11 @@ public record CredentialsPolicy(List<AddressRange> ranges) {
     }
 
     /**
-     * Returns why credentials may not be sent to the host, or empty if the host is in an allowed address range. The
-     * allowed ranges are the configured ones, or the private networks if none are configured.
+     * Returns why credentials may not be sent to the host; empty if the host is in a configured address range or, if
+     * none is configured, in a private network.
      *
-     * <p>This check applies to credentials that no known cluster uses, and to a host of a cluster that already uses
-     * them.
+     * <p>Use this check if no cluster in the inventory uses the credentials, or if the host belongs to a cluster that
+     * does.
      */
     private Optional<String> findObjectionForNewCredentials(String host) {
         return new CredentialsPolicy(ranges.isEmpty() ? PRIVATE_RANGES : ranges).findObjection(host);

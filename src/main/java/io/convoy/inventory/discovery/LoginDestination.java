@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * One login, and one host to which Convoy would send it because of an inventory entry.
+ * A set of credentials, and one host to which Convoy would send them because of an inventory entry.
  *
  * @param login the secret reference to the credentials, or a synthetic name for credentials that the inventory does not
  *     list, such as those of Convoy's own Cassandra superuser
@@ -22,10 +22,11 @@ import java.util.stream.Stream;
 record LoginDestination(String login, String host) {
 
     /**
-     * The prefix of the synthetic login name for Convoy's own Cassandra superuser. That superuser is used only on
-     * clusters with an approved plan. The cluster's name is appended, which makes it a separate login for each cluster.
-     * Otherwise a host that was accepted for an unapproved cluster could receive the password on behalf of an approved
-     * one.
+     * The prefix of the synthetic login name for Convoy's own Cassandra superuser; the cluster's name follows.
+     *
+     * <p>An import may add any host to a cluster without an approved plan, because Convoy does not use the superuser
+     * there. With one name for all clusters, that host would then count as a known destination of the password, and
+     * could be added to an approved cluster too.
      */
     private static final String SUPERUSER_PREFIX = "superuser of ";
 

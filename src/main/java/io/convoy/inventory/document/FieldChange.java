@@ -35,8 +35,8 @@ public record FieldChange(String fact, Optional<String> before, Optional<String>
     }
 
     /**
-     * Converts a difference in the JSON to text. If a list has the same named elements before and after, only their
-     * order has changed. The two values are then shown as "another order" and "this order".
+     * Converts a difference between two JSON trees to a field change. A list that was only reordered is shown as
+     * changing from "another order" to "this order", instead of with its elements.
      */
     private static FieldChange of(JsonChange change) {
         String fact = String.join(".", change.path());

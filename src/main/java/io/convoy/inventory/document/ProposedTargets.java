@@ -69,9 +69,9 @@ public record ProposedTargets(Optional<Destination> destination, String strategy
     }
 
     /**
-     * Returns the inventory with its targets completed.
+     * Returns the inventory's YAML with a proposed migration target added to each cluster that has none.
      *
-     * @throws IllegalArgumentException if a cluster already has a target with another strategy than the requested one
+     * @throws IllegalArgumentException if a cluster already has a target whose strategy is not the requested one
      */
     public String addToInventory(String inventory) {
         String completed =

@@ -46,7 +46,11 @@ public final class ProblemCollector {
         this("inventory");
     }
 
-    /** Creates a collector whose refusal names {@code subject}, such as "catalogue", as the document that has the problems. */
+    /**
+     * Creates a collector for a document other than an inventory.
+     *
+     * @param subject what the error message calls the document, as in "The catalogue has 2 problems"
+     */
     public ProblemCollector(String subject) {
         this.subject = subject;
     }
@@ -86,7 +90,7 @@ public final class ProblemCollector {
         return new SourceLocation(line, column, null, currentFile);
     }
 
-    /** Sets advice that applies to all problems. It is appended to the summary that precedes their list. */
+    /** Sets advice that applies to all problems. It is appended to the error message that introduces them. */
     public void setAdvice(String text) {
         advice = text;
     }

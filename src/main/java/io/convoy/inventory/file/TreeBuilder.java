@@ -14,10 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the syntax tree from a parser's events. It rejects excessive nesting and reports duplicate keys. */
 final class TreeBuilder {
 
-    /**
-     * The estimated heap size in bytes of a parsed value with its location, excluding its text. The next three
-     * constants estimate the same for a mapping entry, for a mapping or list, and for a string's overhead.
-     */
+    /** The estimated heap size of a parsed value with its location, excluding its text. */
     private static final int VALUE_BYTES = 60;
 
     private static final int KEY_BYTES = 100;

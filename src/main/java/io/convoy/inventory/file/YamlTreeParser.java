@@ -15,8 +15,8 @@ import org.snakeyaml.engine.v2.events.ScalarEvent;
 import org.snakeyaml.engine.v2.events.SequenceStartEvent;
 
 /**
- * Parses YAML 1.2 event by event, without expansion or recursion. It rejects aliases, anchors, tags outside the core
- * schema, non-scalar keys and a second document, each with a clear message.
+ * Parses YAML 1.2 into a syntax tree, without recursion. It rejects aliases, anchors, tags outside the core schema,
+ * non-scalar keys and a second document.
  */
 public final class YamlTreeParser {
 

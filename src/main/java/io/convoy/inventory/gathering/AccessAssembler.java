@@ -23,10 +23,7 @@ final class AccessAssembler {
 
     private static final int MAX_ZOOKEEPER_SERVERS = 20;
 
-    /**
-     * The Kafka metadata mode (ZooKeeper or KRaft) and the ZooKeeper chroot, merged from the imported rows. Conflicts
-     * are reported under the cluster's name, which is the constructor's {@code subject}.
-     */
+    /** The Kafka metadata mode (ZooKeeper or KRaft) and the ZooKeeper chroot, merged from the imported rows. */
     private final MergedFacts metadata;
 
     private final Map<String, SourceItem> contactPoints = new LinkedHashMap<>();

@@ -20,7 +20,10 @@ import java.util.Optional;
  */
 final class ClusterAssembler {
 
-    /** The table column that each YAML key comes from, so that an error message can name an empty column. */
+    /**
+     * Maps a key of the YAML inventory to the table column that supplies it, so that an error about a missing value can
+     * name the column.
+     */
     private static final Map<String, String> COLUMN_BY_KEY =
             Map.of("name", "cluster", "kind", "kind", "version", "version");
 
@@ -91,9 +94,8 @@ final class ClusterAssembler {
 
     /**
      * Fills the cluster's missing values from the defaults in the operator's mapping file, and guesses the environment
-     * if none is stated. For a cluster imported from a tool's output, it also reports required values that are still
-     * missing. For a cluster imported from a table, the later validation reports them, because it can name the empty
-     * column.
+     * if none is stated. Required values that are still missing are reported here for a tool's output. For a table they
+     * are reported later, during validation, whose messages name the table's column.
      */
     void fillMissingValues(SourceMapping mapping) {
         CLUSTER_COLUMNS.stream()

@@ -95,9 +95,8 @@ final class ClusterNameResolver {
     }
 
     /**
-     * Returns whether a different cluster name has already been converted to the same DNS label. This can happen
-     * because the conversion drops non-ASCII letters. To avoid merging two clusters, the caller then keeps the
-     * unconverted name, which fails validation.
+     * Returns whether the name of another imported cluster has already been converted to the same DNS label, which
+     * would merge the two clusters. This can happen because the conversion drops non-ASCII letters.
      */
     private boolean collidesWithOtherName(String label, String sourceName) {
         String letters = sourceName.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{M}\\p{N}]+", "");

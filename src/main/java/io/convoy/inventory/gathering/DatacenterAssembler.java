@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 final class DatacenterAssembler {
 
     /**
-     * The table column that each YAML key of a datacenter comes from, so that an error message can name an empty
-     * column. The next two constants do the same for racks and nodes.
+     * Maps a datacenter's key in the YAML inventory to the table column that supplies it, so that an error about a
+     * missing value can name the column.
      */
     private static final Map<String, String> COLUMN_BY_KEY =
             Map.of("name", "datacenter", "provider", "provider", "region", "region");

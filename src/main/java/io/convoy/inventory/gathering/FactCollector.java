@@ -59,7 +59,10 @@ public final class FactCollector {
         return rows.size();
     }
 
-    /** Stores the Ansible variables of a host or group that another file lists. */
+    /**
+     * Stores the values of an Ansible variables file until the Ansible inventory that lists their host or group is
+     * read.
+     */
     public void storeVariables(String hostOrGroup, Map<Column, Scalar> facts) {
         variablesByOwner
                 .computeIfAbsent(hostOrGroup, key -> new EnumMap<>(Column.class))

@@ -30,8 +30,9 @@ final class MergedFacts {
     }
 
     /**
-     * Stops reporting conflicting values as errors. From now on, a key for which rows give different values is assumed
-     * to describe individual hosts rather than the cluster; it is dropped, with a note in the import report.
+     * Stops reporting conflicting values as errors. From now on, a key with conflicting values is dropped, with a note
+     * in the import report. This suits cluster labels in rows that describe single hosts, where a column may differ
+     * from host to host.
      */
     void allowDifferences() {
         mayDiffer = true;

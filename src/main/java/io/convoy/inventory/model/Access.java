@@ -96,9 +96,9 @@ public record Access(
     /**
      * The JMX settings, which are the same for every node.
      *
-     * @param tls the TLS settings; if they name no stores, those of the CQL connections are used
-     * @param command the name of a command in the server's configuration that makes the connection; empty if Convoy
-     *     connects directly
+     * @param tls the TLS settings; if they name no key store or trust store, those of the CQL connections are used
+     * @param command the name of an external command, defined in Convoy's configuration, through which Convoy connects;
+     *     empty if it connects directly
      */
     public record Jmx(
             int port, Optional<SecretReference> credentials, Optional<NodeRoute.Tls> tls, Optional<String> command) {

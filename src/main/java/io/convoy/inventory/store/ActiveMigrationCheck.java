@@ -52,8 +52,8 @@ final class ActiveMigrationCheck {
     }
 
     /**
-     * Returns whether the change affects the datacenters or the target. Owners, labels and access settings may change
-     * during a migration. Each {@code fact} is the path of a changed field, such as {@code target.strategy}.
+     * Returns whether an import changes the cluster's datacenters or migration target. Other fields, such as the owner,
+     * may change during a migration. {@code fact()} is the path of a changed field, such as {@code target.strategy}.
      */
     private static boolean changesNodesOrTarget(ChangedCluster changed) {
         return changed.facts().stream()

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /**
  * A migration that has succeeded, from which the cluster's new inventory entry is derived.
  *
- * @param before the cluster as it was planned, with its target
+ * @param before the cluster's inventory entry from before the migration, including its migration target
  * @param strategy the strategy that was used, even if the inventory left the choice to Convoy
  */
 record CompletedMigration(Cluster before, String strategy) {
@@ -79,8 +79,8 @@ record CompletedMigration(Cluster before, String strategy) {
      * Detects an imported inventory entry that was not updated after this migration. Such an entry still lists the old
      * datacenters, and has either the same migration target or none.
      *
-     * @return a copy of this migration whose {@code before} cluster takes values such as the owner from the imported
-     *     entry; empty if the entry is not outdated
+     * @return this migration rebased on the imported entry, so that edits to fields such as the owner are kept; empty
+     *     if the entry is not outdated
      */
     Optional<CompletedMigration> matchStaleImport(Cluster imported) {
         boolean hasOldDatacenters = imported.kind() == before.kind()
@@ -133,8 +133,8 @@ record CompletedMigration(Cluster before, String strategy) {
     }
 
     /**
-     * Returns the cluster's contact points after the migration, taken from the given addresses. There are at most
-     * three, or as many as before if there were more. They keep the old port, unless the target sets {@code
+     * Returns the cluster's contact points after the migration: the first three of the given addresses, or more if the
+     * cluster had more contact points before. They keep the old port, unless the target sets {@code
      * native_transport_port}. The old contact points stay if no datacenter was retired or no address is given.
      */
     private List<Endpoint> contactPointsAfter(MigrationTarget target, List<String> addresses) {

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  */
 record StoredLayoutMerger(ClusterName cluster, Datacenter imported, Datacenter stored) {
 
-    /** The rack list that a table without a rack column produces. */
+    /** The racks of a datacenter that was imported from a table without a rack column. */
     private static final List<String> UNKNOWN_RACKS = List.of("unknown");
 
     static List<Datacenter> mergeDatacenters(Cluster imported, Cluster stored) {

@@ -19,7 +19,7 @@ final class ColumnGuesser {
     /** The patterns that identify a column by its values, the most reliable first. */
     private static final Map<Column, Pattern> VALUE_PATTERNS = createValuePatterns();
 
-    /** Ambiguous header words that often denote a column. They are tried last. */
+    /** Maps an ambiguous word in a table's header to the inventory property that it often means. */
     private static final Map<String, Column> COLUMN_BY_KEYWORD = Map.ofEntries(
             Map.entry("name", Column.CLUSTER),
             Map.entry("service", Column.CLUSTER),

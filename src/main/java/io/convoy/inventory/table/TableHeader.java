@@ -84,8 +84,8 @@ record TableHeader(TableLine line, Map<Column, Integer> columns, Map<String, Int
     }
 
     /**
-     * Handles a header that the operator's mapping file names but this table lacks. It is reported as a typo only if
-     * the table has a very similar header; otherwise the mapping entry may be meant for another table.
+     * Reports a probable typo if the operator's mapping file names a header that this table lacks, and the table has a
+     * very similar one. Without a similar header, the mapping entry may be meant for another table.
      */
     private void reportMisspelledMapping(String mappedHeader, SourceMapping mapping, ProblemCollector problems) {
         List<String> unmappedHeaders = line.cells().stream()

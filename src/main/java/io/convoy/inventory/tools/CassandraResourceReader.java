@@ -39,8 +39,8 @@ final class CassandraResourceReader implements DocumentFormatReader {
         String resourceName = document.getPath("metadata", "name").text();
         if (document.get("kind").text().equals("CassandraDatacenter")) {
             String clusterName = spec.get("clusterName").text();
-            // Access settings are derived only from a standalone CassandraDatacenter. One that belongs to a
-            // K8ssandraCluster may be in another namespace or Kubernetes cluster than that resource.
+            // Derive connection settings only from a standalone CassandraDatacenter. If a K8ssandraCluster owns it, the
+            // owner may be in a different namespace or Kubernetes cluster.
             boolean isPlain = !document.getPath("metadata", "labels").has("k8ssandra.io/cluster-name");
             Map<String, String> access =
                     isPlain ? describeAccess(document, OperatorNames.toResourceName(clusterName)) : Map.of();
@@ -102,7 +102,7 @@ final class CassandraResourceReader implements DocumentFormatReader {
         try {
             keys.putIfAbsent(key, validator.apply(text));
         } catch (IllegalArgumentException e) {
-            // The key is optional, and planning reads the value from the live resource.
+            // Skip the invalid value. It is optional, because the planner reads it from the resource in Kubernetes.
         }
     }
 

@@ -107,7 +107,7 @@ final class NodetoolOutputReader implements TextFormatReader {
         }
 
         /**
-         * Records the oldest Cassandra version that the output lists as the current cluster's version. During an
+         * Sets the version of the cluster just parsed to the oldest Cassandra version among its nodes. During an
          * upgrade the nodes run several versions, and the oldest limits what the cluster can do.
          */
         private void finishCluster() {

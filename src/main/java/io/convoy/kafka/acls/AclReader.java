@@ -51,8 +51,8 @@ public final class AclReader {
     private static final String WILDCARD = "*";
 
     /**
-     * The timeout for reading log directories. A broker that has just died is still listed for some seconds, and must
-     * not delay the poll for long.
+     * The timeout for reading the brokers' log directories. It is short because Kafka lists a dead broker as live for
+     * some seconds, and a request to that broker gets no response.
      */
     private static final int LOG_DIRS_TIMEOUT_MILLIS = 4_000;
 

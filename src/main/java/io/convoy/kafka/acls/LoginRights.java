@@ -17,13 +17,10 @@ import org.apache.kafka.common.acl.AclOperation;
 
 /**
  * The operations that Convoy's Kafka user may perform in the source cluster, with checks that they suffice for a
- * migration.
+ * migration. Each check returns warnings or blocking errors to show in the migration plan.
  *
  * <p>Describe and DescribeConfigs on the cluster, and Describe on every group, are not checked here: without them,
  * reading the cluster has already failed with an error that names the resource.
- *
- * <p>Each check returns findings, which are warnings or blocking errors shown in the migration plan. The canary is a
- * producer with which Convoy writes test records to measure latency.
  *
  * @param onCluster the operations allowed on the cluster; empty if the brokers do not report authorized operations
  * @param onTopics the operations allowed on each listed topic for which the brokers report them

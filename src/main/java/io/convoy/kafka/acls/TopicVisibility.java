@@ -47,8 +47,8 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
     }
 
     /**
-     * Returns a possible data loss, which blocks the step, for each topic that ACLs hide from Convoy's Kafka user. Such
-     * a topic has been neither moved nor checked.
+     * Returns a data-loss objection, which blocks the current migration step, for each topic that ACLs hide from
+     * Convoy's Kafka user. Such a topic has been neither moved nor checked.
      */
     public List<StepObjection> listHiddenTopics() {
         return hidden.stream()
@@ -61,10 +61,11 @@ public record TopicVisibility(List<BrokerLogs> brokers, Set<String> hidden, Set<
     }
 
     /**
-     * Returns one possible data loss for each topic that ACLs hide from Convoy's Kafka user. Each loss blocks the step.
+     * Returns the data-loss objections that block the current migration step: one for each topic that ACLs hide from
+     * Convoy's Kafka user.
      *
-     * <p>Hidden topics are found in the brokers' log directories, so the list may be incomplete if a directory could
-     * not be read. A loss is then also returned for each topic name pattern that the user may not describe.
+     * <p>Hidden topics are found in the brokers' log directories, so some may be missed if a directory could not be
+     * read. In that case, each topic name pattern that the user may not describe gets an objection too.
      */
     public List<StepObjection> listLosses(int expectedBrokers) {
         List<StepObjection> losses = new ArrayList<>(listHiddenTopics());

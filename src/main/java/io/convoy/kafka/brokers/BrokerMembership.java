@@ -26,16 +26,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Prevents a step from deleting a broker that still has a replica, or a controller that is still a quorum voter. If new
- * replicas land on a broker after it was drained, for example because a topic is created, they are moved away again.
+ * Prevents a {@code RetireNodes} step from deleting a broker that still has a replica, or a controller that is still a
+ * quorum voter. If new replicas land on a drained broker, for example because a topic is created, they are moved away
+ * again. The checks run in every poll of the step.
  *
- * <p>These checks apply only if the cluster outlives the deleted nodes. Convoy assumes so if the plan has broker ids
- * for the nodes. For a plan from an earlier Convoy release, it assumes so if the run has reassigned partitions. A
- * cluster that is deleted as a whole is not checked, because all its data has already been consumed or copied to
- * another cluster.
- *
- * <p>The checks run in every poll of a {@code RetireNodes} step, and return the outcome that holds the step back, or
- * empty if it may proceed. A planned node's {@code number} is its broker id.
+ * <p>They are skipped if the whole cluster is deleted, because its data has then been consumed or copied to another
+ * cluster. The cluster is assumed to outlive the nodes if the plan has broker ids for them ({@code number}), if the
+ * strategy adds new brokers to the existing cluster, or if the run has reassigned partitions.
  */
 @Singleton
 public final class BrokerMembership implements NodeMembershipCheck {
@@ -112,8 +109,8 @@ public final class BrokerMembership implements NodeMembershipCheck {
     }
 
     /**
-     * Lengthens the delay before the next poll in proportion to the cluster's size. Each poll reads every partition,
-     * and an operator may need an hour to stop the brokers.
+     * Raises the delay before the step's next poll to a minimum that grows with the number of brokers. Each poll reads
+     * every partition, and polling may go on for an hour while an operator stops the brokers.
      */
     static Outcome extendPollDelay(Outcome outcome, int brokerCount) {
         Duration minDelay = POLL_DELAY_PER_BROKER.multipliedBy(brokerCount);
@@ -139,8 +136,8 @@ public final class BrokerMembership implements NodeMembershipCheck {
     }
 
     /**
-     * Returns a message if one of the nodes to be deleted may still hold replicas; empty otherwise. If the cluster has
-     * replicas on brokers that are down, any node that is down and has no known broker id may be one of those brokers.
+     * Returns a message that blocks the deletion if one of the nodes cannot be matched to a broker id while a broker
+     * with replicas is down, because the node may be that broker. Returns empty otherwise.
      */
     static Optional<String> describeUnidentifiedNode(
             List<PlannedNode> nodes, LiveBrokers liveBrokers, Map<BrokerId, Long> replicas) {

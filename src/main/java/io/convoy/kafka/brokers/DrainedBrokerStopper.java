@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Ensures that drained brokers stay empty until they are deleted.
+ * Stops drained brokers so that they stay empty until they are deleted.
  *
- * <p>A running broker may receive a new partition and its records just after the last check, so it is stopped and
- * checked again before its disk is deleted. KRaft assigns replicas even to a stopped broker, until the broker is
- * unregistered.
+ * <p>A running broker could receive a new partition and its records between being found empty and losing its disk. It
+ * is therefore stopped first and then checked again. KRaft assigns replicas even to a stopped broker, until the broker
+ * is unregistered.
  */
 record DrainedBrokerStopper(ProvisionerSelector provisioners) {
 

@@ -22,16 +22,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The brokers that may be alive, and the controllers that should be voters, given how far a run has progressed through
- * its plan. Comparing them with the live cluster reveals changes that the plan does not explain. This class performs no
- * I/O.
+ * The brokers that may be alive, and the controllers that should be voters, given which steps of its plan a run has
+ * started, completed or undone. Comparing them with the live cluster reveals changes that the plan does not explain.
+ * This class performs no I/O.
  *
  * <p>The brokers found at planning time are expected in their racks until they are unregistered. The new brokers are
- * expected once provisioning has begun. A missing broker may just be down and is not a difference. Voters are compared
- * only after a step has set them, and while no step is changing them.
- *
- * <p>A {@code Position} tells which steps of the plan the run has started, completed or undone. A {@code Difference}
- * has a subject, its observed state and its expected state, in that order.
+ * expected once provisioning has begun. A missing broker is not reported, because it may just be down. Voters are
+ * compared only after a step has set them, and while no step is changing them.
  */
 final class ExpectedBrokers {
 

@@ -38,8 +38,8 @@ final class KafkaStatusProbe implements StatusProbe {
     }
 
     /**
-     * Returns the status of the old and the new brokers. If they form one cluster, it is read once. Otherwise both
-     * clusters are read. If only one responds, its snapshot is used to diagnose the nodes of both.
+     * Returns the status of the old and the new brokers, which form either one cluster or two. If only one of two
+     * clusters responds, the other cluster's brokers are looked up in that response too.
      *
      * @throws UnreachableKafkaException if no cluster responds
      */

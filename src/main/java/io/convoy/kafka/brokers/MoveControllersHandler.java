@@ -92,8 +92,8 @@ public class MoveControllersHandler implements StatelessHandler<MoveControllers>
     }
 
     /**
-     * Returns the planned address of a controller that is not also a broker. The step lists such controllers in {@code
-     * apart}, with their node ids as {@code number}.
+     * Returns the planned address of the controller with this node id; empty unless it is one of the dedicated
+     * controllers, which {@code step.apart()} lists.
      */
     private static Optional<String> findDedicatedControllerHost(int id, MoveControllers step) {
         return step.apart().orElse(List.of()).stream()

@@ -23,8 +23,7 @@ import java.util.Optional;
  * would rejoin if {@code controller.quorum.auto.join.enable} is set. Also, a combined broker and controller cannot find
  * the active controller after it has given up the leadership, so requests sent through it would hang.
  *
- * <p>The provisioner is the program or operator that manages the nodes' machines. A {@code NodeOrder} describes one
- * node in a request to it.
+ * <p>Controllers are stopped through the provisioner, which is the tool or operator that manages their machines.
  */
 record RetiringVoterRemover(ProvisionerSelector provisioners) {
 
@@ -54,9 +53,10 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
     }
 
     /**
-     * Stops the controller and, once it has stopped, removes it from the voters. It waits if the remaining voters would
-     * have no majority. The controller is removed without being stopped if it is not among the step's nodes ({@code
-     * order} is empty), or if stopping it would cost the current quorum its majority.
+     * Stops the controller and, once it has stopped, removes it from the voters. Does nothing yet if the remaining
+     * voters would have no majority. The stop is skipped if it would cost the current quorum its majority.
+     *
+     * @param order identifies the controller's machine to the provisioner; if empty, the stop is skipped too
      */
     private static Outcome stopAndRemoveVoter(
             QuorumReplica voter,

@@ -135,8 +135,8 @@ public final class ClusterStateReader {
     }
 
     /**
-     * Reads again only the brokers, the given topics and the topics with a running reassignment. Sizes and settings are
-     * taken from the previous snapshot.
+     * Returns an updated snapshot for which only the brokers, the given topics and the topics with a running
+     * reassignment are read. Partition sizes and topic settings are copied from the previous snapshot.
      */
     KafkaView refreshState(KafkaView previous, Set<String> topics) {
         LiveBrokers liveBrokers = readLiveBrokers();

@@ -106,7 +106,9 @@ public record KafkaConnection(
         return this;
     }
 
-    /** Names a key of the inventory section and its secret reference, for use in a message. */
+    /**
+     * Formats a setting for a message, as in {@code access.credentials (env:NAME)} or {@code no access.credentials}.
+     */
     String describeSetting(String key, Optional<SecretReference> reference) {
         return reference
                 .map(secret -> section + "." + key + " (" + secret + ")")

@@ -35,7 +35,6 @@ final class KafkaErrorTranslator {
                 : new UnreachableKafkaException("Kafka reported an error while " + action, cause);
     }
 
-    /** Returns the phrase that a timeout message appends to name the bootstrap servers. */
     String describeEndpoint() {
         return "asked at " + connection.describeEndpoint();
     }

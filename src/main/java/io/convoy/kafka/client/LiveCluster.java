@@ -167,7 +167,10 @@ public final class LiveCluster {
         return BrokerConfiguration.ofFirstBroker(readBrokerConfigs(List.of(broker)));
     }
 
-    /** Unregisters a broker that has stopped permanently. With ZooKeeper this has already happened automatically. */
+    /**
+     * Unregisters a broker that has stopped permanently. Does nothing if the cluster uses ZooKeeper, where a stopped
+     * broker's registration expires by itself.
+     */
     public void unregisterBroker(BrokerId broker) {
         try {
             await(admin.unregisterBroker(broker.value()).all(), "unregistering broker " + broker);

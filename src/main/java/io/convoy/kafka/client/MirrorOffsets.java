@@ -25,8 +25,8 @@ public final class MirrorOffsets {
     }
 
     /**
-     * Applies one record with the key {@code ["MirrorSourceConnector",{"cluster":…,"partition":…,"topic":…}]} and the
-     * value {@code {"offset":…}}, which is the last copied offset.
+     * Stores the last copied offset from one record of MirrorMaker's offsets topic. The record's key is {@code
+     * ["MirrorSourceConnector",{"cluster":…,"partition":…,"topic":…}]}, and its value is {@code {"offset":…}}.
      */
     void add(ConsumerRecord<byte[], byte @Nullable []> offsetRecord) {
         try {

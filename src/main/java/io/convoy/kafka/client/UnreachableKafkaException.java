@@ -22,8 +22,8 @@ public class UnreachableKafkaException extends RuntimeException {
     }
 
     /**
-     * Returns what an operator must fix before a retry can succeed; empty if the failure may be transient. The text is
-     * the same for each occurrence.
+     * Returns what an operator must fix before a retry can succeed; empty if the failure may be transient. The text
+     * does not change when the same failure repeats.
      */
     public Optional<String> findOperatorMessage() {
         return Optional.empty();

@@ -13,11 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Builds the notes and warnings that a plan shows about a Kafka cluster's clients. It omits the clients' hosts and
- * counts, which change with every deployment, and performs no I/O.
- *
- * <p>The cutover is the phase in which applications are restarted with the new brokers as their {@code
- * bootstrap.servers}.
+ * Builds the notes and warnings that a migration plan shows about a Kafka cluster's clients. It omits the clients'
+ * hosts and counts, which change with every deployment, and performs no I/O.
  *
  * @param movesLeaders true if partitions are reassigned to new brokers within the same cluster; false if clients move
  *     to a second cluster

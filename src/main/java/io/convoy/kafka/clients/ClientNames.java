@@ -29,8 +29,8 @@ public final class ClientNames {
     }
 
     /**
-     * Returns the one name under which all clients of a Kafka user are reported if that user has a request quota.
-     * Brokers then count those clients' requests together, without their client ids.
+     * Returns the name that stands for all clients of a Kafka user. If a user has a request quota, brokers count its
+     * clients' requests together, so Convoy cannot report them by client id.
      */
     static String ofUser(String user) {
         return USER_PREFIX + user;

@@ -2,7 +2,7 @@ package io.convoy.kafka.clients;
 
 import java.util.regex.Pattern;
 
-/** A client library, as it identifies itself to a broker. Brokers do not report which client id uses it. */
+/** The name and version that a Kafka client library reports to a broker. Brokers do not link them to a client id. */
 record ClientSoftware(String name, String version) {
 
     /** The name that brokers report for a connection that has not identified its library. */
