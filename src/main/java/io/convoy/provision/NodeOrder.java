@@ -51,7 +51,7 @@ public record NodeOrder(
         ports = Collections.unmodifiableMap(new TreeMap<>(ports));
     }
 
-    /** Creates an order whose ports are derived from its settings alone. */
+    /** Creates a node description whose ports are derived from its settings alone. */
     public NodeOrder(
             ClusterName cluster,
             String node,

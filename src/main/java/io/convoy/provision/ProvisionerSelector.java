@@ -23,7 +23,8 @@ public final class ProvisionerSelector {
     }
 
     /**
-     * Returns the provisioner that {@code target.provisioner} names, or else the server's default.
+     * Returns the provisioner that the cluster's inventory entry names in {@code target.provisioner}, or else the
+     * server's default.
      *
      * @throws IllegalStateException if the server has no provisioner of that name
      */

@@ -10,7 +10,10 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 
-/** Gives a sandbox's program a baseline and a deadline when it starts, so that the console can show its slip. */
+/**
+ * Saves a baseline schedule and sets a deadline when a sandbox starts, so that the console can show how far the fleet's
+ * migration falls behind them.
+ */
 @Singleton
 class SandboxCommitments {
 
@@ -27,8 +30,8 @@ class SandboxCommitments {
     }
 
     /**
-     * Saves the current schedule as the baseline and, unless the program has a deadline, sets one three weeks after the
-     * scheduled end. Does nothing if the program is empty, has ended or can never end.
+     * Saves the current schedule as the baseline and, unless the migration program has a deadline, sets one three weeks
+     * after the scheduled end. Does nothing if the program is empty, has ended or can never end.
      */
     void saveBaselineAndDeadline(Actor actor) {
         ProgramSchedule schedule = schedules.current();

@@ -33,8 +33,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The invented past with which a sandbox opens: the first weeks of its program, simulated with the real admission
- * rules. Of the runs that are still active at the end, one is made to fail and one to wait at a gate.
+ * The invented past with which a sandbox opens: the first weeks of its fleet's migration, simulated with the real
+ * scheduling rules. Of the runs that are still active at the end, one is made to fail and one to wait for an operator's
+ * answer.
  *
  * @param events the events in chronological order
  */
@@ -58,7 +59,7 @@ record SandboxHistory(List<Event> events) {
         }
     }
 
-    /** Simulates the program between two times, with all waves started and the given plans approved. */
+    /** Simulates the migration program between two times, with all waves started and the given plans approved. */
     static SandboxHistory simulate(
             ProgramRoster roster, Map<ClusterName, ChangePlan> plans, Instant start, Instant end) {
         Scenario defaults = Scenario.fromStart(roster, start, RandomnessModel.DETERMINISTIC);
@@ -115,7 +116,10 @@ record SandboxHistory(List<Event> events) {
                 .orElse(this);
     }
 
-    /** Returns a history in which the active run that most recently reached a gate is still waiting there. */
+    /**
+     * Returns a history in which the active run that most recently asked an operator a question (at a gate step) is
+     * still waiting for the answer.
+     */
     private SandboxHistory withOpenQuestion(Map<ClusterName, ChangePlan> plans) {
         return findLatestBeginning(plans, event -> stepOf(event, plans).apply() instanceof GeneralStep.Gate)
                 .map(this::withoutEventsAfter)

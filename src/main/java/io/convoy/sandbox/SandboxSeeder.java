@@ -39,7 +39,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Fills an empty sandbox with a fleet, its plans and a program that has been running for some weeks. */
+/** Fills an empty sandbox with a fleet, its plans and a migration program that has been running for some weeks. */
 @Singleton
 class SandboxSeeder {
 
@@ -84,7 +84,7 @@ class SandboxSeeder {
      * Seeds the sandbox with a simulated history from {@code start} to {@code end}. The waves that have begun by
      * {@code end} are started and their plans approved. The plans of the other waves are left for the user to review.
      *
-     * @param program the program, or empty to propose one
+     * @param program the migration program, or empty to propose one
      */
     void seed(SourceFile inventoryFile, Optional<Program> program, Instant start, Instant end) {
         clock.stopAt(start.minus(Duration.ofDays(1)));

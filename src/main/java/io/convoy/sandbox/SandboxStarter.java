@@ -34,8 +34,8 @@ public class SandboxStarter {
     public static final String WEEKS_PROPERTY = "convoy.sandbox.weeks";
 
     /**
-     * The property with the PID of the process that launched the sandbox. The server exits when that process ends, even
-     * if it is killed.
+     * The property with the PID of the process that launched the sandbox. The server exits when that process ends or is
+     * killed.
      */
     public static final String OWNER_PROPERTY = "convoy.sandbox.owner";
 
@@ -95,7 +95,8 @@ public class SandboxStarter {
     }
 
     /**
-     * Parses a program and removes its event subscribers ({@code hooks}), because a sandbox may not read their secrets.
+     * Parses a migration program and removes its event subscribers ({@code hooks}), because a sandbox may not read
+     * their secrets.
      */
     private static Program parseWithoutHooks(String text) {
         return ProgramPatcher.applyChange(ProgramSerializer.parse(text), "hooks=[]");

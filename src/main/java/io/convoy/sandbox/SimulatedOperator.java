@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
 /**
- * Answers each gate in a sandbox once the gate's expected duration has passed, so that the program continues while the
- * user watches. The gate that has waited longest is always left for the user to answer.
+ * Answers each gate (a step that waits for an operator's answer) in a sandbox once its expected duration has passed, so
+ * that the migrations continue while the user watches. The gate that has waited longest is always left for the user to
+ * answer.
  */
 @Singleton
 class SimulatedOperator {

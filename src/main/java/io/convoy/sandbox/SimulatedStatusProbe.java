@@ -34,8 +34,8 @@ class SimulatedStatusProbe implements StatusProbe {
         if (sandbox.isEnabled()) {
             return true;
         }
-        // The target shows whether a cluster is simulated, but the inventory drops it after the migration. A migrated
-        // cluster is therefore judged by the target that it had before.
+        // A cluster's migration target says whether the cluster is simulated. The inventory drops the target after the
+        // migration, so a migrated cluster is judged by its former target.
         return SimulatedClusters.isUnreachable(cluster)
                 && SimulatedClusters.isSimulated(
                         cluster.target().isPresent()

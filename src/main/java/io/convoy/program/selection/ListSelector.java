@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * A {@link Selector} for filtering cluster lists, which may also have conditions on the wave, as in {@code wave=pilots;
- * tier=gold}. The selectors in a program file cannot have wave conditions, because those selectors determine which
- * clusters a wave contains.
+ * tier=gold}. The selectors in a migration program's file cannot have wave conditions, because those selectors
+ * determine which clusters a wave contains.
  */
 public record ListSelector(Selector clusters, List<Condition> waveConditions) {
 

@@ -17,7 +17,10 @@ import java.util.Optional;
  */
 public record AgreedCutover(ClusterName cluster, String date, Optional<ZoneId> timeZone, Optional<Duration> lead) {
 
-    /** The margin in the default lead time, which allows for a weekend or a wait for a concurrency limit. */
+    /**
+     * The margin by which a migration starts early to meet its agreed cutover date, by default. It allows for a weekend
+     * or a wait for a concurrency limit.
+     */
     private static final Duration LEAD_RESERVE = Duration.ofDays(3);
 
     private static final Duration MAX_LEAD = Duration.ofDays(3650);

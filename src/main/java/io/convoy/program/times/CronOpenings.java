@@ -70,8 +70,8 @@ final class CronOpenings {
     }
 
     /**
-     * Returns the periods in which the window is open between two instants, in chronological order. The first period
-     * may start before {@code since}, on the same day.
+     * Returns the periods in which the maintenance window is open between two instants, in chronological order. The
+     * first period may start before {@code since}, on the same day.
      */
     List<Span> openingsBetween(Instant since, Instant until) {
         List<Span> openings = new ArrayList<>();

@@ -43,7 +43,7 @@ final class ConfiguredPrograms {
     }
 
     /**
-     * Returns the program with the given name.
+     * Returns the provisioning program with the given name.
      *
      * @throws IllegalStateException if none is configured; the message names the missing setting
      */

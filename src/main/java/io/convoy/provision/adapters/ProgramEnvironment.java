@@ -15,8 +15,8 @@ final class ProgramEnvironment {
     private static final Pattern SECRET_NAME = Pattern.compile("(?i).*(PASS|SECRET|TOKEN|KEY|CREDENTIAL).*");
 
     /**
-     * Matches variables that are never inherited. Quarkus settings hold the database login, and JVM options may hold
-     * any setting.
+     * Matches the server's environment variables that a provisioning program never inherits. Quarkus settings hold the
+     * database login, and JVM options may hold any setting.
      */
     private static final Pattern SERVER_SETTINGS =
             Pattern.compile("QUARKUS_.*|CONVOY_JAVA_OPTS|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
@@ -79,8 +79,8 @@ final class ProgramEnvironment {
     }
 
     /**
-     * Replaces secrets in the program's output with {@code ***}. Secrets are the values of the environment variables
-     * that {@code references} lists as {@code env:NAME}, or whose names suggest a secret.
+     * Replaces secrets in a provisioning program's output with {@code ***}. Secrets are the values of the environment
+     * variables that {@code references} lists as {@code env:NAME}, or whose names suggest a secret.
      */
     String maskSecrets(String text, List<String> references) {
         List<String> secrets = variables.entrySet().stream()

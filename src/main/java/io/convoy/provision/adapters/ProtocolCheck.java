@@ -82,8 +82,8 @@ public final class ProtocolCheck {
     }
 
     /**
-     * Checks that the program's {@code look} subcommand, which queries a node's state, reports a missing node as absent
-     * and does not create it. This check changes nothing.
+     * Checks that the provisioning program's {@code look} subcommand, which queries a node's state, reports a missing
+     * node as absent and does not create it. This check changes nothing.
      */
     public boolean checkReadOnlyCall() {
         return expectState(

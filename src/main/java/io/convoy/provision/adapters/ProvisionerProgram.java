@@ -148,8 +148,8 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
     }
 
     /**
-     * Prepares a program's output for display by masking secrets, removing control characters and truncating it.
-     * Masking comes first, because a secret that truncation cuts in half would no longer be recognised.
+     * Prepares the provisioning program's output for display by masking secrets, removing control characters and
+     * truncating it. Masking comes first, because a secret that truncation cuts in half would no longer be recognised.
      */
     private String sanitizeForDisplay(String text, OrderDocument order) {
         String plain = environment

@@ -50,9 +50,9 @@ final class EarlierOrders {
     }
 
     /**
-     * Returns a Kafka node's settings, completed for a plan that specifies no listeners. Such a node gets its rack and
-     * plain-text listeners. It gets no listeners if the brokers use a secured protocol, because the plan lacks the
-     * security settings that they would need.
+     * Returns a Kafka node's settings. If its plan specifies no listeners, this adds the node's rack and, unless the
+     * brokers use a secured protocol, plain-text listeners. Secured listeners are never added, because such a plan
+     * lacks the security settings that they need.
      */
     static Map<String, String> completeKafkaSettings(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());

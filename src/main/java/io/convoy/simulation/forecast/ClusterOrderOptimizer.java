@@ -34,7 +34,7 @@ public final class ClusterOrderOptimizer {
      * random earlier position.
      */
     private static final int RANDOM_TRIES = 24;
-    /** The number of last-finishing clusters from which each attempt picks one at random. */
+    /** The number of last-finishing clusters from which the optimiser randomly picks one to start earlier. */
     private static final int LATE_CLUSTER_COUNT = 12;
 
     private final Program program;
@@ -57,8 +57,8 @@ public final class ClusterOrderOptimizer {
     }
 
     /**
-     * Returns the program with each wave's clusters listed in the best order found, or the original program if every
-     * other order tried is worse.
+     * Returns the migration program with each wave's clusters listed in the best order found, or the original program
+     * if every other order tried is worse.
      */
     public static Program optimize(Program program, List<SchedulingSubject> fleet, Instant start) {
         return optimize(
@@ -68,7 +68,8 @@ public final class ClusterOrderOptimizer {
     }
 
     /**
-     * Optimises the cluster order of a scenario's program. Some of the scenario's migrations may already have started.
+     * Optimises the cluster order of a scenario's migration program. Some of the scenario's migrations may already have
+     * started.
      *
      * @param checkpoint called before each simulation; it stops the search by throwing
      */
@@ -125,8 +126,8 @@ public final class ClusterOrderOptimizer {
     }
 
     /**
-     * Simulates a program with expected durations and no failures. The random seed, here 1, therefore has no effect on
-     * the end times.
+     * Simulates a migration program with expected durations and no failures. The random seed, here 1, therefore has no
+     * effect on the end times.
      */
     private SimulationResult simulate(Program candidate) {
         checkpoint.run();

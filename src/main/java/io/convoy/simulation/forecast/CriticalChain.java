@@ -16,7 +16,7 @@ import java.util.List;
 public record CriticalChain(List<ChainLink> links, List<Bottleneck> bottlenecks) {
 
     /**
-     * Traces the chain of the scenario's {@link ExpectedSchedule}.
+     * Finds the sequence of clusters that determines the end of the scenario's {@link ExpectedSchedule}.
      *
      * @param checkpoint called often; it stops the computation by throwing
      */

@@ -8,8 +8,9 @@ import java.time.Instant;
 import java.util.Map;
 
 /**
- * The one simulation from which every scheduled date is taken: each step takes its expected time, and none fails. All
- * dates belong to one course of events, so they respect each other and the program's limits and windows.
+ * The simulation from which every scheduled date is taken: each step takes its expected time, and none fails. Because
+ * all dates come from one simulation, they are consistent with each other and with the concurrency limits and
+ * maintenance windows.
  *
  * @param cutovers when each cluster's clients begin to move to the new nodes, if that is still ahead
  * @param pointsOfNoReturn when each cluster passes its point of no return, if that is still ahead

@@ -21,7 +21,7 @@ import java.util.stream.LongStream;
  * @param waves when each wave ends
  * @param ends when each cluster's migration ends
  * @param unfinishedCount the number of simulations in which some cluster never finished
- * @param deadlineChance the share of simulations that ended by the program's deadline, if it has one
+ * @param deadlineChance the share of simulations that ended by the migration program's deadline, if it has one
  */
 public record MonteCarloForecast(
         TimePercentiles end,

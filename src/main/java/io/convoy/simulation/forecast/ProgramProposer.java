@@ -22,9 +22,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Proposes a first program (waves and limits) for a fleet, for an operator to edit. It starts with a trial wave of a
- * few small clusters. The following waves have about equal numbers of nodes, with the small and less important clusters
- * first. Clusters that share a ZooKeeper ensemble stay in one wave and migrate one at a time.
+ * Proposes a first migration program (waves and limits) for a fleet, for an operator to edit. It starts with a trial
+ * wave of a few small clusters. The following waves have about equal numbers of nodes, with the small and less
+ * important clusters first. Clusters that share a ZooKeeper ensemble stay in one wave and migrate one at a time.
  */
 public final class ProgramProposer {
 
@@ -81,8 +81,8 @@ public final class ProgramProposer {
 
     /**
      * Returns the clusters of each wave, with every cluster moved behind the clusters that it depends on, into a later
-     * wave if necessary. Otherwise the program could deadlock: a cluster could depend on one that may start only after
-     * it.
+     * wave if necessary. Otherwise the fleet's migration could deadlock: a cluster could depend on one that may start
+     * only after it.
      */
     private static List<List<SchedulingSubject>> placeAfterPrerequisites(ProgramRoster roster) {
         List<List<SchedulingSubject>> waves = new ArrayList<>();
@@ -107,7 +107,8 @@ public final class ProgramProposer {
             } while (placed.size() > placedBefore);
             waves.add(clusters);
         }
-        // The remaining clusters are in, or depend on, a dependency cycle. Validating the program reports that cycle.
+        // The remaining clusters are in, or depend on, a dependency cycle. Validating the migration program reports
+        // that cycle.
         postponed.forEach(member -> waves.get(waves.size() - 1).add(member.subject()));
         return waves;
     }

@@ -19,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The input of a simulation: the program with its clusters, their initial state, the operators' interventions and the
- * randomness model.
+ * The input of a simulation: the migration program with its clusters, their initial state, the operators' interventions
+ * and the randomness model.
  *
  * @param schedules the steps of each cluster, indexed like {@code roster.members()}, including the step that a
  *     migrating cluster has reached
@@ -120,8 +120,8 @@ public record Scenario(
     }
 
     /**
-     * Returns the cluster's steps if they come from its plan or run. Returns empty if they are only the default steps,
-     * which the caller must recompute from the new program's duration model.
+     * Returns the cluster's steps if they come from its plan or run. Returns empty if they are only the default steps
+     * for its kind and size, which must be recomputed when the migration program changes.
      */
     private Optional<StepSchedule> findOwnSchedule(ProgramMember member) {
         StepSchedule typical =

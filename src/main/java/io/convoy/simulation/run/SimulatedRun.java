@@ -38,8 +38,8 @@ public final class SimulatedRun {
     private final int cutoverIndex;
     private Optional<WithholdReason> withholdReason = Optional.empty();
     /**
-     * The epoch second for which the last admission check of this withheld run was scheduled. It prevents scheduling
-     * the same check twice.
+     * The epoch second at which the simulator will next check whether this waiting run may continue. It prevents
+     * scheduling the same check twice.
      */
     long retrySecond = Long.MIN_VALUE;
 
@@ -64,7 +64,7 @@ public final class SimulatedRun {
         return state;
     }
 
-    /** Returns why admission keeps the run from continuing, or empty if it does not. */
+    /** Returns why a scheduling rule keeps the run from continuing, or empty if none does. */
     Optional<WithholdReason> withholdReason() {
         return withholdReason;
     }

@@ -35,7 +35,7 @@ public final class SimulatedRunDriver {
     private final SimulationRandom simulationRandom;
     private final SimulationListener listener;
     /**
-     * The withheld runs to check again whenever the simulation's state changes. A run that only waits for a known time,
+     * The waiting runs to check again whenever the simulation's state changes. A run that only waits for a known time,
      * such as the opening of a window, is not in this set, because a scheduled event wakes it.
      */
     private final Set<SimulatedRun> withheldRuns = new LinkedHashSet<>();

@@ -31,7 +31,10 @@ public interface SimulationListener {
      */
     default void onRunAction(Instant at, SimulatedRun run, String action, Actor actor) {}
 
-    /** Called before the simulator decides which clusters start. The situation is valid only during the call. */
+    /**
+     * Called before the simulator decides which clusters start. The {@code situation} argument is valid only during the
+     * call.
+     */
     default void beforeAdmission(ProgramSituation situation) {}
 
     /** Called after all events of one instant have been processed. */

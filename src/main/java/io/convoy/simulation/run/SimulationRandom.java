@@ -12,8 +12,8 @@ import java.util.UUID;
 final class SimulationRandom {
 
     /**
-     * The offset of the numbers that select the random generators for operators' decisions. It lies far above the step
-     * indexes, which select the generators for step durations.
+     * The base number of the random streams for operators' reaction times and rollback decisions. It is large to avoid
+     * collisions with the streams for step durations, which are numbered by step index.
      */
     private static final int REACTION_STREAM = 1_000_000;
     /** The number of the random stream from which run ids are drawn. Each purpose has its own stream. */
@@ -24,8 +24,8 @@ final class SimulationRandom {
     private final long seed;
     private final RandomnessModel randomness;
     /**
-     * The log-normal factor by which all expected durations are scaled in this simulation. It is drawn once, with the
-     * index -1, which belongs to no cluster.
+     * The log-normal factor by which all expected durations are scaled in this simulation. It is drawn once and applies
+     * to every cluster.
      */
     private final double durationFactor;
 

@@ -70,9 +70,8 @@ public final class Simulator {
 
     private long lastEventSecond;
     /**
-     * The number of times that waves were paused for failures. It is part of the key from which the operator's random
-     * reaction time is drawn, so each pause gets its own draw. The key's cluster index is -1, because a pause belongs
-     * to no cluster.
+     * The number of times that waves were paused for failures. It seeds the operator's random reaction time, so that
+     * each pause gets a different one.
      */
     private int pauseCount;
 

@@ -22,8 +22,8 @@ public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration
      */
     private static final double LOW_P90_FACTOR = 1.2;
     /**
-     * The upper bound on the expected duration of a default step that cannot be interrupted, so that it fits into a
-     * maintenance window.
+     * The maximum duration assumed for an uninterruptible step when a cluster's steps are estimated without a plan. The
+     * cap lets the step fit into a maintenance window.
      */
     private static final Duration MAX_ATOMIC_STEP_DURATION = Duration.ofHours(1);
 

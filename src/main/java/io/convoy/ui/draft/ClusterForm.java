@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The form for one cluster's wave and agreed cutover date. */
+/** The form that assigns one cluster to a wave and sets the cutover date agreed with its owners. */
 public final class ClusterForm implements EditForm {
 
     private static final String CLUSTER = "cluster";

@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 public record ConditionRow(int index, String property, String sign, String values) {
 
     /**
-     * The name suffix of the checkbox that decides what a form without conditions means: every cluster if it is
-     * checked, and no selector otherwise.
+     * The suffix of the input name of the "all clusters" checkbox. If no condition is entered, checking it selects
+     * every cluster, and leaving it unchecked leaves the selector unset.
      */
     private static final String ALL = ":all";
 
@@ -90,9 +90,8 @@ public record ConditionRow(int index, String property, String sign, String value
     }
 
     /**
-     * Joins the filled rows into a selector. If no row is filled, the result is the empty selector, which matches every
-     * cluster, provided that the field is required or the {@link #ALL} checkbox is checked. Otherwise it is a missing
-     * node.
+     * Joins the filled rows into a selector. If no row is filled, this returns the empty selector, which matches every
+     * cluster, when the field is required or the {@link #ALL} checkbox is checked, and {@link MissingNode} otherwise.
      */
     static JsonNode toSelector(FieldInputs inputs, boolean required) {
         String selector = listRows(inputs, 0).stream()

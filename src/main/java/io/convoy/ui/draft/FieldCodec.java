@@ -25,8 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Converts between a JSON value in the program's file format and the form inputs that edit it, and formats such a value
- * for display.
+ * Converts between a JSON value in the migration program's file format and the form inputs that edit it, and formats
+ * such a value for display.
  *
  * @param zone the time zone in which instants are entered and shown
  */
@@ -81,7 +81,7 @@ record FieldCodec(ZoneId zone) {
     }
 
     /**
-     * Parses the inputs into a JSON value. Returns a missing node if they are blank.
+     * Parses the inputs into a JSON value. Returns {@link MissingNode} if they are blank.
      *
      * @throws IllegalArgumentException with a message for the user, if the inputs are invalid
      */

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Defines the form fields with which each part of the program, such as a wave or a window, is edited.
+ * Defines the form fields with which each part of the migration program, such as a wave or a window, is edited.
  *
  * @param fleet the clusters whose labels and values are offered as choices
  * @param zone the user's time zone
@@ -137,8 +137,9 @@ public record FormCatalog(List<SchedulingSubject> fleet, ZoneId zone) {
     }
 
     /**
-     * Returns the fields for the way in which the window is defined: by a list of periods ({@code spans}), by a cron
-     * expression, or by weekdays and times. The form cannot change that way, and a new window uses weekdays and times.
+     * Returns the form fields for a maintenance window. They depend on whether it is defined by a list of periods
+     * ({@code spans}), by a cron expression, or by weekdays and times. The form cannot switch between these, and a new
+     * window uses weekdays and times.
      */
     private static List<FormField> listWindowFields(JsonNode window) {
         if (window.has("spans")) {

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Map;
 
 /**
- * One field of a form that edits a part of the program.
+ * One field of a form that edits a part of the migration program, such as a wave.
  *
- * @param path the value's dotted path within the edited item, which is also the name of the field's main input
+ * @param path the value's dotted path within that part, which is also the name of the field's main input
  * @param hint a sentence that is shown with the field; may be empty
  * @param options the label of each value that can be chosen, in order
  */
@@ -25,7 +25,7 @@ public record FormField(
         return new FormField(path, type, label, hint, required, newOptions);
     }
 
-    /** Returns the field's JSON pointer within the edited item. */
+    /** Returns {@code path} as a JSON pointer. */
     String pointer() {
         return "/" + path.replace('.', '/');
     }

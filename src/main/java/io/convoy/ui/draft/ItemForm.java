@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The form for one item of the program, such as a wave.
+ * The form for one item of the migration program, such as a wave.
  *
  * <p>Applying it writes only the fields that the user has changed. Everything else in the item stays exactly as it is,
  * including keys that have no field and values that a field shows rounded.
@@ -33,7 +33,7 @@ public final class ItemForm implements EditForm {
     /**
      * Creates the form.
      *
-     * @param index the item's position in its list; the length of the list for a new item
+     * @param index the index of the wave, window or other item to edit; the length of its list to add a new one
      */
     public ItemForm(Program program, ProgramPart part, int index, FormCatalog catalog) {
         this.part = part;
@@ -114,8 +114,8 @@ public final class ItemForm implements EditForm {
         try {
             shown = codec.toValue(field, codec.toInputs(field, stored));
         } catch (IllegalArgumentException e) {
-            // A program file may contain a value that the form rejects. The submitted value was accepted, so the user
-            // must have changed it.
+            // The stored value came from a file and is not valid in the form. The submitted value is valid, so the two
+            // differ.
             return false;
         }
         return field.type() == FieldType.SOME_OF

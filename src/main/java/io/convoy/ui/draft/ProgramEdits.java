@@ -9,14 +9,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The edits of a program that need no form. Each throws a {@code Refusal} if its result is invalid. */
+/** The edits of a migration program that need no form. Each throws a {@code Refusal} if its result is invalid. */
 public final class ProgramEdits {
 
     private static final String AFTER = "after";
 
     private ProgramEdits() {}
 
-    /** Removes an item. If it is a wave, the waves that depended on it ({@code after}) inherit its dependencies. */
+    /**
+     * Removes a wave, window or other list item from the migration program. The waves that depended on a removed wave
+     * ({@code after}) inherit its dependencies.
+     */
     public static Program remove(Program program, ProgramPart part, int index) {
         ObjectNode tree = ProgramTree.of(program);
         JsonNode removed = requireItem(part, part.listItems(tree), index);
@@ -32,10 +35,10 @@ public final class ProgramEdits {
     }
 
     /**
-     * Swaps an item with the next one in its list. If both are waves and the second declares that it starts
-     * {@code after} the first, that dependency is reversed too, because the list order alone would not let the second
-     * start first. The second wave then takes over the first one's dependencies, and the waves that depended on the
-     * second depend on the first.
+     * Swaps a wave, window or other item of the migration program with the next one in its list. If both are waves and
+     * the second declares that it starts {@code after} the first, that dependency is reversed too, because the list
+     * order alone would not let the second start first. The second wave then takes over the first one's dependencies,
+     * and the waves that depended on the second depend on the first.
      */
     public static Program swapWithNext(Program program, ProgramPart part, int index) {
         ObjectNode tree = ProgramTree.of(program);

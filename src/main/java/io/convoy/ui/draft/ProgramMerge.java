@@ -14,12 +14,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The three-way merge of a draft (an unsaved edit of the program) with a version that another user has saved since the
- * draft was created.
+ * The three-way merge of a draft (an unsaved edit of the migration program) with a version that another user has saved
+ * since the draft was created.
  *
  * <p>Objects are merged key by key, and lists of named items, such as waves, item by item. Lists of names are merged
- * name by name. Where both sides have changed the same value differently, the saved value stays and is listed as a
- * conflict.
+ * name by name. Where the draft and the saved version have changed the same value differently, the saved value stays
+ * and is listed as a conflict.
  *
  * @param conflicts the paths of the values for which the draft's change was dropped
  */
@@ -27,7 +27,7 @@ public record ProgramMerge(Program program, List<String> conflicts) {
 
     /**
      * Merges the changes from {@code base} to {@code draft} into {@code saved}. Throws a {@code Refusal} if the result
-     * is invalid, for example because both sides have moved one cluster, each to another wave.
+     * is invalid, for example because {@code draft} and {@code saved} have moved the same cluster to different waves.
      */
     public static ProgramMerge of(Program base, Program draft, Program saved) {
         List<String> conflicts = new ArrayList<>();
@@ -36,7 +36,7 @@ public record ProgramMerge(Program program, List<String> conflicts) {
         return new ProgramMerge(ProgramTree.toProgram(merged), List.copyOf(conflicts));
     }
 
-    /** The three versions of one value. A version that lacks the value has a missing node. */
+    /** One value in the three versions that are merged. It is a {@code MissingNode} in a version that lacks it. */
     private record Place(String name, JsonNode base, JsonNode draft, JsonNode saved) {
 
         JsonNode merge(List<String> conflicts) {
@@ -96,8 +96,8 @@ public record ProgramMerge(Program program, List<String> conflicts) {
         }
 
         /**
-         * Returns whether the list has changed the order of the base's items, or has inserted an item before one of
-         * them. Removing and appending items do not count as reordering.
+         * Returns whether {@code list} orders the elements of {@code base} differently, or has a new element before one
+         * of them. Removing and appending elements do not count as reordering.
          */
         private boolean isReordered(JsonNode list) {
             List<String> keptKeys = listCommonKeys(base, list);
@@ -127,9 +127,9 @@ public record ProgramMerge(Program program, List<String> conflicts) {
         }
 
         /**
-         * Returns the key that matches a list item across the three versions. A limit is keyed by what it applies to,
-         * such as {@code per region}. Any other item is keyed by its {@code name}, or else its {@code cluster}, or else
-         * its whole content.
+         * Returns the key that identifies a list item in the base, draft and saved versions. A limit is keyed by what
+         * it applies to, such as {@code per region}. Any other item is keyed by its {@code name}, or else its
+         * {@code cluster}, or else its whole content.
          */
         private static String keyOf(JsonNode item) {
             if (item.has("by")) {

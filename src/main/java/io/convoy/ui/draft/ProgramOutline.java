@@ -19,8 +19,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Describes a program, and its differences from another program, for display. It uses the same labels as the editor's
- * forms.
+ * Describes a migration program, and its differences from another one, for display. It uses the same labels as the
+ * editor's forms.
  */
 public final class ProgramOutline {
 
@@ -36,7 +36,7 @@ public final class ProgramOutline {
         this.codec = new FieldCodec(zone);
     }
 
-    /** One item of the program, with the fields that are set. */
+    /** One wave, window or other item of the migration program, with the fields that are set. */
     public record Item(int index, String name, String title, List<Fact> facts) {}
 
     /** A field's label and its value in words. */
@@ -61,7 +61,10 @@ public final class ProgramOutline {
                 .toList();
     }
 
-    /** Returns a validation problem's message, preceded by the title of the item that it concerns, if there is one. */
+    /**
+     * Returns a validation problem's message, preceded by the title of the wave, window or other item that it concerns,
+     * if there is one.
+     */
     public String describeProblem(Problem problem) {
         return ProgramPart.findTitle(tree, problem.pointer())
                         .map(title -> title + ": ")
@@ -69,7 +72,7 @@ public final class ProgramOutline {
                 + problem.message();
     }
 
-    /** Lists how this program differs from an earlier one, as in {@code Wave pilots: wave soak 3 d → 5 d}. */
+    /** Lists how this migration program differs from an earlier one, as in {@code Wave pilots: wave soak 3 d → 5 d}. */
     public List<String> listChangesFrom(Program earlier) {
         ObjectNode earlierTree = ProgramTree.of(earlier);
         List<String> changes = new ArrayList<>();
@@ -98,8 +101,8 @@ public final class ProgramOutline {
     }
 
     /**
-     * Returns the part's items by title. Freezes, limits and dependencies can share a title, so a repeated title gets a
-     * number, such as {@code (2)}.
+     * Returns the items in one part of the migration program, such as its waves, by title. Freezes, limits and
+     * dependencies can share a title, so a repeated title gets a number, such as {@code (2)}.
      */
     private static Map<String, JsonNode> indexByTitle(ProgramPart part, JsonNode program) {
         Map<String, JsonNode> items = new LinkedHashMap<>();

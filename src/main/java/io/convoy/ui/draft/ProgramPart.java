@@ -10,7 +10,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** A part of the program that has a form of its own. All but {@link #GENERAL} are lists of items. */
+/**
+ * A part of the migration program that has a form of its own. All but {@link #GENERAL} are lists, such as the list of
+ * waves.
+ */
 public enum ProgramPart {
     WAVES("/waves", "wave"),
     WINDOWS("/windows", "window"),
@@ -18,7 +21,7 @@ public enum ProgramPart {
     LIMITS("/limits/rules", "limit"),
     DEPENDENCIES("/dependencies", "dependency"),
     CUTOVERS("/cutovers", "cutover date"),
-    /** The settings of the whole program, which count as a single item. */
+    /** The settings that apply to the whole migration program. The editor treats them as a list with one element. */
     GENERAL("", "program");
 
     private final String pointer;
@@ -42,7 +45,7 @@ public enum ProgramPart {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns what one item is called, such as {@code wave}. */
+    /** Returns the singular noun for this part's elements, such as {@code wave}. */
     public String noun() {
         return noun;
     }
@@ -53,7 +56,7 @@ public enum ProgramPart {
                 : program.at(pointer).valueStream().toList();
     }
 
-    /** Returns the list of items for modification, and creates it if it is missing. */
+    /** Returns this part's JSON array for modification, and creates it if it is missing. */
     ArrayNode openList(ObjectNode program) {
         return program.withArray(pointer);
     }
@@ -62,7 +65,10 @@ public enum ProgramPart {
         return this == GENERAL ? "" : pointer + "/" + index;
     }
 
-    /** Names an item, as in {@code pilots} or {@code per region}. */
+    /**
+     * Returns the display name of one of this part's elements, such as {@code pilots} for a wave or {@code per region}
+     * for a limit.
+     */
     String nameOf(JsonNode item) {
         String dimension = item.path("by").asText();
         return switch (this) {
@@ -78,12 +84,15 @@ public enum ProgramPart {
         };
     }
 
-    /** Names an item with its kind, as in {@code Wave pilots}. */
+    /** Returns the kind and name of one of this part's elements, such as {@code Wave pilots}. */
     String titleOf(JsonNode item) {
         return Character.toUpperCase(noun.charAt(0)) + noun.substring(1) + " " + nameOf(item);
     }
 
-    /** Returns the title of the list item that contains the given JSON pointer, or empty if no item does. */
+    /**
+     * Returns the title of the wave, window or other list item that the JSON pointer points into, or empty if there is
+     * none.
+     */
     static Optional<String> findTitle(JsonNode program, String problemPointer) {
         return Arrays.stream(values())
                 .filter(part -> part != GENERAL)

@@ -12,7 +12,7 @@ import java.time.DayOfWeek;
 import java.util.Comparator;
 import java.util.List;
 
-/** Converts a program to and from the JSON tree of its file format, on which the forms and the merge work. */
+/** Converts a migration program to and from the JSON tree of its file format, which the editor modifies. */
 final class ProgramTree {
 
     private static final JsonMapper JSON = new JsonMapper();
@@ -42,7 +42,7 @@ final class ProgramTree {
         }
     }
 
-    /** Returns the tree's program. Throws a {@code Refusal} if it is invalid. */
+    /** Parses the tree as a migration program. Throws a {@code Refusal} if it is invalid. */
     static Program toProgram(JsonNode tree) {
         return ProgramSerializer.parse(tree.toString());
     }
@@ -51,12 +51,15 @@ final class ProgramTree {
         return array.valueStream().map(JsonNode::asText).toList();
     }
 
-    /** Returns an array of the texts, or a missing node if there are none, as the serialiser omits empty lists. */
+    /** Returns an array of the texts, or {@link MissingNode} if there are none, as the serialiser omits empty lists. */
     static JsonNode toArray(List<String> texts) {
         return texts.isEmpty() ? MissingNode.getInstance() : JSON.valueToTree(texts);
     }
 
-    /** Sets the value at a dotted path. A missing node removes the value, and every object that this leaves empty. */
+    /**
+     * Sets the value at a dotted path. Passing a {@link MissingNode} removes the value, and every parent object that
+     * becomes empty.
+     */
     static void set(ObjectNode object, String path, JsonNode value) {
         String[] keys = path.split("\\.", 2);
         JsonNode child = value;

@@ -8,7 +8,8 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import java.util.Objects;
 
 /**
- * An unsaved program. The editor's forms carry it in hidden fields, so the server stores nothing until it is saved.
+ * An unsaved edit of the migration program. The editor's forms carry it in hidden fields, so the server stores nothing
+ * until it is saved.
  *
  * @param version the saved version from which the draft was made
  * @param base the JSON of that saved version, which is the base of a three-way merge if another user saves first
@@ -20,12 +21,18 @@ record Draft(Program program, long version, String base, String comment) {
         return new Draft(saved.program(), saved.version(), ProgramSerializer.toJson(saved.program()), "");
     }
 
-    /** Reads the draft from a form. Throws a {@code Refusal} if the {@code document} field is not a valid program. */
+    /**
+     * Reads the draft from a form. Throws a {@code Refusal} if the {@code document} field is not a valid migration
+     * program.
+     */
     static Draft read(MultivaluedMap<String, String> form) {
         return withoutProgram(form).withProgram(ProgramSerializer.parse(readField(form, "document")));
     }
 
-    /** Reads the draft from a form without parsing the {@code document} field. The draft's program is empty. */
+    /**
+     * Reads the draft from a form without parsing the {@code document} field. The result holds an empty migration
+     * program.
+     */
     static Draft withoutProgram(MultivaluedMap<String, String> form) {
         String version = readField(form, "version");
         if (!version.matches("\\d{1,18}")) {

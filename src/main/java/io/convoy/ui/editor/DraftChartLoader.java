@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Loads the program editor's Gantt chart. If the draft has been simulated, the chart shows its schedule, with the saved
- * program's schedule as ghost bars for comparison. Otherwise it shows only the saved program's schedule.
+ * Loads the Gantt chart for the migration program's editor. If the draft has been simulated, the chart shows its
+ * schedule, with the saved program's schedule as ghost bars for comparison. Otherwise it shows only the saved program's
+ * schedule.
  */
 @Singleton
 class DraftChartLoader {
@@ -35,7 +36,7 @@ class DraftChartLoader {
         this.statuses = statuses;
     }
 
-    /** The chart, with the schedule and the timeline of the saved program. */
+    /** The chart, with the schedule and the timeline of the saved migration program. */
     record DraftChart(GanttModel gantt, ProgramSchedule saved, Timeline timeline) {}
 
     DraftChart load(Program draft, Optional<Trial> trial, PageView page) {
@@ -64,8 +65,8 @@ class DraftChartLoader {
     }
 
     /**
-     * Maps {@code NOT_SCHEDULED} to {@code NOT_STARTED}. The state comes from the saved program, in which the cluster
-     * may belong to no wave, but a cluster appears on the chart only if the draft puts it in a wave.
+     * Maps {@code NOT_SCHEDULED} (in no wave) to {@code NOT_STARTED}. Every cluster on the chart is in a wave of the
+     * draft, even if the saved migration program, from which the state comes, has it in none.
      */
     private static MigrationState asScheduled(MigrationState state) {
         return state == MigrationState.NOT_SCHEDULED ? MigrationState.NOT_STARTED : state;

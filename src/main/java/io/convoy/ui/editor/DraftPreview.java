@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The effect that saving a draft (an unsaved edit of the program) would have on the schedule.
+ * The effect that saving a draft (an unsaved edit of the migration program) would have on the schedule.
  *
  * @param changes the differences between the draft and the saved program, in words
  * @param trial the result of simulating the draft
@@ -43,7 +43,7 @@ record DraftPreview(List<String> changes, Trial trial, ProgramSchedule saved, Ti
 
     /**
      * Returns the changes of the clusters' end dates, largest first. Clusters without an end date under either the
-     * draft or the saved program are left out.
+     * draft or the saved migration program are left out.
      */
     private Stream<Trial.Shift> streamShifts() {
         return trial.clusters().stream().filter(shift -> shift.later().isPresent());
@@ -76,7 +76,7 @@ record DraftPreview(List<String> changes, Trial trial, ProgramSchedule saved, Ti
                 .toList());
     }
 
-    /** Returns the consequences that the user probably does not intend. */
+    /** Returns the effects of saving the draft that the user probably does not intend. */
     public List<String> warnings() {
         Set<ClusterName> scheduled = trial.schedule().byCluster().keySet();
         List<String> dropped = saved.clusters().stream()
@@ -122,8 +122,8 @@ record DraftPreview(List<String> changes, Trial trial, ProgramSchedule saved, Ti
     }
 
     /**
-     * If the draft leaves the program's end date unchanged, names the rule that determines that date. Otherwise returns
-     * an empty string.
+     * If the draft leaves the migration program's end date unchanged, names the rule that determines that date.
+     * Otherwise returns an empty string.
      */
     public String note() {
         return trial.note().orElse("");

@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * Renders the program editor's page, which shows a draft (an unsaved edit of the program) and its effect on the
+ * Renders the editor page, which shows a draft (an unsaved edit of the migration program) and its effect on the
  * schedule. If another user has saved the program since the draft was created, the draft is first merged with that
  * version.
  */
@@ -126,8 +126,9 @@ class EditorRenderer {
     }
 
     /**
-     * Merges the draft with the newer saved program, and adds messages about the result to {@code notices}. If the
-     * merge fails, the draft is returned unchanged, and its outdated version number prevents it from being saved.
+     * Merges the draft with the newer saved migration program, and adds messages about the result to {@code notices}.
+     * If the merge fails, the draft is returned unchanged, and its outdated version number prevents it from being
+     * saved.
      */
     private static Draft merge(
             Draft draft, VersionedProgram saved, List<ProgramVersions.Version> history, List<String> notices) {

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The content of the program editor's page.
+ * The content of the page that edits the migration program.
  *
  * @param preview null if the draft equals the saved program or cannot be simulated
  * @param clusterNames the names of all clusters, as suggestions for the input that opens a cluster's form
@@ -21,10 +21,10 @@ record EditorView(
         ProgramOutline outline,
         List<String> clusterNames) {
 
-    /** The items of one part of the program, under a heading. */
+    /** One list of the migration program, such as its waves, with a heading. */
     record PartList(String id, String noun, String title, String emptyText, List<ProgramOutline.Item> items) {
 
-        /** Returns whether the user can add an item here. A cutover date is added in its cluster's form. */
+        /** Returns whether the user can add to this list. Cutover dates are added in each cluster's form instead. */
         public boolean canAdd() {
             return !id.equals(ProgramPart.CUTOVERS.id());
         }

@@ -40,8 +40,8 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the program editor and the actions that apply to a whole draft (an unsaved edit of the program). Only
- * {@link #saveProgram} stores anything.
+ * Serves the migration program's editor and the actions that apply to a whole draft (an unsaved edit of the program).
+ * Only {@link #saveProgram} stores anything.
  */
 @Path("/ui/program/change")
 @Blocking
@@ -79,11 +79,11 @@ class ProgramEditorResource {
     record YamlPage(PageView page, Draft draft, String yaml, String refused, List<Problem> problems)
             implements TemplateInstance {}
 
-    /** The template that shows how much earlier the program would end without each of its limits and other rules. */
+    /** The template that shows how much earlier the fleet's migration would end without each scheduling rule. */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record CostsPage(PageView page, List<CostRow> costs) implements TemplateInstance {}
 
-    /** A rule of the program in words, and how much sooner the program would end without it. */
+    /** A scheduling rule in words, and how much sooner the fleet's migration would end without it. */
     record CostRow(String rule, Duration sooner) {
 
         static CostRow of(LimitCost cost) {
@@ -178,8 +178,8 @@ class ProgramEditorResource {
     }
 
     /**
-     * Runs the action on the draft that the form carries. If the submitted document is not a valid program, this
-     * instead shows it in the YAML editor with its problems.
+     * Runs the action on the draft that the form carries. If the submitted document is not a valid migration program,
+     * this instead shows it in the YAML editor with its problems.
      */
     private Response withDraft(MultivaluedMap<String, String> form, Function<Draft, Response> action) {
         Draft draft;

@@ -39,8 +39,9 @@ import java.util.stream.Stream;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
 /**
- * Serves the forms that change one item, such as a wave, in a draft (an unsaved edit of the program). A GET request
- * fills the form from the saved program, and a POST request from the draft in the request's body. Nothing is stored.
+ * Serves the forms that change one item, such as a wave, in a draft (an unsaved edit of the migration program). A GET
+ * request fills the form from the saved program, and a POST request from the draft in the request's body. Nothing is
+ * stored.
  */
 @Path("/ui/program/change")
 @Blocking
@@ -78,7 +79,6 @@ class ProgramFormResource {
             List<String> errors)
             implements TemplateInstance {}
 
-    /** Creates a form for a program. */
     private interface FormFactory extends BiFunction<Program, FormCatalog, EditForm> {}
 
     @GET

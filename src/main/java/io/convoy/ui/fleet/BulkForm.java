@@ -36,7 +36,10 @@ record BulkForm(
         return seen == null ? "" : seen;
     }
 
-    /** Returns the selected clusters in their current state. Clusters that have since been removed are omitted. */
+    /**
+     * Returns the selected clusters in their current state. Clusters that were removed from the inventory after their
+     * selection are omitted.
+     */
     List<ClusterSummary> resolveSelectedClusters(VisibleClusters fleet, ClusterFilter filter) {
         Set<String> names = seen == null
                 ? Set.copyOf(clusters == null ? List.of() : clusters)

@@ -23,8 +23,8 @@ final class FleetCsv {
     }
 
     /**
-     * Formats one cell. The data size (in bytes) and the slip (in days) are plain numbers, so that a spreadsheet can
-     * calculate with them.
+     * Formats one cell. The data size (in bytes) and the delay against the baseline schedule (in days) are plain
+     * numbers, so that a spreadsheet can calculate with them.
      */
     private static String formatCell(FleetRow row, FleetColumn column) {
         if (column == FleetColumn.SIZE) {

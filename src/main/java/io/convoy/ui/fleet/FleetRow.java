@@ -75,7 +75,7 @@ record FleetRow(ClusterSummary cluster, Optional<ClusterDates> dates) {
                 .orElse(null);
     }
 
-    /** Returns a cell as plain text. Times are in UTC, and the slip is a number of days. */
+    /** Returns a cell as plain text. Times are in UTC, and the delay against the baseline schedule is in days. */
     public String text(FleetColumn column) {
         return switch (column) {
             case KIND -> cluster.kind() + " " + cluster.version();

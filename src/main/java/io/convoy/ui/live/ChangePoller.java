@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Polls for changes once for all open pages. The database is queried twice a second regardless of the number of pages,
- * and not at all if none is open.
+ * Polls the database for changes on behalf of all open console pages. It queries twice a second regardless of the
+ * number of pages, and not at all if none is open.
  */
 @ApplicationScoped
 class ChangePoller {

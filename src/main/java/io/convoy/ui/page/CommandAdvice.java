@@ -11,7 +11,10 @@ public final class CommandAdvice {
 
     private CommandAdvice() {}
 
-    /** Removes commands in parentheses, and everything from the first clause that contains a command. */
+    /**
+     * Removes each {@code ./convoy} command that is in parentheses. If another remains, the text is cut off before the
+     * clause that contains it.
+     */
     public static String removeFrom(String explanation) {
         String text = IN_PARENTHESES.matcher(explanation).replaceAll("");
         int command = text.indexOf("./convoy ");

@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The banner that every page shows while a hold is active. It describes the hold with the widest scope and counts the
- * others.
+ * The banner that every page shows while a hold (a pause of migrations) is active. It describes the hold with the
+ * widest scope and counts the others.
  *
  * @param hold null if the user may not see the details of any hold
  */

@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The end, deadline and slip of a schedule, as the console shows them at the top of a page. */
+/** A schedule's end, deadline and delay against the baseline, as the console shows them at the top of a page. */
 public record ScheduleFigures(ProgramSchedule schedule) {
 
     public @Nullable Instant end() {
         return schedule.end().orElse(null);
     }
 
-    /** Returns why the program would never end, or an empty string. */
+    /** Returns why the fleet's migration would never end, or an empty string. */
     public String neverBecause() {
         return schedule.neverBecause().orElse("");
     }

@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * How much later a cluster, a wave or the program ends than in a reference schedule, such as the baseline.
+ * How much later a cluster, a wave or the fleet's migration ends than in a reference schedule, such as the baseline.
  *
  * @param text for example {@code +3 d}; empty if there is no reference
  * @param tone the name of the colour in the style sheet

@@ -26,7 +26,7 @@ final class QueueView {
     /**
      * Creates the view.
      *
-     * @param all every item that the user may see
+     * @param all every entry of the review queue that the user may see
      * @param otherConditions the filter without its condition on the review state, so that each state's tab can count
      *     its own matches
      */

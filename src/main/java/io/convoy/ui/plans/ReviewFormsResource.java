@@ -30,8 +30,8 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the forms of a plan's review page. Each method declares the review queue's filter without using it: the
- * redirect carries those query parameters back to the page.
+ * Handles the forms of a plan's review page. Each method accepts the review queue's filter as query parameters, only so
+ * that the redirect can carry them back to the page.
  */
 @Path("/ui/clusters/{name}/plans/{revision}")
 @Blocking

@@ -24,7 +24,9 @@ public class FleetReader {
         return rosters.listFleet();
     }
 
-    /** Returns the name of the wave to which the given program assigns the cluster, by name or by selector. */
+    /**
+     * Returns the name of the wave to which the given migration program assigns the cluster, by name or by selector.
+     */
     @Transactional
     public Optional<String> findWaveOf(ClusterName cluster, Program program) {
         return rosters.buildRoster(program).findMember(cluster).map(member -> member.wave()

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * Builds the console's Gantt chart of a schedule. The chart normally compares the schedule with its baseline. In a
- * preview, it compares the schedule of an unsaved draft of the program with that of the saved program.
+ * preview, it compares the schedule of an unsaved draft of the migration program with that of the saved program.
  */
 public final class GanttBuilder {
 
@@ -48,7 +48,7 @@ public final class GanttBuilder {
     /**
      * The chart's data.
      *
-     * @param saved the schedule of the saved program if {@code schedule} previews a draft; empty otherwise
+     * @param saved the schedule of the saved migration program if {@code schedule} previews a draft; empty otherwise
      * @param timeline supplies the maintenance windows, change freezes and wave states; outside a preview, it also
      *     supplies the P90 end times and the critical chain (the clusters that determine the program's end)
      */

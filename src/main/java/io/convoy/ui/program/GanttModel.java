@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lanes the rows of the maintenance windows and freezes
  * @param states the states that occur, for the legend
- * @param preview true if the chart compares a draft with the saved program; false if it compares the saved program with
- *     its baseline
+ * @param preview true if the chart compares a draft with the saved migration program; false if it compares the saved
+ *     program with its baseline
  * @param compared whether there are dates to compare with, from the baseline or, in a preview, from the saved program
  */
 public record GanttModel(
@@ -38,7 +38,7 @@ public record GanttModel(
     public record LaneRow(String name, RawString track) {}
 
     /**
-     * What the rows of waves and clusters have in common.
+     * The cells that both a wave's row and a cluster's row have in the Gantt chart.
      *
      * @param end the expected or actual end; null if there is none
      */

@@ -28,7 +28,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the program's page, with its Gantt chart, holds and limits. */
+/** Serves the migration program's page, with its Gantt chart, holds and limits. */
 @Path("/ui/program")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -57,7 +57,7 @@ class ProgramResource {
     }
 
     /**
-     * The template of the program's page.
+     * The template of the migration program's page.
      *
      * @param latest the 90th-percentile forecast of the program's end; null while it is unknown
      * @param held whether the whole program is on hold

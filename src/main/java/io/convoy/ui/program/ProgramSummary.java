@@ -8,7 +8,7 @@ import io.convoy.wave.timeline.TrendStore;
 import jakarta.inject.Singleton;
 import java.util.List;
 
-/** Reads the facts about the whole program that only a user with access to every cluster may see. */
+/** Reads the facts about the whole migration program that only a user with access to every cluster may see. */
 @Singleton
 class ProgramSummary {
 
@@ -51,8 +51,8 @@ class ProgramSummary {
     }
 
     /**
-     * Returns the wave's index in the program, which the program editor uses to identify it. Returns -1 if there is no
-     * such wave or the user may not see the whole program.
+     * Returns the wave's index in the migration program, which the editor uses to identify it. Returns -1 if there is
+     * no such wave or the user may not see the whole program.
      */
     int findWaveIndex(String name) {
         return isVisible()

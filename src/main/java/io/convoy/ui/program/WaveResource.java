@@ -98,7 +98,8 @@ class WaveResource {
     /**
      * The template of the wave page, with its clusters and available actions.
      *
-     * @param index the wave's index in the program, for the link to the editor; -1 if the user may not open the editor
+     * @param index the wave's index in the migration program, for the link to the editor; -1 if the user may not open
+     *     the editor
      */
     @CheckedTemplate(basePath = "program", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record WavePage(

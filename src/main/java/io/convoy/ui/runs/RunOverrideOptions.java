@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param isOpen whether the run has not ended
  * @param step the id of the step that can be overridden; null if there is none
  * @param losses what would be lost by overriding the step; the operator must accept each item by name
- * @param liftsGuard whether Convoy still executes the step after the override, which then only accepts these losses
+ * @param liftsGuard true if the override only accepts the losses and Convoy still executes the step; false if it marks
+ *     the step as done
  * @param waivable the step's objections that do not involve a loss and can be waived
  * @param leftovers what an abandoned run has left behind
  */

@@ -93,9 +93,8 @@ record RunPageView(
     }
 
     /**
-     * Returns the question that the current step asks an operator, if any. Normally only a step that was planned as a
-     * question requests a confirmation. Any other step that does so is waiting for nodes to be deleted by hand, so a
-     * fixed question about that deletion is returned.
+     * Returns the question that the current step asks an operator, if any. A step that waits for nodes to be deleted by
+     * hand has no question in the plan, so this method supplies one.
      */
     private static Optional<GateQuestion> findQuestion(Run run, StepReport currentStep) {
         if (currentStep

@@ -30,8 +30,8 @@ class CsrfFilter {
     /**
      * Returns whether a request comes from this server's own pages, judging by headers that a page cannot forge.
      *
-     * @param fetchSite the {@code Sec-Fetch-Site} header, which old browsers omit and which is absent over plain HTTP
-     *     to other hosts
+     * @param fetchSite the {@code Sec-Fetch-Site} header, which is absent in old browsers and, except on localhost,
+     *     over plain HTTP
      */
     static boolean isSameOrigin(@Nullable String fetchSite, @Nullable String origin, @Nullable String authority) {
         if (fetchSite != null) {

@@ -23,8 +23,8 @@ record ActionItemRow(AgendaBody.Item item) {
             Set.of(Remedy.CREATE_PLAN, Remedy.UNBLOCK_PLAN, Remedy.REVIEW_PLAN, Remedy.START_WAVE);
 
     /**
-     * Returns the sort rank, lowest first: 0 for failures and holds, 2 for routine work on plans and waves, and 1 for
-     * all other items.
+     * Returns the action item's sort rank, lowest first: 0 for failures and holds, 2 for routine work on plans and
+     * waves, and 1 for everything else.
      */
     int urgency() {
         if (ROUTINE_REMEDIES.contains(item.remedy())) {

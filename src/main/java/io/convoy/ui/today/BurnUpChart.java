@@ -100,7 +100,7 @@ record BurnUpChart(
                                 .orElse("")));
     }
 
-    /** The scale begins on the day before the first point, when no cluster had moved. */
+    /** Creates the chart's scale. It begins one day before the first data point, when no cluster had migrated yet. */
     private static Scale createScale(BurnUp burnUp) {
         List<BurnUp.Point> points = burnUp.points();
         LocalDate first = points.get(0).day().minusDays(1);

@@ -24,7 +24,9 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the console's start page, which shows the state of the program and what needs a person. */
+/**
+ * Serves the console's start page, which shows the state of the fleet's migration and what needs an operator's action.
+ */
 @Path("/ui")
 @Blocking
 @Produces(MediaType.TEXT_HTML)
@@ -55,7 +57,7 @@ class TodayResource {
     /**
      * The template of the start page.
      *
-     * @param latest the 90th-percentile forecast for the program's end; null until it is computed
+     * @param latest the 90th-percentile forecast for the end of the fleet's migration; null until it is computed
      * @param drift how the expected end has changed over the last week
      */
     @CheckedTemplate(basePath = "today", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)

@@ -28,7 +28,7 @@ public class ApprovedPlans {
         return plans.findActiveApproval(cluster);
     }
 
-    /** Keeps the cluster's revisions, approval and comments unchanged until the caller's transaction ends. */
+    /** Keeps the cluster's plan revisions, approval and comments unchanged until the caller's transaction ends. */
     void lockPlans(ClusterName cluster) {
         plans.lockPlans(cluster);
     }

@@ -17,7 +17,7 @@ import java.util.List;
 
 /**
  * Caches the {@link ProgramRoster}, which is the ordered list of clusters to migrate. It is built from the stored
- * program (waves, limits and windows) and the inventory, and is rebuilt when either changes.
+ * migration program (waves, limits and windows) and the inventory, and is rebuilt when either changes.
  */
 @ApplicationScoped
 public class RosterCache {
@@ -40,8 +40,8 @@ public class RosterCache {
     }
 
     /**
-     * Returns the current ordered list of clusters to migrate, rebuilding it if the program or the inventory has
-     * changed. This joins the caller's transaction.
+     * Returns the current ordered list of clusters to migrate, rebuilding it if the migration program or the inventory
+     * has changed. This joins the caller's transaction.
      */
     public ProgramRoster current() {
         long programVersion = store.readVersion();
@@ -68,8 +68,8 @@ public class RosterCache {
     }
 
     /**
-     * Builds, without caching it, the ordered list of clusters that the given program would produce with the current
-     * inventory.
+     * Builds, without caching it, the ordered list of clusters that the given migration program would produce with the
+     * current inventory.
      */
     public ProgramRoster buildRoster(Program program) {
         return ProgramRoster.of(
@@ -79,7 +79,7 @@ public class RosterCache {
 
     /**
      * Returns the scheduling properties of every cluster in the inventory. Each migration's duration is estimated with
-     * the stored program's duration model, which includes the assumed copy rate.
+     * the stored migration program's duration model, which includes the assumed copy rate.
      */
     public List<SchedulingSubject> listFleet() {
         return toSubjects(
@@ -98,7 +98,7 @@ public class RosterCache {
                         run.cluster()));
     }
 
-    /** Builds the scheduling entry of one cluster, given a program whose waves contain only that cluster. */
+    /** Builds the scheduling entry of one cluster, given a migration program whose waves contain only that cluster. */
     ProgramMember buildSingleMember(Program program, ClusterName cluster) {
         List<Cluster> clusters =
                 migratedClusters.asPlanned(inventory.find(cluster).stream().toList());

@@ -8,7 +8,7 @@ import java.util.function.Function;
 
 /**
  * A condition that a cluster must meet before its run starts or passes its point of no return, in addition to the
- * program's waves, limits and windows. Readiness controls are such a condition.
+ * migration program's waves, limits and windows. Readiness controls are such a condition.
  */
 public interface StartCondition {
     /**

@@ -14,8 +14,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Caches the steps and expected durations of approved plans for simulations, so that each plan is read only once. With
- * more than {@code MAX_APPROVALS} approvals, no plans are read at all, because that would delay the waiting HTTP
- * request too long.
+ * more than {@code MAX_APPROVALS} approvals, no plans are read at all, because reading that many would take too long
+ * for one HTTP request.
  */
 @ApplicationScoped
 class ApprovedScheduleCache {

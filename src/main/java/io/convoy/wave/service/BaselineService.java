@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Saves the current schedule as the baseline, against which the slip of clusters, waves and the program is measured.
+ * Saves the current schedule as the baseline, against which later delays of clusters, waves and the whole migration are
+ * measured.
  */
 @ApplicationScoped
 public class BaselineService {

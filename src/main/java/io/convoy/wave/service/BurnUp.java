@@ -16,8 +16,8 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
  * The number of migrated clusters over time.
  *
  * @param clusters the number of clusters to migrate, which leaves out the skipped ones
- * @param points one point per day (UTC), or one every few days if the program lasts more than 400 days. The first day,
- *     today and the last day always have a point.
+ * @param points one point per day (UTC), or one every few days if the fleet's migration lasts more than 400 days. The
+ *     first day, today and the last day always have a point.
  */
 public record BurnUp(int clusters, Optional<LocalDate> deadline, List<Point> points) {
 

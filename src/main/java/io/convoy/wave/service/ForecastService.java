@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
 /**
  * Provides the forecast, which adds to the schedule the percentiles of its end times and its critical chain (the
  * sequence of clusters that determines the end). A forecast is slow to compute, so pages get the latest one for the
- * current program and inventory while a new one is computed in the background.
+ * current migration program and inventory while a new one is computed in the background.
  */
 @ApplicationScoped
 public class ForecastService {
@@ -24,8 +24,8 @@ public class ForecastService {
      */
     private static final int REFRESH_INTERVAL_FACTOR = 20;
     /**
-     * How long a computation may run with no caller waiting after a page has requested it. The page is expected to
-     * reload and pick up the result.
+     * How long a forecast that a page has requested keeps being computed although no caller waits for it. The page is
+     * expected to reload and pick up the result.
      */
     private static final Duration PAGE_LEASE = Duration.ofSeconds(15);
 
@@ -36,8 +36,8 @@ public class ForecastService {
     }
 
     /**
-     * Returns a recent forecast. The result is empty if the program or the inventory has just changed and the new
-     * forecast is not ready within the timeout.
+     * Returns a recent forecast. The result is empty if the migration program or the inventory has just changed and the
+     * new forecast is not ready within the timeout.
      */
     public Optional<ForecastSnapshot> findRecent(ScheduleSnapshot schedule, Duration timeout) {
         Optional<ForecastWorker.Result> cached =
@@ -81,8 +81,8 @@ public class ForecastService {
     }
 
     /**
-     * Returns whether a forecast still applies to the schedule: it was computed from the same program and inventory,
-     * and the schedule's status (such as {@code NEVER_ENDS}) has not changed since.
+     * Returns whether a forecast still applies to the schedule: it was computed from the same migration program and
+     * inventory, and the schedule's status (such as {@code NEVER_ENDS}) has not changed since.
      */
     private static boolean describes(ForecastSnapshot snapshot, ScheduleSnapshot schedule) {
         return snapshot.source().roster() == schedule.roster()

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes one forecast at a time, always for the most recently requested schedule. A computation is cancelled when no
- * caller waits for it and the time granted by {@link #requestInBackground} has run out, when the program or the
- * inventory changes, or on {@link #stop}.
+ * caller waits for it and the time granted by {@link #requestInBackground} has run out, when the migration program or
+ * the inventory changes, or on {@link #stop}.
  */
 final class ForecastWorker {
 
@@ -115,7 +115,7 @@ final class ForecastWorker {
             ForecastSnapshot snapshot = forecaster.apply(request.schedule(), () -> stopUnlessWanted(request));
             latest = new Result(request.number(), snapshot, startNanos, System.nanoTime());
         } catch (CancellationException e) {
-            // A caller that still waits submits the task again.
+            // A cancelled forecast is not a failure. If a caller still waits for it, await() starts it again.
             return;
         } catch (RuntimeException | Error e) {
             lastFailedRequest = request.number();

@@ -60,7 +60,7 @@ public class ProgramProgress {
             @JsonFormat(shape = JsonFormat.Shape.STRING) Optional<Duration> slip,
             Map<MigrationState, Long> states) {}
 
-    /** Returns a summary of each wave, in program order. */
+    /** Returns a summary of each wave, in the order in which the migration program lists them. */
     public List<WaveSummary> summarizeWaves() {
         ScheduleSnapshot snapshot = schedules.currentSnapshot();
         ProgramRoster roster = snapshot.roster();

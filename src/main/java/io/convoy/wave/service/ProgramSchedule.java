@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
 import org.eclipse.microprofile.openapi.annotations.media.Schema;
 
 /**
- * The dates of the program, its waves and its clusters. Every page, REST endpoint and CLI command takes its dates from
- * here. They assume that each step takes its expected time, that none fails, and that operators act promptly.
+ * The dates of the migration program, its waves and its clusters. Every page, REST endpoint and CLI command takes its
+ * dates from here. They assume that each step takes its expected time, that none fails, and that operators act
+ * promptly.
  *
  * @param neverBecause why the program cannot end; present only with {@link Status#NEVER_ENDS}
  * @param slip how much later the program ends than in the baseline; negative if it ends sooner
@@ -35,7 +36,7 @@ public record ProgramSchedule(
         List<WaveDates> waves,
         List<ClusterDates> clusters) {
 
-    /** Whether the program ends. */
+    /** Whether the fleet's migration can finish, or already has. */
     @Schema(name = "ScheduleStatus")
     public enum Status {
         /** No cluster is in a wave. */
@@ -48,7 +49,7 @@ public record ProgramSchedule(
     }
 
     /**
-     * The program's deadline, compared with its end.
+     * The migration program's deadline, compared with its scheduled end.
      *
      * @param margin the time from the program's end to the end of the deadline's day (UTC); negative if the program is
      *     late

@@ -54,7 +54,7 @@ public class ProgramService {
     }
 
     /**
-     * The current program with its version.
+     * The current migration program with its version.
      *
      * @param version increases with every change; 0 if no program has been stored yet
      */
@@ -66,16 +66,16 @@ public class ProgramService {
         return new VersionedProgram(stored.version(), stored.program());
     }
 
-    /** Returns how many clusters each selector in the program matches. */
+    /** Returns how many clusters each selector in the migration program matches. */
     @Transactional
     public List<Selection> listSelections() {
         return Selection.of(store.readProgram(), rosterCache.listFleet());
     }
 
     /**
-     * Replaces the stored program. The new one applies immediately to everything that starts from now on. The change is
-     * rejected if the program was changed concurrently, if dependencies form a cycle, or if a selector matches no
-     * cluster and {@code allowEmpty} is not set.
+     * Replaces the stored migration program. The new one applies immediately to everything that starts from now on. The
+     * change is rejected if the program was changed concurrently, if dependencies form a cycle, or if a selector
+     * matches no cluster and {@code allowEmpty} is not set.
      */
     @Transactional
     public VersionedProgram replaceProgram(ProgramChange change, Actor actor) {
@@ -95,8 +95,8 @@ public class ProgramService {
     }
 
     /**
-     * Validates a proposed program without storing it. This throws if it has invalid webhook subscriptions, omits a
-     * cluster that is migrating, or has a dependency cycle.
+     * Validates a proposed migration program without storing it. This throws if it has invalid webhook subscriptions,
+     * omits a cluster that is migrating, or has a dependency cycle.
      */
     @Transactional
     public void validateProgram(Program program) {
@@ -131,7 +131,7 @@ public class ProgramService {
         }
     }
 
-    /** Sets or removes the program's deadline. */
+    /** Sets or removes the migration program's deadline. */
     @Transactional
     public void setDeadline(Optional<LocalDate> deadline, Actor actor) {
         amendProgram(
@@ -177,8 +177,8 @@ public class ProgramService {
     }
 
     /**
-     * Rejects a program whose waves omit a cluster with an active run, because that run would no longer count towards
-     * the concurrency limits.
+     * Rejects a migration program whose waves omit a cluster with an active run, because that run would no longer count
+     * towards the concurrency limits.
      */
     private void requireActiveClustersIncluded(ProgramRoster roster) {
         List<ClusterName> droppedClusters = runs.listActive().stream()
@@ -192,7 +192,7 @@ public class ProgramService {
     }
 
     /**
-     * Imports the events of an iCalendar file into the program.
+     * Imports the events of an iCalendar file into the migration program.
      *
      * @param asWindow true to import the events as a maintenance window, in which work is allowed; false to import them
      *     as change freezes, in which it is not
@@ -207,8 +207,8 @@ public class ProgramService {
         if (!request.allowEmpty()) {
             request.selector().ifPresent(this::requireMatchingCluster);
         }
-        // Store the program without checking that each selector matches a cluster. The calendar's own selector was
-        // handled above, and the rest of the program was accepted earlier.
+        // Skip the check that each selector matches a cluster. The calendar's selector was checked above unless
+        // allowEmpty is set, and the other selectors were accepted when they were stored.
         return replaceProgram(ProgramChange.unconditional(after), actor);
     }
 
@@ -222,13 +222,13 @@ public class ProgramService {
         }
     }
 
-    /** Returns the calendars that have been imported into the program. */
+    /** Returns the calendars that have been imported into the migration program. */
     @Transactional
     public List<ImportedCalendar> listCalendars() {
         return ImportedCalendar.listAll(store.readProgram());
     }
 
-    /** Removes a calendar's events from the program. Throws if there is no such calendar. */
+    /** Removes a calendar's events from the migration program. Throws if there is no such calendar. */
     @Transactional
     public void removeCalendar(String name, Actor actor) {
         store.lockProgram();
@@ -241,7 +241,7 @@ public class ProgramService {
     }
 
     /**
-     * A request to import an iCalendar file into the program.
+     * A request to import an iCalendar file into the migration program.
      *
      * @param text the iCalendar document
      * @param name the name of the resulting maintenance window or change freezes
@@ -252,7 +252,7 @@ public class ProgramService {
     public record CalendarImport(
             String text, String name, Optional<Selector> selector, ZoneId zone, boolean allowEmpty) {}
 
-    /** Returns every cluster of the program with its wave. */
+    /** Returns every cluster of the migration program with its wave. */
     @Transactional
     public List<ProgramMember> listMembers() {
         return rosterCache.current().members();

@@ -33,7 +33,10 @@ class ProgramSubscriptions implements SubscriptionSource {
                 .toList();
     }
 
-    /** Rejects a program with invalid hooks. The error lists every event pattern that matches no event type. */
+    /**
+     * Rejects a migration program with invalid webhook subscriptions. The error lists every event pattern that matches
+     * no event type.
+     */
     static void validateHooks(Program program) {
         List<Problem> problems = IntStream.range(0, program.hooks().size())
                 .boxed()

@@ -42,7 +42,9 @@ public class ProgramVersions {
         return new Version(number, change.at(), change.actor().name(), change.comment());
     }
 
-    /** Returns one version of the program. Only that version's document is loaded, because each can be large. */
+    /**
+     * Returns one version of the migration program. Only that version's document is loaded, because each can be large.
+     */
     public Program readProgram(long version) {
         List<AuditEntrySummary> changes = listChangeEntries();
         if (version < 1 || version > changes.size()) {

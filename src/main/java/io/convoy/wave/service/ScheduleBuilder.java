@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 
 /**
  * Builds a {@link ProgramSchedule}. Future dates come from one simulation of the remaining migrations, past dates from
- * the runs, and slip from a comparison with the baseline.
+ * the runs, and delays from a comparison with the baseline.
  */
 final class ScheduleBuilder {
 
@@ -105,8 +105,8 @@ final class ScheduleBuilder {
     }
 
     /**
-     * Explains why the program never ends, or returns empty if it does end. To show the root cause, it prefers a
-     * cluster that is not merely waiting for another blocked cluster.
+     * Explains why the fleet's migration never ends, or returns empty if it does end. To show the root cause, it
+     * prefers a cluster that is not merely waiting for another blocked cluster.
      */
     private Optional<String> explainNeverEnding() {
         List<ProgramMember> unfinished = expected.result().unfinished();

@@ -26,9 +26,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the program's schedule, from which all displayed dates come. Each call reads the stored state, so the
- * schedule is never out of date. While that state is unchanged, the same dates are returned for a minute, so that dates
- * computed from the current time do not differ from one page to the next.
+ * Provides the migration program's schedule, from which all displayed dates come. Each call reads the stored state, so
+ * the schedule is never out of date. While that state is unchanged, the same dates are returned for a minute, so that
+ * dates computed from the current time do not differ from one page to the next.
  *
  * <p>Call this service outside a transaction. Concurrent callers wait for a single shared computation, which needs a
  * database connection of its own.
@@ -85,7 +85,7 @@ public class ScheduleService {
                     state.situation(), previous.scenario(), state.runStarts(), state.baseline(), previous.schedule());
         } else {
             // Only the baseline has changed. Reuse the previous scenario with its start time; otherwise a baseline that
-            // was just saved would already show a few seconds of slip.
+            // was just saved would already show a delay of a few seconds.
             snapshot = ScheduleSnapshot.of(state.situation(), previous.scenario(), state.runStarts(), state.baseline());
         }
         latest = snapshot;
@@ -119,7 +119,8 @@ public class ScheduleService {
 
     /**
      * Returns whether the previous snapshot's dates can be reused, because it is recent and its inputs are unchanged.
-     * The roster is compared by identity: it stays the same instance until the program or the inventory changes.
+     * The roster is compared by identity: it stays the same instance until the migration program or the inventory
+     * changes.
      */
     private static boolean isUnchanged(ScheduleSnapshot previous, StoredState state) {
         Scenario before = previous.scenario();

@@ -39,7 +39,7 @@ public record ScheduleSnapshot(
         return scenario.roster();
     }
 
-    /** Returns the schedule that the same clusters would have under another program. */
+    /** Returns the schedule that the same clusters would have under another migration program. */
     public ScheduleSnapshot withRoster(ProgramRoster other) {
         List<ClusterProgress> progress = other.members().stream()
                 .map(member -> roster().findMember(member.cluster())

@@ -82,7 +82,7 @@ class StepScheduleLoader {
                 .map(Attempt::startedAt)
                 .max(Instant::compareTo)
 
-                // Zero would mean that the step has not begun.
+                // Report at least 1 ms for a step that has begun, because an elapsed time of zero means "not begun".
                 .map(startedAt -> now.isAfter(startedAt) ? Duration.between(startedAt, now) : Duration.ofMillis(1))
                 .orElse(Duration.ZERO);
     }

@@ -62,7 +62,7 @@ public final class FleetStatus {
         return Optional.ofNullable(plans.objections().get(cluster));
     }
 
-    /** Returns the status of each cluster that is in a wave, in the program's order. */
+    /** Returns the status of each cluster that is in a wave, in the migration program's order. */
     public List<MigrationStatus> scheduled() {
         return roster.members().stream()
                 .map(member -> statusOf(member.cluster()))

@@ -6,7 +6,7 @@ public enum MigrationState {
     MOVING("Moving", false),
     /** The run's next step waits for a maintenance window, the end of a change freeze, or an agreed cutover date. */
     WAITING_FOR_WINDOW("Waiting for a window", false),
-    /** The run waits for the answer to a gate, or for manual work on nodes. */
+    /** The run waits for an operator's answer to a question, or for manual work on nodes. */
     WAITING_FOR_PERSON("Waiting for a person", true),
     /** A hold keeps the cluster from starting, or its run from continuing. */
     HELD("Held", false),

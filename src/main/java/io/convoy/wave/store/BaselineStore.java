@@ -5,7 +5,9 @@ import jakarta.persistence.EntityManager;
 import java.util.List;
 import org.hibernate.Session;
 
-/** Stores the baseline, which is the saved schedule against which slip is measured. Callers provide the transaction. */
+/**
+ * Stores the baseline, which is the saved schedule against which delays are measured. Callers provide the transaction.
+ */
 @ApplicationScoped
 public class BaselineStore {
 

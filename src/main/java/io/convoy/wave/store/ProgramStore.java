@@ -60,7 +60,7 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
                 .orElse(new StoredProgramVersion(0, Program.EMPTY));
     }
 
-    /** Returns the program's version, which increases with every change and is 0 before the first. */
+    /** Returns the migration program's version, which increases with every change and is 0 before the first. */
     public long readVersion() {
         return getEntityManager()
                 .createQuery("select version from ProgramRow", Long.class)

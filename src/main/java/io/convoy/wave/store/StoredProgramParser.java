@@ -28,7 +28,7 @@ class StoredProgramParser {
         this.audit = audit;
     }
 
-    /** The result of parsing a program document, including the parts that could not be read. */
+    /** The result of parsing a migration program's document, including the parts that could not be read. */
     record ParseResult(String document, Program program, List<Unreadable> unreadable) {}
 
     ParseResult parseCached(String document) {

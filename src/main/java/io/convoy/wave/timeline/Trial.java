@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The predicted effect on end times of a proposed change to the program (its waves, limits and windows). Nothing is
- * stored.
+ * The predicted effect on end times of a proposed change to the migration program (its waves, limits and windows).
+ * Nothing is stored.
  *
  * @param changes the diff of the program as YAML, with a few lines of context
  * @param end the shift of the whole migration's end
@@ -49,8 +49,8 @@ public record Trial(
 
     /**
      * The forecast end of the whole migration, a wave or a cluster, before ({@code now}) and after ({@code then}) a
-     * proposed change to the program. An end is unknown if the migration would never finish, or if the wave or cluster
-     * is not part of that version of the program.
+     * proposed change to the migration program. An end is unknown if the migration would never finish, or if the wave
+     * or cluster is not part of that version of the program.
      */
     public record Shift(String name, Outcome now, Outcome then) {
 
@@ -138,7 +138,7 @@ public record Trial(
         return timeline.clusters().collect(Collectors.toMap(bar -> bar.cluster().value(), Timeline.Bar::end));
     }
 
-    /** Returns the diff of two programs as YAML, with two lines of context. */
+    /** Returns the diff of two migration programs as YAML, with two lines of context. */
     static List<LineChange> diffPrograms(Program current, Program proposed) {
         return LineChange.keepChangesWithContext(
                 LineChange.between(ProgramSerializer.toYaml(current), ProgramSerializer.toYaml(proposed)), 2);

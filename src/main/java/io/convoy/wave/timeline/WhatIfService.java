@@ -23,7 +23,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Predicts how changes to the program would affect its dates, and proposes waves and cluster orders. Nothing is stored.
+ * Predicts how changes to the migration program would affect its dates, and proposes waves and cluster orders. Nothing
+ * is stored.
  */
 @ApplicationScoped
 public class WhatIfService {
@@ -65,7 +66,7 @@ public class WhatIfService {
         });
     }
 
-    /** Applies changes such as {@code limits.clusters=12} to a program. Throws if one cannot be parsed. */
+    /** Applies changes such as {@code limits.clusters=12} to a migration program. Throws if one cannot be parsed. */
     public static Program applyChanges(Program program, List<String> changes) {
         Program result = program;
         for (String change : changes) {
@@ -74,7 +75,10 @@ public class WhatIfService {
         return result;
     }
 
-    /** Returns how much time each concurrency limit and other scheduling rule adds to the program, largest first. */
+    /**
+     * Returns how much time each concurrency limit and other scheduling rule adds to the fleet's migration, largest
+     * first.
+     */
     public List<LimitCost> estimateRuleCosts() {
         Runnable checkpoint = forecasts.createCheckpoint(() -> false);
         return runExclusively(() -> {
@@ -89,7 +93,7 @@ public class WhatIfService {
         });
     }
 
-    /** Returns a copy of the stored program with proposed waves that cover the whole inventory. */
+    /** Returns a copy of the stored migration program with proposed waves that cover the whole inventory. */
     public Program proposeProgram() {
         List<SchedulingSubject> fleet = listFleet();
         if (fleet.isEmpty()) {
@@ -98,7 +102,7 @@ public class WhatIfService {
         return ProgramProposer.propose(fleet, programs.readProgram().program());
     }
 
-    /** Returns the stored program with each wave's clusters listed in the fastest order that was found. */
+    /** Returns the stored migration program with each wave's clusters listed in the fastest order that was found. */
     public Program proposeOrder() {
         Runnable checkpoint = forecasts.createCheckpoint(() -> false);
         return runExclusively(

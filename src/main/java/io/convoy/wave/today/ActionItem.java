@@ -52,7 +52,10 @@ public record ActionItem(
         WAVE,
         /** A hold (a pause of migrations) has no end time, so it lasts until an operator releases it. */
         HOLD,
-        /** Some clusters can never start unless an operator changes the program, for example by raising a limit. */
+        /**
+         * Some clusters can never start unless an operator changes the migration program, for example by raising a
+         * limit.
+         */
         PROGRAM,
         /** Events cannot be delivered to a webhook. */
         WEBHOOK
@@ -63,7 +66,7 @@ public record ActionItem(
         instructions = List.copyOf(instructions);
     }
 
-    /** Creates an item that concerns no cluster. {@code command} holds the arguments of {@code ./convoy}. */
+    /** Creates an action item that concerns no cluster. {@code command} holds the arguments of {@code ./convoy}. */
     public static ActionItem ofServer(
             Remedy remedy, String action, String reason, String command, Optional<Instant> since) {
         return new ActionItem(
@@ -80,7 +83,7 @@ public record ActionItem(
                 BlockedWork.NONE);
     }
 
-    /** Creates an item for scheduled clusters that have no active run. */
+    /** Creates an action item for scheduled clusters that have no active run. */
     static ActionItem ofMembers(
             Remedy remedy,
             List<ProgramMember> members,

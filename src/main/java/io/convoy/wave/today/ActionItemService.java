@@ -54,7 +54,7 @@ public class ActionItemService {
     /**
      * The open action items, with the number of clusters in each migration state.
      *
-     * @param clusters the visible clusters that are in a wave, in the program's order
+     * @param clusters the visible clusters that are in a wave, in the migration program's order
      * @param items ordered by the number of clusters that wait for each item, highest first
      */
     public record ActionItemList(Standings clusterCounts, List<MigrationStatus> clusters, List<ActionItem> items) {
@@ -99,7 +99,8 @@ public class ActionItemService {
     }
 
     /**
-     * Returns an item for a webhook receiver whose last delivery failed, or that has a problem with a secret reference.
+     * Returns an action item for a webhook receiver whose last delivery failed, or that has a problem with a secret
+     * reference.
      */
     private static Optional<ActionItem> findSubscriberItem(SubscriberReport report, Optional<String> secretProblem) {
         return Optional.of(report)
@@ -114,7 +115,7 @@ public class ActionItemService {
     }
 
     /**
-     * Returns an item if this instance's clock differs so much from the database's that the instance has stopped
+     * Returns an action item if this instance's clock differs so much from the database's that the instance has stopped
      * starting and continuing runs.
      */
     static Optional<ActionItem> findClockItem(Duration localClockOffset) {

@@ -5,6 +5,9 @@ import java.util.List;
 /** Contributes action items from a package that {@link ActionItemService} must not depend on. */
 public interface ActionItemSource {
 
-    /** Returns the open items. This is called inside a transaction whenever the list is shown, so it must be quick. */
+    /**
+     * Returns the open action items. This is called inside a transaction whenever the list is shown, so it must be
+     * quick.
+     */
     List<ActionItem> listItems();
 }

@@ -93,7 +93,7 @@ final class ClusterDependencyGraph {
 
     /**
      * Returns unstarted clusters that wait for each other, or an empty list. An inventory import can create such a
-     * cycle after the program was validated, and so can a pilot that depends on another cluster of its wave.
+     * cycle after the migration program was validated, and so can a pilot that depends on another cluster of its wave.
      */
     List<ProgramMember> findDeadlock() {
         List<List<Integer>> openEdges = IntStream.range(0, successors.size())

@@ -4,9 +4,9 @@ import io.convoy.wave.state.FleetStatus;
 import java.util.stream.Stream;
 
 /**
- * Lists the action items of runs, plans and the program. A stalled program always yields at least one item. It is
- * stalled if some cluster is neither migrated nor skipped, yet no run can continue and no cluster can start without an
- * operator.
+ * Lists the action items of runs, plans and the migration program. A stalled program always yields at least one item.
+ * It is stalled if some cluster is neither migrated nor skipped, yet no run can continue and no cluster can start
+ * without an operator.
  */
 final class MigrationActionItems {
 

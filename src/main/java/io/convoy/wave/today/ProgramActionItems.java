@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 
 /**
  * Creates the action items for clusters that wait until an operator releases a hold, starts or resumes a wave, or
- * changes the program. Clusters that wait for the same reason share one item.
+ * changes the migration program. Clusters that wait for the same reason share one item.
  */
 final class ProgramActionItems {
 
     /**
-     * The item templates, keyed by {@code WithholdReason.kind()}, or by the name of the wave's state if the cluster
-     * waits because its wave is not running. Reasons that end without an operator, or that other code reports, have no
-     * template.
+     * The templates of action items, keyed by {@code WithholdReason.kind()}, or by the name of the wave's state if the
+     * cluster waits because its wave is not running. Reasons that end without an operator, or that other code reports,
+     * have no template.
      */
     private static final Map<String, ItemTemplate> TEMPLATES = Map.of(
             "JOINED_LATER", new ItemTemplate(Remedy.START_WAVE, "Start wave %s again", "wave start %s"),
@@ -74,7 +74,7 @@ final class ProgramActionItems {
                 .flatMap(items -> items);
     }
 
-    /** Returns an item for each hold that has no end time and covers a migrating or unstarted cluster. */
+    /** Returns an action item for each hold that has no end time and covers a migrating or unstarted cluster. */
     private Stream<ActionItem> listHoldItems() {
         return fleet.situation().holds().stream()
                 .filter(hold -> hold.until().isEmpty())
@@ -143,8 +143,8 @@ final class ProgramActionItems {
     }
 
     /**
-     * Returns an item for each skipped cluster that an unstarted cluster depends on. The item lists the skipped cluster
-     * first, followed by its dependents.
+     * Returns an action item for each skipped cluster that an unstarted cluster depends on. The item lists the skipped
+     * cluster first, followed by its dependents.
      */
     private Stream<ActionItem> listSkippedPrerequisiteItems() {
         Map<Integer, List<ProgramMember>> dependentsByPlace = new TreeMap<>();

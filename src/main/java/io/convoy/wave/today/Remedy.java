@@ -15,7 +15,10 @@ public enum Remedy {
     RESUME_RUN(Kind.RESUME),
     REVIEW_PLAN(Kind.REVIEW),
     CREATE_PLAN(Kind.PLAN),
-    /** The plan has a blocking finding, or failed the check before the start. */
+    /**
+     * The plan has a blocking finding, or failed the check made just before a run starts, for example because it is
+     * stale.
+     */
     UNBLOCK_PLAN(Kind.PLAN),
     START_WAVE(Kind.WAVE),
     RESUME_WAVE(Kind.WAVE),

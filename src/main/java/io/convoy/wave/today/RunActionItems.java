@@ -69,8 +69,8 @@ final class RunActionItems {
         if (status.hasUnreadablePlan()) {
             return createItem(status, Remedy.REMOVE_OBSTACLE, "Correct what blocks " + cluster, "explain");
         }
-        // An unmet readiness control gets its item from another source. Any other run that is still BLOCKED here has no
-        // maintenance window long enough for its next step.
+        // ControlActionItems reports runs that wait for a readiness control. Any other run that is still BLOCKED here
+        // has no maintenance window long enough for its next step.
         return status.state() == MigrationState.BLOCKED && !status.waitsForControl()
                 ? createItem(status, Remedy.CHANGE_PROGRAM, "Add a longer window for " + cluster, "explain")
                 : Optional.empty();

@@ -20,8 +20,8 @@ final class AnswerMemory implements MemoryPool {
     private static final Logger LOG = Logger.getLogger("io.convoy.kafka.client");
 
     /**
-     * The response buffers that the current thread has allocated. A Kafka client calls {@code release} only when its
-     * connection fails. The references are therefore weak, so that all other buffers can be garbage collected.
+     * The response buffers that the current thread has allocated. The references are weak, because a Kafka client
+     * releases a buffer only when its connection fails, and otherwise leaves it to the garbage collector.
      */
     private static final ThreadLocal<List<WeakReference<ByteBuffer>>> UNREAD = ThreadLocal.withInitial(ArrayList::new);
 
