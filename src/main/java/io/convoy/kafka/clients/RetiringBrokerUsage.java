@@ -62,8 +62,8 @@ final class RetiringBrokerUsage {
                 .forEach(broker -> {
                     try {
                         Map<String, Boolean> clients = readCounters(broker, liveBrokerHosts, jmx.get());
-                        // Convoy has just sent this broker a request as a test. If the metrics do not show that
-                        // request, they may be missing other clients too.
+                        // readCounters() has just sent this broker a test request with Convoy's client id. If the
+                        // metrics do not show that request, they may be missing other clients too.
                         if (!Boolean.TRUE.equals(clients.remove(KafkaConnections.CLIENT_ID))) {
                             failures.add(broker.node() + " does not count requests per client id");
                         }

@@ -75,9 +75,8 @@ public final class BrokerComparison {
     }
 
     /**
-     * Returns whether this broker's value for the key is compared with the expected value. It is not for node-specific
-     * keys or for ZooKeeper keys on a KRaft broker. Nor is it for the protocol map, which is checked as part of the
-     * listener comparison.
+     * Returns whether this broker's value for the key is compared with the expected value. The comparison skips
+     * node-specific keys, ZooKeeper keys on a KRaft broker, and the protocol map, which is checked with the listeners.
      */
     private static boolean appliesTo(BrokerConfiguration actual, String key) {
         boolean isKRaft = actual.find("process.roles").isPresent();

@@ -31,8 +31,8 @@ public final class BrokerSettingsFindings {
     private static final String SUBJECT = "target.settings";
 
     /**
-     * The keys that the operator may not put in {@code target.settings}, because Convoy sets them for each node or
-     * because one value would give every node the same host.
+     * The keys that the operator may not put in {@code target.settings}, because Convoy derives each node's identity,
+     * address and metadata location from the inventory.
      */
     private static final Set<String> RESERVED_KEYS = Set.of(
             "advertised.host.name",

@@ -133,8 +133,8 @@ public record BrokerTemplate(
 
     private Map<String, String> buildSettings(Role role) {
         Map<String, String> settings = EffectiveSettings.applyOverrides(derivedSettings, targetSettings);
-        // Kafka hides the values of secret settings, so Convoy cannot copy them. An operator omits such a key from the
-        // new nodes by giving it an empty value in target.settings.
+        // Kafka hides the values of secret settings, so Convoy cannot copy them. If the operator gives such a key an
+        // empty value in target.settings, remove it from the new nodes' settings.
         source.secrets().forEach(key -> settings.remove(key, ""));
         List<Listener> bound = new ArrayList<>();
         List<Listener> advertised = new ArrayList<>();

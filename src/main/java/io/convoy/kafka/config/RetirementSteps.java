@@ -44,9 +44,8 @@ public final class RetirementSteps {
     }
 
     /**
-     * Creates the step that deletes the old brokers. The step lists the ports that are probed to see whether a broker
-     * still runs. If the brokers use different ports, the list is empty, and the ports of the inventory's contact
-     * points are probed instead.
+     * Creates the step that deletes the old brokers. To see whether a broker still runs, the step probes its listener
+     * ports. If these differ between brokers, it probes the ports of the inventory's contact points instead.
      */
     public static RetireNodes ofOldBrokers(
             MigrationNodes migrationNodes,

@@ -59,8 +59,8 @@ record ClientWatch(
      * The timestamps of the observation of the old brokers' clients.
      *
      * @param begun the time of the first poll
-     * @param quietSince the time from which the old brokers count as unused: when a client was last seen, moved forward
-     *     by any later gaps in the observation
+     * @param quietSince the time from which the old brokers count as unused. It is the time when a client was last
+     *     seen, plus any time since then in which requests could have gone unnoticed.
      * @param polled the time of the latest poll
      */
     record WatchTimes(Instant begun, Instant quietSince, Instant polled) {}

@@ -37,13 +37,13 @@ record CutoverStatus(LeaveClients step, ClientWatch watch, List<ClientObservatio
     }
 
     /**
-     * Builds the outcome of an incomplete cutover. The first case that applies decides:
+     * Builds the step's outcome while it is not certain that all clients have switched to the new brokers. The first
+     * case that applies decides:
      *
      * <ol>
      * <li>If clients still need a restart, it asks the operator to restart them.
-     * <li>If the brokers' request metrics are readable, it waits for the required time without client requests.
-     * <li>Otherwise, it asks the operator to confirm the cutover, because further observation cannot prove that all
-     * clients have switched.
+     * <li>If the brokers' request metrics are readable, it waits until no client has been seen for the required time.
+     * <li>Otherwise, it asks the operator to confirm the switch, because further observation cannot prove it.
      * </ol>
      */
     Outcome toWaitingOutcome(StepContext context, Duration checkAgainAfter) {

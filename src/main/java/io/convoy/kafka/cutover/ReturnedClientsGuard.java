@@ -123,9 +123,9 @@ public class ReturnedClientsGuard implements DeletionGuard {
         Optional<ClientConfirmation> confirmation = ClientConfirmation.find(context.notes());
         Set<String> confirmedClients =
                 confirmation.map(ClientConfirmation::clients).orElse(Set.of());
-        // By confirming the switch to the new brokers, an operator accepted every client that was running at the time,
-        // even idle ones. After a confirmation, any other client blocks the step only if it sends a request to an old
-        // broker.
+        // If an operator has confirmed the switch to the new brokers, ignore the clients that were reported then. Any
+        // other client blocks the step only if it sends a request to an old broker, not merely because it has not
+        // restarted: it may have been running, but idle, at the time of the confirmation.
         List<ClientObservation> remaining = watch.listObservations().stream()
                 .filter(observation ->
                         !waivedClients.contains(observation.name()) && !confirmedClients.contains(observation.name()))

@@ -33,7 +33,10 @@ interface ClusterContents extends LogReader {
 
     List<GroupState> readGroups();
 
-    /** Reads up to which offset MirrorMaker has copied each partition of the given source to this cluster. */
+    /**
+     * Reads, for each partition of the named source cluster, the offset up to which MirrorMaker has copied it to this
+     * cluster.
+     */
     Function<PartitionId, Optional<Long>> readCopiedOffsets(String source);
 
     /**

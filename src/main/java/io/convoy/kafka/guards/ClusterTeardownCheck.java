@@ -35,9 +35,9 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
     private static final Duration IMMEDIATE_RECHECK = Duration.ofMillis(100);
 
     /**
-     * How long a passed data-loss check stays valid if the step has not yet been allowed to stop any node. Within this
-     * time, a node that has stopped since the check is assumed to have been stopped by this step. After it, the check
-     * must pass again. The time is long enough for another Convoy instance to take over after a crash.
+     * How long a passed data-loss check stays valid if there is no record that the step then began to stop nodes. A
+     * crash can lose that record, so a node that stops within this time is assumed to have been stopped by the step.
+     * The time is long enough for another Convoy instance to take over.
      */
     private static final Duration UNUSED_PROOF_LIFETIME = Duration.ofMinutes(10);
 

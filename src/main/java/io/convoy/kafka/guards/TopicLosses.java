@@ -47,9 +47,9 @@ final class TopicLosses {
     }
 
     /**
-     * Searches the brokers' log directories for topics that the migration has skipped. A non-empty topic that has an
-     * internal topic's name but may belong to a user is recorded as a possible data loss. Returns an outcome that holds
-     * the step back if ACLs hide topics from Convoy; empty otherwise.
+     * Searches the brokers' log directories for topics that the migration has skipped. Topics with internal-looking
+     * names are never migrated, so one that holds data and may belong to an application is recorded as a possible loss.
+     * Returns an outcome that holds the step back if ACLs hide topics from Convoy; empty otherwise.
      */
     Optional<Outcome> checkLogDirectories(ClusterContents contents) {
         TopicVisibility visibility =

@@ -119,8 +119,8 @@ public record BrokerConfiguration(
 
     /** Returns whether all brokers of a cluster, old and new, can have the same value for this key. */
     public static boolean isCommon(String key) {
-        // Exclude config.providers keys as well: Kafka reports values with their variables already resolved, so a new
-        // broker does not need the providers.
+        // A new broker does not need the config.providers keys, which resolve variables in other settings: Kafka
+        // reports those settings already resolved, and they are copied in that form.
         return !PER_NODE_KEYS.contains(key)
                 && !METADATA_LOCATION_KEYS.contains(key)
                 && !key.startsWith("config.providers");
@@ -134,7 +134,7 @@ public record BrokerConfiguration(
         Map<String, String> common = new TreeMap<>(settings);
         common.keySet().removeIf(key -> !isCommon(key));
         // Make the default inter-broker listener, PLAINTEXT, explicit. A new broker that lacks this listener then fails
-        // at startup, instead of joining the cluster and breaking the controller.
+        // at startup, instead of joining the cluster without the listener through which its peers reach it.
         if (!settings.isEmpty()
                 && !common.containsKey(INTER_BROKER_LISTENER)
                 && !common.containsKey(INTER_BROKER_SECURITY)) {

@@ -14,8 +14,7 @@ public final class InternalTopics {
 
     /**
      * The regular expression for the names of internal topics, which Convoy also gives to MirrorMaker as the topics to
-     * exclude. Most of them could not be migrated anyway, because MirrorMaker never copies them under their own names,
-     * however it is configured.
+     * exclude. MirrorMaker cannot copy most of these topics under their original names anyway.
      */
     public static final String PATTERN =
             "__.*|\\..*|heartbeats|mm2.*\\.internal|.*\\.checkpoints\\.internal|" + CRUISE_CONTROL_PATTERN;

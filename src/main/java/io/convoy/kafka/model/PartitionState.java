@@ -35,8 +35,8 @@ public record PartitionState(
 
     /**
      * Returns the number of in-sync replicas that the partition must keep: {@code min.insync.replicas}, capped at the
-     * replication factor as in KIP-966. The cap cannot break a working producer. A broker that lacks the cap already
-     * rejects every write with {@code acks=all} if the setting exceeds the replication factor.
+     * replication factor as in KIP-966. This is safe for brokers without KIP-966 too: if the setting exceeds the
+     * replication factor, they already reject every write with {@code acks=all}.
      */
     public int effectiveMinInSync(int replicationFactor) {
         return Math.min(minInSync, replicationFactor);

@@ -107,7 +107,7 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
     }
 
     /**
-     * Runs one poll of the reassignment.
+     * Reads the state of the reassignment and starts its next operations.
      *
      * @param retiringBrokers the brokers that were emptied earlier and may have been stopped since
      */
@@ -144,9 +144,9 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
     }
 
     /**
-     * Returns whether the run has begun to move partitions, which is assumed once their target replicas are stored.
-     * From then on, the old and the new brokers form one cluster, which continues to exist when either group is
-     * retired.
+     * Returns whether the run has begun to move partitions, which is assumed once their target replicas are stored. If
+     * so, the old and the new brokers are known to form one cluster, so retiring only the old or only the new brokers
+     * does not delete that cluster.
      */
     public boolean hasMoved(RunId run) {
         return !decisions.load(run).equals(AssignmentDecision.NONE);
@@ -154,8 +154,8 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
 
     /**
      * Runs one poll that moves late partitions, which were placed on the step's source brokers after those brokers had
-     * been emptied. It also uncordons the source brokers ({@code cordoned.log.dirs}), because Kafka after 4.3.1 refuses
-     * to add a replica to a partition that has one on a cordoned broker.
+     * been emptied. It first clears {@code cordoned.log.dirs} on the source brokers, because Kafka versions after 4.3.1
+     * refuse to add a replica to a partition that has one in a cordoned directory.
      */
     public Outcome moveLatePartitions(MovePartitions step, StepContext context) {
         StepMemory<ReassignmentMemory> memory = new StepMemory<>(

@@ -47,7 +47,10 @@ record ReassignmentPoll(
         ThrottleManager throttleManager,
         StepMemory<ReassignmentMemory> memory) {
 
-    /** The interval is short because copying a few partitions often takes less than a second. */
+    /**
+     * The delay between polls while replicas are being copied. It is short because copying a few partitions often takes
+     * less than a second.
+     */
     private static final Duration COPY_POLL_INTERVAL = Duration.ofMillis(400);
 
     /**
@@ -109,8 +112,8 @@ record ReassignmentPoll(
     }
 
     /**
-     * Checks the source brokers' log directories before completing. The metadata omits topics that an ACL hides, so it
-     * cannot prove that a broker is empty.
+     * Checks the source brokers' log directories for remaining replicas before the step completes. The cluster's
+     * metadata omits topics that an ACL hides, so it cannot prove that a broker is empty.
      */
     private Outcome verifyLogDirectories(Outcome.Done done) {
         TopicVisibility visibility = liveCluster.withAdmin(AclReader::new).readVisibility(step.source(), Set.of());
@@ -145,10 +148,7 @@ record ReassignmentPoll(
         return toWaitingOutcome(reportedProgress, throttleStatus, hasElection ? POLL_INTERVAL : COPY_POLL_INTERVAL);
     }
 
-    /**
-     * Runs an operation that is never postponed. The result stands for the reason for a postponement, so it is always
-     * empty.
-     */
+    /** Runs the action at once. Always returns empty, which tells the caller that the action was not postponed. */
     private static Optional<String> runWithoutDelay(Runnable action) {
         action.run();
         return Optional.empty();

@@ -40,9 +40,9 @@ final class TrackedReassignment {
     private final Map<String, List<PartitionState>> partitionsByTopic = new HashMap<>();
 
     /**
-     * The topics that stay in the cluster snapshot even when they do not move, because the limit on concurrent moves
-     * depends on their state. They are the topic to which Convoy writes test records to measure latency, and one topic
-     * that had a lagging replica when tracking started.
+     * The topics that are included in each snapshot of the moving topics even if they are not being moved, because the
+     * limit on concurrent moves depends on their state. They are the topic to which Convoy writes test records to
+     * measure latency, and one topic that had a lagging replica when tracking started.
      */
     private final Set<String> alwaysIncludedTopics = new HashSet<>();
 

@@ -32,7 +32,7 @@ final class UncordonTracker {
         uncordonedByRun.put(run, Set.copyOf(liveBrokerIds));
     }
 
-    /** Forgets a run's brokers, so that its next step uncordons them again. */
+    /** Forgets on which brokers the run has cleared {@code cordoned.log.dirs}, so that a later step clears it again. */
     void forgetRun(RunId run) {
         uncordonedByRun.remove(run);
     }

@@ -145,7 +145,7 @@ final class BalanceCalculator {
                         : "partition sizes, racks or existing replicas do not allow an even share");
     }
 
-    /** Returns whether the broker holds replicas and none of them was placed in this planning pass. */
+    /** Returns whether the broker holds replicas, none of which may be moved to improve the balance. */
     private boolean hasOnlyFixedReplicas(int broker) {
         return placement.movablePartitionsOn(broker).isEmpty() && placement.replicaCountOn(broker) > 0;
     }

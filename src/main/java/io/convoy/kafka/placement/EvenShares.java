@@ -80,7 +80,8 @@ final class EvenShares {
     }
 
     /**
-     * Distributes one quantity over the brokers and returns each broker's share.
+     * Distributes the partitions' bytes or replicas over the brokers as evenly as possible, and returns each broker's
+     * share.
      *
      * @param weight the amount that one replica of a partition contributes: its bytes, or 1 to count replicas
      * @param limits the upper limit of each broker

@@ -107,7 +107,7 @@ final class GreedyPlacement {
         return eligible;
     }
 
-    /** The lowest-cost broker found so far for one replica. */
+    /** The broker, among those tried so far, on which one replica would cause the least imbalance. */
     private final class BestBroker {
         private final int partition;
         private final long size;

@@ -40,8 +40,8 @@ record ImbalanceScore(WorkingPlacement placement, EvenShares shares) {
     }
 
     /**
-     * Returns a linear estimate of how much larger {@link #scoreIncrease} would be if the broker additionally held 100
-     * % of its even share. Callers multiply it by a fraction to treat a broker as slightly fuller than it is.
+     * Returns the derivative of {@link #scoreIncrease} with respect to the broker's load, with the load measured as a
+     * fraction of its even share. For example, adding 0.01 times the result treats the broker as 1 % fuller.
      */
     double marginalCost(int broker, long bytes, int replicas) {
         return 2

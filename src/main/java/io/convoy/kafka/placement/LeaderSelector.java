@@ -70,10 +70,11 @@ final class LeaderSelector {
     }
 
     /**
-     * Returns the brokers that may lead a partition. The first case that applies decides:
+     * Returns the brokers that may lead a partition after its move. A replica is kept if its broker was already certain
+     * to hold it after the move; the others are new. The first case that applies decides:
      *
      * <ol>
-     * <li>If all its target replicas are already fixed, only the first of them may lead.
+     * <li>If the partition gets no new replica, only its first replica may lead.
      * <li>If it keeps no in-sync replica, any target replica may lead.
      * <li>If it keeps its current leader, the kept in-sync replicas and the new replicas may lead.
      * <li>Otherwise, only the kept in-sync replicas may lead.
@@ -94,8 +95,8 @@ final class LeaderSelector {
     /**
      * Returns the brokers chosen for the partition's replicas, except those whose existing replica is out of sync.
      *
-     * <p>This method is only for a partition whose current leader stays, and so is a destination broker. New replicas
-     * copy from that leader, so they may lead too without extra traffic between source and destination.
+     * <p>The partition's current leader must already be a destination broker. New replicas then copy from it, so making
+     * one of them the leader causes no extra traffic between source and destination brokers.
      */
     private static int[] findNonLaggingHolders(WorkingPlacement placement, int partition) {
         Set<Integer> lagging = Arrays.stream(placement

@@ -8,9 +8,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Evens out the bytes that brokers receive and send as leaders. Two brokers swap the leadership of two partitions that
- * both hold, so their leader counts stay the same. Each step makes the swap that most reduces the squared deviations
- * from the average.
+ * Evens out the bytes that brokers receive and send as leaders. In a swap, two brokers each hand the leadership of one
+ * partition to the other, so their leader counts stay the same. Each step makes the swap that most reduces the squared
+ * deviations from the average.
  *
  * <p>Partitions and brokers are given by index. A swap's gain is the amount by which it reduces those deviations.
  */

@@ -99,9 +99,8 @@ public record PartitionDemand(
     }
 
     /**
-     * Returns the brokers that have an in-sync replica and are certain to keep it after the move. They can lead without
-     * first copying from a source broker. If there are none, any broker of the final replica list may be the preferred
-     * leader.
+     * Returns the brokers that have an in-sync replica and are certain to keep it after the move. They are preferred as
+     * leaders, because they need not copy the partition first.
      */
     List<BrokerId> eligibleLeaders() {
         return keptBrokers.stream().filter(state.replicas().inSync()::contains).toList();

@@ -19,8 +19,8 @@ record RackReplicaBounds(BrokerIndex brokerIndex, int replicationFactor) {
     }
 
     /**
-     * Returns the largest number of a partition's replicas that can be put in each rack without exceeding the
-     * replication factor in total. A rack with fewer brokers than that number counts with one replica per broker.
+     * Returns the largest n for which every rack can hold n of a partition's replicas without the total exceeding the
+     * replication factor. A rack with fewer than n brokers holds one replica per broker.
      */
     private int replicasPerRack() {
         int level = 0;

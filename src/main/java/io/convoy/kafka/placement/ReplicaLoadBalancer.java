@@ -29,7 +29,7 @@ final class ReplicaLoadBalancer {
     private static final double TOLERANCE = 0.005;
     /** The maximum number of other brokers that are tried in one search for a swap. */
     private static final int MAX_PARTNERS = 16;
-    /** The budget of swap searches per broker. All brokers share the total budget. */
+    /** This number times the broker count is the limit on the total number of searches for a replica swap. */
     private static final int STEPS_PER_BROKER = 60;
 
     private final WorkingPlacement placement;

@@ -18,8 +18,8 @@ final class ReplicaSwapSearch {
     // evenly spaced sample of this size covers nearly every partition size.
     private static final int MAX_CANDIDATES = 150;
     /**
-     * The number of next smaller, and of next larger, partitions that are tried in exchange for one partition. They are
-     * counted from the size that would even out the two brokers.
+     * How many partitions just below the ideal size, and how many just above it, are tried in exchange for one
+     * partition. The ideal size is the one with which the exchange would even out the two brokers.
      */
     private static final int NEIGHBOURS = 3;
 
@@ -61,7 +61,7 @@ final class ReplicaSwapSearch {
 
     /**
      * Tries to swap {@code partition} with partitions on the underloaded broker whose size is close to that of {@code
-     * idealPartition}. A swap with a partition of the ideal size would even out both brokers.
+     * idealPartition}. That is the size with which the swap would even out the two brokers.
      */
     private void considerPartners(int partition, int idealPartition) {
         NavigableSet<Integer> candidates = placement.movablePartitionsOn(underloadedBroker);

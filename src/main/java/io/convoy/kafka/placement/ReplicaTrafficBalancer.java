@@ -12,8 +12,8 @@ import java.util.function.IntPredicate;
  * size.
  *
  * <ol>
- * <li>It takes the two brokers of a rack that receive the most and the least, and then the two that would send the most
- * and the least if they led all their partitions.
+ * <li>In each rack, it pairs the brokers with the most and the least inbound traffic. It does the same for outbound
+ * traffic, counted as if each broker led all its partitions.
  * <li>For each pair, it makes the swap that best evens out inbound and outbound traffic together. It stops when no swap
  * helps or the brokers are even.
  * </ol>
@@ -27,8 +27,8 @@ final class ReplicaTrafficBalancer {
      */
     private static final int MAX_CANDIDATES = 200;
     /**
-     * The number of swap partners that are tried for a partition on each side of its size. The partners are the other
-     * broker's next smaller and next larger partitions.
+     * When two brokers swap replicas, this many of the next smaller and of the next larger partitions are tried in
+     * exchange for one partition.
      */
     private static final int NEIGHBOURS = 4;
     /** The largest size difference between two swapped replicas, as a fraction of the broker's even share of bytes. */

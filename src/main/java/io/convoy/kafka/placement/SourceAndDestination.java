@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param sources the brokers that are to be emptied
  * @param destinations the brokers that are to hold all replicas
- * @param lostBrokers the permanently lost brokers of either side; nothing is copied from or to them
+ * @param lostBrokers the source and destination brokers that are permanently down; nothing is copied from or to them
  * @param isRelaxed whether fewer replicas, fewer racks and fuller disks are acceptable if the destination is too small;
  *     true in a rollback, which restores an earlier state
  */

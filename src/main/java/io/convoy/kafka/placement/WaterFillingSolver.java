@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 
 /**
- * Distributes an amount over brokers as evenly as their bounds allow, by water-filling: every broker is filled to the
- * same level unless its own bound or its rack's bound prevents it. Amounts are treated as divisible, so no real
- * placement is more even.
+ * Distributes a number of bytes, replicas or leaders over brokers as evenly as their bounds allow, by water-filling:
+ * every broker is filled to the same level unless its own bound or its rack's bound prevents it. Shares may be
+ * fractional, so no real placement is more even.
  *
  * @param weights the relative size of each broker, at least 1
  */

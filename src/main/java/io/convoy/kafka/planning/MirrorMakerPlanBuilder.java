@@ -44,7 +44,10 @@ public final class MirrorMakerPlanBuilder {
     private static final long MAX_LAG_RECORDS = 1_000;
 
     private static final String TIMESTAMP_TYPE = "message.timestamp.type";
-    /** The time for three cycles in which MirrorMaker writes the groups' offsets. */
+    /**
+     * How long the consumer group offsets that MirrorMaker writes to the destination must stay unchanged to count as
+     * final.
+     */
     private static final Duration OFFSET_SYNC_WAIT = MirrorSettings.OFFSET_SYNC_INTERVAL.multipliedBy(3);
 
     private final TwoClusterMigration migration;

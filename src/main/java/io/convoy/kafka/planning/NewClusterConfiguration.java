@@ -155,8 +155,8 @@ final class NewClusterConfiguration {
     }
 
     /**
-     * Builds the replication settings from the source's values, capped at the number of brokers. Internal topics get
-     * three replicas even if the source has fewer.
+     * Builds the new cluster's replication settings from the source's. The replication factor of internal topics is
+     * raised to at least three; every value is then capped at the number of brokers.
      */
     private static Map<String, String> buildReplicationSettings(BrokerConfiguration source, int brokerCount) {
         int replicas = Math.min(DEFAULT_REPLICAS, brokerCount);

@@ -60,7 +60,7 @@ record PlanningSnapshotReader(Function<Cluster, TopicAndGroupAdmin> adminProvide
 
     /**
      * Reads a snapshot without topic settings and consumer groups. That is enough to check whether a plan is still
-     * valid, because the facts that a plan records about its cluster include neither.
+     * valid, because a change to topics or groups never makes a plan outdated.
      */
     KafkaPlanningSnapshot readBrokersOnly(Cluster cluster) {
         return readWithFallback(cluster, PlanningSnapshotReader::readBrokerState);

@@ -66,9 +66,8 @@ final class ProposingPlanner implements Planner {
     }
 
     /**
-     * Returns the snapshot, or reads a new one with the chosen strategy's planner if the old brokers were unreachable.
-     * The planner that adds new brokers to the existing cluster also tries the new brokers' addresses, so it can read
-     * the cluster even if the old brokers are gone.
+     * Returns the snapshot if the cluster could be read, and otherwise tries again with the planner's own reader. That
+     * reader may succeed, because it also tries the new brokers' addresses if they join the existing cluster.
      */
     private static KafkaPlanningSnapshot readAgainIfUnobserved(
             KafkaPlanningSnapshot snapshot, SnapshotPlanner planner) {

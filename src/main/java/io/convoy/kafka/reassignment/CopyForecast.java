@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The amount of data that the rest of a reassignment copies.
  *
- * <p>It excludes what clients write in the meantime. While a destination broker leads and source replicas still follow,
- * those writes are sent back to the source once per source replica.
+ * <p>It excludes the replication of records that clients write in the meantime, including that from a new leader back
+ * to the replicas that remain on source brokers.
  *
  * @param data the total size of the partitions that need a copy, counting one replica each
  * @param replicas the number of replicas to copy

@@ -92,9 +92,9 @@ public record PartitionHealthChecks(ReassignmentRequest request, Set<BrokerId> k
 
     /**
      * Returns whether an online partition has fewer in-sync replicas than {@code min.insync.replicas}. Replicas that
-     * are being added do not count. The minimum is capped at the replication factor, which is normally the size of the
-     * chosen target replica list. If no target was chosen, or the migration has given up on a broker that is down, the
-     * number of existing replicas is used instead.
+     * are being added do not count. The minimum is capped at the number of replicas planned for the partition. If none
+     * are planned yet, or the migration continues without a broker that is down, it is capped at the number of existing
+     * replicas.
      */
     private boolean isUnderMinInSync(PartitionState partition) {
         Replicas replicas = partition.replicas();

@@ -14,7 +14,7 @@ import java.util.List;
  * @param sides the brokers that are to be emptied and the brokers that receive their replicas
  * @param decision the original and the target replicas that an earlier planning pass chose; {@link
  *     AssignmentDecision#NONE} for the first pass
- * @param traffic the known client traffic of the partitions that have no decided target
+ * @param traffic the known client traffic of the partitions whose target replicas have yet to be chosen
  */
 public record ReassignmentRequest(
         List<PartitionState> partitions,

@@ -28,10 +28,10 @@ import java.util.stream.Stream;
  * whole cluster.
  *
  * <ol>
- * <li>Finishing comes first, then elections, then new copies from the source. This keeps the time short in which old
- * replicas follow a new leader.
- * <li>A broker sends and receives a limited number of copies from the source at a time, and as many within the
- * destination.
+ * <li>Finishing comes first, then elections, then new copies from the source. This shortens the time in which the old
+ * replicas fetch from a new leader in the destination.
+ * <li>Each broker takes part in a limited number of source-to-destination copies at a time. The same limit applies
+ * separately to copies between destination brokers.
  * <li>In one poll, a broker loses or gains only a few leaders.
  * <li>The brokers with the most bytes to send go first, because they determine the total time. Each sends its largest
  * partitions first.

@@ -37,7 +37,9 @@ final class JoiningBrokerSettings {
     private static final String SESSION_TIMEOUT_KEY = "zookeeper.session.timeout.ms";
     private static final int DEFAULT_CONTROLLER_PORT = 9093;
 
-    /** The default ZooKeeper session timeout since Kafka 2.5. Earlier versions used a third of it. */
+    /**
+     * The lowest ZooKeeper session timeout that new brokers get. It is Kafka's default since 2.5; before, it was 6 s.
+     */
     private static final int MIN_SESSION_TIMEOUT_MILLIS = 18_000;
 
     private JoiningBrokerSettings() {}
@@ -114,7 +116,8 @@ final class JoiningBrokerSettings {
         if (!configuredListeners.isEmpty() || !reportedListeners.isEmpty()) {
             return configuredListeners.isEmpty() ? reportedListeners : configuredListeners;
         }
-        // An old static quorum does not report its endpoints, so take the port from controller.quorum.voters.
+        // In older Kafka versions, a static controller quorum does not report its endpoints, so take the port from
+        // controller.quorum.voters.
         int port = source.find("controller.quorum.voters")
                 .map(voters -> voters.replaceFirst(".*:", ""))
                 .filter(text -> text.matches("\\d{1,5}"))

@@ -14,9 +14,9 @@ final class LeaderFindings {
     private LeaderFindings() {}
 
     /**
-     * Returns a note that automatic preferred-leader elections may stall producers during the move, unless they are
-     * disabled. Kafka uses the active controller's setting, but Convoy may have read another broker's value or assumed
-     * the default, so the note can be inaccurate.
+     * If automatic preferred-leader elections are enabled, returns a note that they may stall producers while
+     * partitions move. The setting is read from one old broker and may differ from the active controller's, which is
+     * the one that counts.
      */
     static List<Finding> of(SharedClusterMigration migration) {
         Map<String, String> settings = migration.sourceConfiguration().settings();

@@ -24,8 +24,8 @@ final class SharedClusterFindings {
         if (migration.observed().isEmpty()) {
             findings.add(AccessFindings.unobservedCluster(migration.nodes(), migration.accessFailure()));
         }
-        // Skip the remaining checks if there is a finding already. It means that the cluster cannot be read, or that it
-        // is a managed service that new brokers cannot join.
+        // Skip the remaining checks if the cluster cannot be read or is a managed service that new brokers cannot join.
+        // Only in those cases is the list non-empty here.
         return findings.isEmpty()
                 ? checkSelfManagedCluster(migration, migration.observed().orElseThrow(), preview)
                 : findings;

@@ -122,9 +122,9 @@ record Throttle(
     }
 
     /**
-     * Returns whether this throttle already covers all replicas and brokers in {@code lists}. If Convoy added no entry
-     * to a topic's throttled-replica list, entries that an operator or another tool made are assumed to cover that
-     * topic.
+     * Returns whether this throttle already covers all replicas and brokers in {@code lists}. A topic to whose
+     * throttled-replica list Convoy added nothing counts as covered, on the assumption that an operator or another tool
+     * had already throttled its replicas.
      */
     boolean covers(ThrottleLists lists) {
         return originalRates.keySet().containsAll(lists.rates())

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets the background cleanup of temporary settings (leases) remove a replication throttle that its run no longer
- * needs. While a step copies partitions, that step maintains the throttle itself.
+ * Exposes replication throttles as leases, that is, temporary settings that a background job removes once the migration
+ * run that set them no longer needs them. While a step copies partitions, that step maintains the throttle itself.
  */
 @Singleton
 public class ThrottleLeases implements LeaseKind<Throttle> {

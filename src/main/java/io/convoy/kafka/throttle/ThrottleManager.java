@@ -17,9 +17,10 @@ import java.util.TreeSet;
  * <li>The new settings and the original values are stored in the database through {@link ThrottleLedger}.
  * <li>The settings are then applied to the cluster. Throttled-replica entries that Convoy did not add are preserved.
  * <li>While the copies run, polls restore missing settings and adapt the rate.
- * <li>The throttled-replica lists of topics that no longer move are removed along the way, so that a poll does not get
+ * <li>Convoy's throttled-replica entries are removed from each topic that has finished moving, so that polls do not get
  * more expensive as the migration proceeds.
- * <li>At the end exactly the stored settings are removed and read back, and only then is the database record deleted.
+ * <li>At the end, the stored settings are removed from the cluster. The database record is deleted only after a read
+ * confirms that they are gone.
  * </ol>
  *
  * <p>Any Convoy instance may repeat any call, even after a crash in the middle of it.
@@ -40,7 +41,7 @@ public class ThrottleManager {
      * The state of a throttled copy after a poll.
      *
      * @param description the text for the step's progress
-     * @param lagSample the sample with which the next poll is compared
+     * @param lagSample the measured lag of the new replicas, with which the next poll compares its own measurement
      */
     public record ThrottleStatus(String description, Optional<ReplicaLagSample> lagSample) {}
 
@@ -61,9 +62,9 @@ public class ThrottleManager {
     }
 
     /**
-     * Adds replicas to the existing throttle without removing any. Convoy's stored record of the throttle keeps even
-     * the replicas whose copy has finished. Brokers still report a throttled replica for a while after its removal, and
-     * without the record Convoy could mistake it for one that an operator had throttled.
+     * Adds replicas to the existing throttle without removing any. Even replicas that are no longer throttled stay in
+     * Convoy's stored record: brokers report a removed entry for a while, and without the record Convoy could mistake
+     * that entry for an operator's.
      */
     private ThrottleRate extendThrottle(
             ThrottleContext throttleContext, RunId run, ThrottleLists lists, Throttle existing, ThrottleRate rate) {

@@ -7,10 +7,10 @@ package io.convoy.kafka.throttle;
  * <li>While partitions that are not being copied lag, the rate is halved, down to a sixteenth of the planned rate.
  * <li>While the copy does not advance because clients write as fast as it copies, the rate is raised, up to twice the
  * planned rate.
- * <li>Otherwise a lowered rate returns to the planned rate in steps of a quarter.
+ * <li>Otherwise a lowered rate grows by 25 % at a time until it is back at the planned rate.
  * </ol>
  *
- * <p>A change of less than a tenth is skipped.
+ * <p>A change of less than 10 % is skipped.
  *
  * @param planned the plan's rate in bytes per second
  * @param current the current rate in bytes per second

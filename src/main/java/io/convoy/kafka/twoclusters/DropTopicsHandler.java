@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Deletes from the destination cluster the topics that also exist in the source, as part of a rollback. A separate
- * check, which runs before this handler, verifies that their records have been read.
+ * check, which runs before this handler, verifies that consumers have read all their records in the destination.
  */
 @Singleton
 class DropTopicsHandler implements StatelessHandler<DropTopics> {

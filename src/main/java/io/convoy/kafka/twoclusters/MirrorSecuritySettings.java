@@ -32,9 +32,9 @@ record MirrorSecuritySettings(KafkaConnection connection) {
         /**
          * Creates the variable in MirrorMaker's configuration that stands for a secret.
          *
-         * @param suffix the text to append to the name of the secret's file or environment variable. It is needed
-         *     because MirrorMaker reads the user and the password separately, whereas Convoy reads both from one
-         *     secret.
+         * @param suffix the text to append to the name of the secret's file or environment variable. Convoy reads the
+         *     user and the password from one secret, but MirrorMaker needs a file or variable for each; the suffix
+         *     tells them apart.
          */
         static ConfigVariable of(SecretReference reference, String suffix) {
             Optional<KubernetesSecretName> secret = KubernetesSecretName.of(reference);

@@ -160,8 +160,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
     }
 
     /**
-     * Selects all user topics and all groups. MirrorMaker's default exclusions would skip topics such as {@code
-     * orders.replica} and the groups of Kafka Connect's sinks.
+     * Configures MirrorMaker to copy all user topics and the offsets of all consumer groups. MirrorMaker's default
+     * exclusions would skip topics such as {@code orders.replica} and the groups of Kafka Connect's sinks.
      */
     private static void putTopicAndGroupFilters(Map<String, String> properties, String flowPrefix) {
         properties.put(flowPrefix + "topics", ".*");
@@ -185,8 +185,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
         // ms.
         properties.put(consumerPrefix + "receive.buffer.bytes", "-1");
         properties.put(producerPrefix + "compression.type", compression());
-        // The limit can be this high because brokers accept requests of up to 100 MiB, and each topic still enforces
-        // its own record size limit.
+        // max.request.size can be this high because brokers accept requests of up to 100 MiB, and each topic still
+        // enforces its own record size limit.
         properties.put(producerPrefix + "max.request.size", MEBIBYTE * 96 + "");
         properties.put(producerPrefix + "buffer.memory", MEBIBYTE * 128 + "");
         // Records and their source offsets are written in one transaction, so a worker's crash causes no duplicates.

@@ -58,8 +58,8 @@ class MirrorTopicsHandler implements StatelessHandler<MirrorTopics> {
         Map<PartitionId, Long> backlog =
                 MirrorBacklog.findBacklog(logs, copiedOffsets::findCopiedOffset, source, step.behind());
         boolean requiresFullCopy = step.behind() == 0;
-        // MirrorMaker's health is ignored only if the step requires zero lag and has reached it. In every other case
-        // MirrorMaker must be healthy, because records remain to be copied.
+        // If the step requires zero lag and has reached it, MirrorMaker has finished and its health no longer matters.
+        // Otherwise, records may remain to be copied, so it must be healthy.
         Optional<MirrorMakerReconciler.MirrorProblem> problem = backlog.isEmpty() && requiresFullCopy
                 ? Optional.empty()
                 : reconciler.reconcile(context.cluster(), context.now());

@@ -15,8 +15,8 @@ import java.util.function.Predicate;
  *
  * <ol>
  * <li>All other new servers stop. The brokers use the anchor.
- * <li>One server fewer than a majority starts with the new configuration. These servers cannot elect a leader without
- * the anchor.
+ * <li>Some of them start with the new configuration: one fewer than a majority, so that they cannot elect a leader
+ * without the anchor.
  * <li>The anchor catches up, stops, and starts with the new configuration. Only this restart leaves the brokers without
  * ZooKeeper.
  * <li>Once there is a leader, the remaining servers start.
@@ -133,8 +133,8 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
 
     /**
      * Decides the next action while the new ensemble has no leader. First all new servers stop except one, the anchor,
-     * which keeps serving the brokers. Then one server fewer than a majority starts with the new configuration. Finally
-     * the anchor restarts with that configuration and completes the quorum.
+     * which keeps serving the brokers. Then servers start with the new configuration until they are one short of a
+     * majority. Finally the anchor restarts with that configuration and completes the quorum.
      */
     private ForkAction formFirstQuorum() {
         ForkServer anchor = anchor();

@@ -106,8 +106,8 @@ public final class EnsembleReader {
 
     /**
      * Reads the ensemble's members from the znode {@code /zookeeper/config}, which unlike the {@code conf} command
-     * needs no entry in {@code 4lw.commands.whitelist}. Each server stores the member addresses there as they are
-     * written in its own configuration.
+     * needs no entry in {@code 4lw.commands.whitelist}. The znode holds the addresses from this server's own
+     * configuration, so a wildcard address is replaced with this server's real one.
      */
     private static EnsembleConfig readStoredMembership(Endpoint server) {
         try (ZnodeClient znodes = ZnodeClient.connect(server)) {

@@ -126,7 +126,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
         try {
             return executeAction(nextAction, step, context, provisioner, memory);
         } catch (UnreachableKafkaException e) {
-            // Brokers may not answer until the new ensemble has a leader, so this is not a failure.
+            // Brokers can be unresponsive until the new ZooKeeper ensemble has a leader, so wait instead of failing.
             return Outcome.waiting(String.valueOf(e.getMessage()), POLL_INTERVAL);
         }
     }
@@ -202,8 +202,8 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
 
     /**
      * Determines a new ZooKeeper server's state. A server whose start was requested counts as stopped until it answers.
-     * This delays the restart of the last server that still serves the brokers until enough other servers are ready to
-     * form a quorum with it.
+     * Otherwise, the last server that still serves the brokers could be restarted before enough others are up to form a
+     * quorum with it.
      */
     private static ForkState readForkState(
             ForkMetadata step, PlannedServer server, ProvisionState state, boolean isRestarted) {
@@ -221,8 +221,8 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
 
     /**
      * Returns whether the server reports an ensemble whose members are not exactly the new servers. The result is false
-     * if the server does not answer the {@code conf} command. This is safe, because the next step deletes other
-     * clusters' data only after the server has answered that command.
+     * if the server does not answer the {@code conf} command. Missing a wrong membership here is safe, because {@link
+     * CleanMetadataHandler} checks it again, and requires an answer, before it deletes any znodes.
      */
     private static boolean hasOtherMembers(ForkMetadata step, PlannedServer server) {
         Set<Integer> members = FourLetterCommands.readMembership(server.parsedEndpoint())

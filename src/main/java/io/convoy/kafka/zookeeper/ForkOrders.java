@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /**
  * Builds the requests (orders) to restart the new ZooKeeper servers with the configuration of a separate ensemble. The
- * operator or program that manages the nodes carries them out.
+ * cluster's provisioner carries them out, or asks the operator to do so.
  */
 @Singleton
 class ForkOrders implements OrderSource {

@@ -148,8 +148,8 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
     }
 
     /**
-     * Blocks the step while an old server reports a client. A server that does not report its clients is named in the
-     * evidence as not checked.
+     * Blocks the step while clients are connected to an old ZooKeeper server, and otherwise completes it. A server
+     * whose clients cannot be listed does not block the step; the run's report names it as not checked.
      */
     static Outcome checkRemainingClients(
             PromoteMetadata step, Function<PlannedServer, Optional<Set<String>>> clientsOf) {

@@ -53,7 +53,7 @@ record SeparationProbe(List<PlannedServer> newServers, List<Endpoint> oldServers
     }
 
     /**
-     * Writes a znode through one group of servers, and returns the servers of the other group that see it after
+     * Writes a test znode through {@code writeServers}, and returns those {@code readServers} that see it after
      * catching up with their leader.
      */
     private List<Endpoint> findServersSeeingProbe(

@@ -19,7 +19,9 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Prevents the deletion of a ZooKeeper server that still has a vote, according to the servers that remain. */
+/**
+ * Prevents the deletion of a ZooKeeper server while the servers that are not being deleted still list it as a voter.
+ */
 @Singleton
 final class ZooKeeperMembership implements NodeMembershipCheck {
 

@@ -22,14 +22,20 @@ public record ZooKeeperSettings(
 
     static final String WHITELIST = "4lw.commands.whitelist";
 
-    /** The four-letter commands with which Convoy checks the new servers and proves that they have left the old ensemble. */
+    /**
+     * The four-letter commands with which Convoy checks the new ZooKeeper servers and verifies that they have left the
+     * old ensemble.
+     */
     static final List<String> REQUIRED_COMMANDS = List.of("conf", "mntr", "srvr");
 
     /** The numeric settings that {@code conf} reports, and that new servers inherit. */
     static final List<String> LIMIT_KEYS =
             List.of("tickTime", "initLimit", "syncLimit", "maxClientCnxns", "minSessionTimeout", "maxSessionTimeout");
 
-    /** A server in a quorum does not start without these. The values are those of ZooKeeper's {@code zoo_sample.cfg}. */
+    /**
+     * The timing settings that an ensemble member needs to start, with the values of ZooKeeper's {@code
+     * zoo_sample.cfg}.
+     */
     private static final Map<String, String> DEFAULT_TIMING =
             Map.of("tickTime", "2000", "initLimit", "10", "syncLimit", "5");
 

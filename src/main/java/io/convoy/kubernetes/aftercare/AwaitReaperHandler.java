@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Waits until k8ssandra-operator reports that its Reapers are running, which it does once they have registered the
- * cluster.
+ * Waits until k8ssandra-operator reports every instance of Reaper, the repair service, as running. That status means
+ * that the Cassandra cluster is registered with Reaper.
  */
 @Singleton
 final class AwaitReaperHandler implements StatelessHandler<AwaitReaper> {

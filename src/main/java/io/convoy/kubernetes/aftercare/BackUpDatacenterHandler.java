@@ -23,8 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Creates a MedusaBackupJob and waits for its backup. A job also gets a finish time when it fails, so success is read
- * from the MedusaBackup of the same name, which reflects what Medusa lists in its storage.
+ * Creates a MedusaBackupJob and waits for its backup. The job's finish time does not prove success, because a failed
+ * job has one too. Success is read from the MedusaBackup of the same name, which reflects what Medusa lists in its
+ * storage.
  */
 @Singleton
 final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, BackUpDatacenterHandler.BackupFailures> {

@@ -26,8 +26,8 @@ import java.util.Set;
 final class ReportReleasesHandler implements StatelessHandler<ReportReleases> {
 
     /**
-     * The revision statuses that {@code helm uninstall --keep-history} leaves. A failed or pending release still has
-     * its resources.
+     * A Helm release counts as uninstalled if all its revisions have one of these statuses, as they do after {@code
+     * helm uninstall --keep-history}. A failed or pending release still has its resources.
      */
     private static final Set<String> HISTORY_STATUSES = Set.of("superseded", "uninstalled");
 
