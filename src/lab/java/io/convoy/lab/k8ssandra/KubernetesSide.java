@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The Kubernetes clusters on one side of a migration.
+ * The Kubernetes clusters of the source or of the target of a migration: a control plane and its data planes.
  *
  * @param dataPlanes the separate data planes, by the {@code k8sContext} name under which the control plane knows them
  */

@@ -2,9 +2,10 @@ package io.convoy.lab.kubernetes;
 
 import java.util.Optional;
 
-/** What the {@link Kubelet} runs in place of one pod's containers. */
+/** The local processes or threads that the {@link Kubelet} runs in place of one pod's containers. */
 public interface RunningPod {
 
+    /** A pod is pending until its containers run, and ready once it passes its readiness probe. */
     enum PodState {
         PENDING,
         RUNNING,
