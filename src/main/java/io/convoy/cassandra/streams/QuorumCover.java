@@ -84,9 +84,9 @@ final class QuorumCover {
     }
 
     /**
-     * Returns how far {@code reads} is from preserving every write that reached a quorum; 0 means that all are
-     * preserved. For each possible quorum of source replicas, it counts the additional new replicas that would have to
-     * stream from that quorum. The result is the sum of these counts.
+     * Measures how far a choice of streaming sources is from preserving every quorum write; 0 means that it does. A
+     * write survives if at least {@link #requiredTargets} new replicas stream from a source replica that has it. The
+     * result adds up, over all possible quorums of source replicas, how many new replicas are missing for that.
      *
      * @param reads the source replicas from which each new replica streams
      */

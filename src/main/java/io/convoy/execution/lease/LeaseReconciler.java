@@ -53,8 +53,8 @@ public class LeaseReconciler {
     private <T> Optional<String> reconcile(LeaseKind<T> kind, Cluster cluster, Held<T> lease) {
         Optional<Holder> holder = lease.run().flatMap(holders::find);
         if (!isAbandoned(kind, cluster, lease, holder)) {
-            // Do not reapply the lease if its run was stopped by a restore of Convoy's database. The lease may be
-            // outdated, because the migration may have finished after the backup was taken.
+            // Do not set the temporary value on the cluster again if a restore of Convoy's database stopped the run.
+            // The record may be outdated, because the migration may have finished after the backup was taken.
             if (holder.map(Holder::state)
                     .filter(RestoreStop::isStoppedByRestore)
                     .isEmpty()) {

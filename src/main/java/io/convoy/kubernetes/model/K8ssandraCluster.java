@@ -84,7 +84,7 @@ public record K8ssandraCluster(Resource resource) {
 
     /**
      * Returns a description of the conflict if one of the other K8ssandraClusters names the same CassandraDatacenter
-     * resource as this one. All of them must be in the same control plane.
+     * resource as this one. The caller passes only clusters of this one's control plane.
      */
     public Optional<String> findSharedDatacenter(List<K8ssandraCluster> others) {
         return others.stream()

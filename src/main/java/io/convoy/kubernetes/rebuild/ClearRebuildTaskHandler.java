@@ -36,7 +36,7 @@ final class ClearRebuildTaskHandler implements StatelessHandler<ClearRebuildTask
             OperatorRebuildRequest request = OperatorRebuildRequest.of(
                     KubernetesSides.of(context.cluster(), kubernetesClients), step.datacenter());
             if (!request.isActive() && request.findTask().isEmpty()) {
-                return Outcome.done("There is no task " + request.taskName() + ", and no order for one");
+                return Outcome.done("There is no task " + request.taskName() + ", and no annotation that requests one");
             }
             request.withdraw();
             request.deleteTask();
