@@ -63,7 +63,8 @@ class AuditResource {
     @GET
     @RequiresPermission(Permission.AUDIT_READ)
     @Operation(
-            summary = "The audit log, oldest entry first; subject=cluster:orders or fleet:acme shows only that subject")
+            summary = "List the audit log, oldest entry first. Set `subject`, for example to `cluster:orders` or"
+                    + " `fleet:acme`, to list only that subject's entries")
     public Page<AuditEntryBody> listEntries(
             @QueryParam("limit") @Nullable String limit,
             @QueryParam("after") @Nullable String after,
@@ -82,9 +83,10 @@ class AuditResource {
     @Path("/search")
     @Operation(
             summary = "Search the audit log, newest entry first",
-            description =
-                    "who=ann finds every token of ann; act=run. finds all acts that begin so; cluster=orders its runs,"
-                            + " too; from= and until= are times; text= is searched in the details.")
+            description = "`who` matches a person's actions, including those made with any of that person's tokens."
+                    + " `act` matches an action name or its prefix, such as `run.`. `cluster` matches the entries of"
+                    + " a cluster and of its runs. `from` and `until` limit the time range. `text` is searched for"
+                    + " in each entry's subject and details.")
     public Page<AuditEntryBody> searchEntries(
             @BeanParam AuditSearch search,
             @QueryParam("limit") @Nullable String limit,
@@ -98,8 +100,8 @@ class AuditResource {
     @RequiresPermission(Permission.AUDIT_READ)
     @Path("/{sequence: \\d+}/consequences")
     @Operation(
-            summary = "What followed from one entry: from an approval the run and its end, from a wave's start its"
-                    + " clusters")
+            summary = "List the audit entries that resulted from one entry, such as the run that followed an"
+                    + " approval and its end, or the clusters that a wave started")
     public Page<AuditEntryBody> listConsequences(@PathParam("sequence") String sequence) {
         List<AuditEntryBody> entries =
                 consequenceFinder.findConsequences(parseSequence(sequence), MAX_CONSEQUENCES).stream()
@@ -136,7 +138,9 @@ class AuditResource {
     @POST
     @RequiresPermission(Permission.AUDIT_READ)
     @Path("/verification")
-    @Operation(summary = "The same, and check the log against signed checkpoints that you send")
+    @Operation(
+            summary = "Verify the audit log and the history of runs, and also check the log against the signed"
+                    + " checkpoints in the request")
     public AuditVerificationBody verifyAgainst(@Nullable KnownCheckpoints request) {
         if (request == null
                 || request.checkpoints() == null

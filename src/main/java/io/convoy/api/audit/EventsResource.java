@@ -43,8 +43,8 @@ class EventsResource {
     @RequiresPermission(Permission.AUDIT_READ)
     @Produces(MediaType.SERVER_SENT_EVENTS)
     @Operation(
-            summary =
-                    "Everything that happens, as a stream of events. Last-Event-ID continues after the last one received")
+            summary = "Stream all events. Send the `Last-Event-ID` header to resume after the last event that you"
+                    + " received")
     public Multi<OutboundSseEvent> streamEvents(
             @HeaderParam("Last-Event-ID") @DefaultValue("0") long lastEventId, @Context Sse sse) {
         AtomicLong lastSequence = new AtomicLong(lastEventId);

@@ -40,10 +40,10 @@ class EvidenceResource {
     @RequiresPermission(Permission.FLEET_READ)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
-            summary =
-                    "What the cluster's newest run has proven, by which step, when; as JSON, or as text/html to print",
-            description = "The ETag is the SHA-256 of the JSON. Once the run has ended the JSON stays the same, and the"
-                    + " audit log has its digest (evidence.recorded).")
+            summary = "Get the evidence report of the cluster's latest run: what was verified, by which step and"
+                    + " when. The report is JSON, or `text/html` for printing",
+            description = "The ETag is the SHA-256 digest of the JSON report. After the run has ended, the report no"
+                    + " longer changes, and the audit log records its digest in an `evidence.recorded` entry.")
     public Response getJson(@PathParam("name") ClusterName name) {
         EvidenceDocument document = reports.createReport(name, caller.actor());
         return Response.ok(document.json())

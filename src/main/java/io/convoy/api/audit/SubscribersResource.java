@@ -54,7 +54,9 @@ class SubscribersResource {
     @POST
     @RequiresPermission(Permission.PROGRAM_WRITE)
     @Path("/redelivery")
-    @Operation(summary = "Send a subscriber what waits for it at once, or all events after an audit entry again")
+    @Operation(
+            summary = "Send a subscriber its undelivered events now, or resend all events that follow the audit"
+                    + " entry given in `after`")
     public SubscriberReport redeliverEvents(@Nullable Redelivery request) {
         if (request == null || request.receiver() == null) {
             throw Refusal.invalidAt(

@@ -27,8 +27,10 @@ class UnreadableResource {
     @GET
     @RequiresPermission(Permission.AUDIT_READ)
     @Operation(
-            summary = "Stored rows that cannot be read, with the reason. Everything else continues without them",
-            description = "kind is cluster, plan, approval, run, program, wave, hold, choice, subscriber or freeze.")
+            summary = "List the database rows that Convoy cannot read, each with the reason. Convoy continues to"
+                    + " work without these rows",
+            description = "`kind` is the type of the stored record: `cluster`, `plan`, `approval`, `run`, `program`,"
+                    + " `wave`, `hold`, `choice`, `subscriber` or `freeze`.")
     public Page<Unreadable> list() {
         return new Page<>(unreadableRows.listUnreadableRows(), null);
     }

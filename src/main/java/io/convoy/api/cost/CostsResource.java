@@ -60,7 +60,8 @@ class CostsResource {
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(
             summary = "What the fleet costs before, during and after its migration, per cluster, wave and month",
-            description = "Each amount has knownUsd and unknown[]. It is complete only if unknown is empty.")
+            description = "In each amount, `knownUsd` is the sum of the known costs in US dollars, and `unknown` lists"
+                    + " what is missing, such as a price. An amount is complete only if `unknown` is empty.")
     public CostReport estimateCosts() {
         return costs.estimate();
     }
@@ -69,7 +70,7 @@ class CostsResource {
     @Path("/prices/{table}")
     @Produces("text/csv")
     @RequiresPermission(Permission.FLEET_READ)
-    @Operation(summary = "The price table 'catalogue' or 'rates', as it was uploaded")
+    @Operation(summary = "Get the price table `catalogue` or `rates` as it was uploaded")
     public String getPriceTable(@PathParam("table") String table) {
         return prices.read(PriceTable.parse(table));
     }
@@ -80,7 +81,8 @@ class CostsResource {
     @RequiresPermission(Permission.PROGRAM_WRITE)
     @Operation(
             summary = "Replace a price table with the CSV file in the body",
-            description = "If the file has a problem, nothing is stored, and problems[] has its line and column.")
+            description = "If the file is invalid, nothing is stored, and `problems` gives the line and column of each"
+                    + " error.")
     public SavedPriceTable replacePriceTable(@PathParam("table") String table, byte @Nullable [] file) {
         return new SavedPriceTable(
                 table, prices.replace(PriceTable.parse(table), file == null ? new byte[0] : file, caller.actor()));

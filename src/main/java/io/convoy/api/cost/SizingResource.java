@@ -41,8 +41,9 @@ class SizingResource {
     @GET
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(
-            summary = "The proposed type and number of a cluster's new nodes, and the rule that decided",
-            description = "headroom is the growth of data and load to allow for, in percent; 20 by default.")
+            summary = "Get the proposed type and number of a cluster's new nodes, and the sizing rule that"
+                    + " determined them",
+            description = "`headroom` is the growth in data and load to allow for, in percent. The default is 20.")
     public Sizing getSizing(@PathParam("name") String name, @QueryParam("headroom") @Nullable String headroom) {
         return redact(
                 sizings.createSizer(headroom).size(clusters.requireCluster(name).cluster()));
@@ -51,7 +52,7 @@ class SizingResource {
     @PUT
     @RequiresPermission(Permission.INVENTORY_IMPORT)
     @Operation(
-            summary = "Write the proposal into the cluster's target",
+            summary = "Save the proposed node type and count in the cluster's migration target",
             description = "The cluster must then be planned again.")
     public Sizing applySizing(@PathParam("name") String name, @QueryParam("headroom") @Nullable String headroom) {
         return redact(sizings.apply(clusters.requireCluster(name).cluster().name(), headroom, caller.actor()));

@@ -27,7 +27,7 @@ class MyClustersResource {
 
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
-    @Operation(summary = "The caller's clusters with their dates and tasks, in a customer's words")
+    @Operation(summary = "List the caller's clusters with their migration dates and tasks, worded for customers")
     public Page<CustomerCluster> listMyClusters(
             @QueryParam("tenant") @Nullable String tenant,
             @QueryParam("cluster") @Nullable String name,

@@ -46,8 +46,10 @@ class TokensResource {
 
     @POST
     @RequiresPermission(Permission.TOKEN_MANAGE)
-    @Operation(summary = "Create a token. Only this answer contains its secret")
-    @APIResponse(responseCode = "201", description = "A TokenBody with token")
+    @Operation(summary = "Create a token. Its secret appears only in this response")
+    @APIResponse(
+            responseCode = "201",
+            description = "The response is a `TokenBody` whose `token` field contains the secret.")
     @APIResponse(
             responseCode = "422",
             description = "The name or role is missing, the role is unknown, or the token would already have expired")
@@ -67,7 +69,9 @@ class TokensResource {
     @Path("/{id}/rotate")
     @RequiresPermission(Permission.TOKEN_MANAGE)
     @Operation(summary = "Replace a token's secret. The old one stops working at once")
-    @APIResponse(responseCode = "200", description = "A TokenBody with token")
+    @APIResponse(
+            responseCode = "200",
+            description = "The response is a `TokenBody` whose `token` field contains the new secret.")
     public TokenBody rotateToken(@PathParam("id") String id) {
         return TokenBody.of(tokens.rotate(id, caller.actor()));
     }
@@ -76,7 +80,7 @@ class TokensResource {
     @Path("/{id}")
     @RequiresPermission(Permission.TOKEN_MANAGE)
     @Operation(summary = "Revoke a token. It stops working at once")
-    @APIResponse(responseCode = "204", description = "It is revoked")
+    @APIResponse(responseCode = "204", description = "The token was revoked.")
     public void revokeToken(@PathParam("id") String id) {
         tokens.revoke(id, caller.actor());
     }

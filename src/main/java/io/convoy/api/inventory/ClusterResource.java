@@ -32,10 +32,11 @@ class ClusterResource {
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(
             summary = "The clusters, by name",
-            description =
-                    "kind is cassandra or kafka. q searches names, tiers, versions, owners, strategies and labels. select"
-                            + " takes selectors as in waves: tier=gold; region=aws/*; label:app=shop. sort is a column, such as size, or"
-                            + " -size for the largest first. A filter that is - finds clusters without such a value.")
+            description = "`kind` is `cassandra` or `kafka`. `q` searches names, tiers, versions, owners, strategies"
+                    + " and labels. `select` takes a selector in the syntax that waves use, such as `tier=gold;"
+                    + " region=aws/*; label:app=shop`. `sort` names a column, such as `size`; a leading minus, as in"
+                    + " `-size`, sorts in descending order. Set a filter to `-` to find the clusters that have no"
+                    + " value for it.")
     public Page<ClusterSummary> listClusters(
             @BeanParam ClusterFilter filter,
             @QueryParam("limit") @Nullable String limit,

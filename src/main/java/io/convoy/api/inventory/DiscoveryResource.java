@@ -33,8 +33,8 @@ class DiscoveryResource {
     @Produces("application/yaml;qs=0.9")
     @Operation(
             summary = "Read a running cluster and return it as an inventory file. Nothing is stored",
-            description =
-                    "A cluster does not know its provider, region or target. Add them to the file, then import it.")
+            description = "Convoy cannot read the provider, region or migration target from a cluster. Add them to the"
+                    + " file, then import it.")
     @APIResponse(responseCode = "200", description = "An inventory file of one cluster, as application/yaml or JSON")
     @APIResponse(responseCode = "422", description = "Nothing answers at the address, or the login is refused")
     public String discoverAsYaml(@Nullable DiscoveryRequest request) {

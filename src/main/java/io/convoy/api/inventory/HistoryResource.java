@@ -25,7 +25,7 @@ class HistoryResource {
 
     @GET
     @RequiresPermission(Permission.FLEET_READ)
-    @Operation(summary = "The last twenty imports that changed facts of the cluster, newest first")
+    @Operation(summary = "List the last 20 imports that changed the cluster's inventory entry, newest first")
     public Page<ClusterHistory.ImportedChange> listChanges(@PathParam("name") String name) {
         return new Page<>(
                 history.listRecentChanges(

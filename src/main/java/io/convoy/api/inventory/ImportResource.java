@@ -41,20 +41,24 @@ class ImportResource {
     @Consumes(MediaType.WILDCARD)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
-            summary = "Import the file in the body: all of it, or nothing if there is a problem",
-            description =
-                    "The file is an inventory, a table, or a file or output of another tool; Convoy detects the format unless"
-                            + " you set format. With multipart/form-data you can send several parts 'file', which are merged, and one"
-                            + " part 'mapping'. With dryRun=true nothing is stored, and Accept: application/yaml returns the inventory"
-                            + " that Convoy understood. fleet sets the fleet's name if the file cannot. Clusters that are not in the"
-                            + " file stay and are listed in missing[]. prune=true removes them; if that is more than a tenth of the"
-                            + " fleet, confirm must be their number.")
+            summary = "Import the file in the request body into the inventory. If any part is invalid, nothing is"
+                    + " imported",
+            description = "The file can be an inventory, a table, or another tool's file or output. Convoy detects the"
+                    + " format unless you set `format`. With `multipart/form-data`, you can send several parts named"
+                    + " `file`, which are merged, and one part named `mapping`. With `dryRun=true`, nothing is"
+                    + " stored, and `Accept: application/yaml` returns the inventory as Convoy parsed it. `fleet`"
+                    + " sets the fleet's name if the file cannot specify one. Stored clusters that are not in the"
+                    + " file are kept and listed in `missing`. `prune=true` removes them; if they are more than a"
+                    + " tenth of the fleet, `confirm` must be set to the number of clusters to remove.")
     @APIResponse(responseCode = "200", description = "An ImportBody")
-    @APIResponse(responseCode = "409", description = "It would remove many clusters, or change one that is being moved")
+    @APIResponse(
+            responseCode = "409",
+            description = "The import would remove many clusters, or change a cluster that is being migrated.")
     @APIResponse(responseCode = "413", description = "The file is too large")
     @APIResponse(
             responseCode = "422",
-            description = "Nothing was stored; problems[] has line, column, pointer, message")
+            description = "Nothing was stored. `problems` lists each error with its `line`, `column`, `pointer` and"
+                    + " `message`.")
     public ImportBody importFile(@BeanParam ImportOptions options, byte @Nullable [] file) {
         return importSources(toSources(options, file), options);
     }

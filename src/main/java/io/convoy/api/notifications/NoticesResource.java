@@ -31,7 +31,7 @@ class NoticesResource {
 
     @GET
     @RequiresPermission(Permission.FLEET_READ)
-    @Operation(summary = "The notices of the last 30 days and what became of them, newest first")
+    @Operation(summary = "List the notices of the last 30 days with their delivery status, newest first")
     public Page<NoticeReport> listNotices(
             @QueryParam("limit") @Nullable String limit, @QueryParam("after") @Nullable String after) {
         Paging paging = Paging.of(limit, after);

@@ -75,7 +75,7 @@ class NotificationRoutesResource {
     @DELETE
     @Path("/{name}")
     @RequiresPermission(Permission.PROGRAM_WRITE)
-    @Operation(summary = "Delete a notification route, and withdraw what it has not sent")
+    @Operation(summary = "Delete a notification route and cancel its unsent notices")
     public void deleteRoute(@PathParam("name") String name) {
         routes.deleteRoute(name, caller.actor());
     }
@@ -91,7 +91,7 @@ class NotificationRoutesResource {
     @POST
     @Path("/{name}/retry")
     @RequiresPermission(Permission.PROGRAM_WRITE)
-    @Operation(summary = "Repeat a route's failed messages without waiting for their backoff")
+    @Operation(summary = "Retry a route's failed messages now, without waiting for their backoff")
     public RouteReport retryRoute(@PathParam("name") String name) {
         return routes.retryNow(name);
     }
@@ -99,7 +99,7 @@ class NotificationRoutesResource {
     @POST
     @Path("/{name}/discard")
     @RequiresPermission(Permission.PROGRAM_WRITE)
-    @Operation(summary = "Give up a route's failed and unroutable notices")
+    @Operation(summary = "Discard a route's notices that failed or for which no recipient address was found")
     public RouteReport discardFailed(@PathParam("name") String name) {
         return routes.discardFailed(name, caller.actor());
     }

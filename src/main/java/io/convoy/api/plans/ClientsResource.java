@@ -28,7 +28,7 @@ class ClientsResource {
 
     @GET
     @RequiresPermission(Permission.FLEET_READ)
-    @Operation(summary = "Who uses the cluster at this moment; Convoy asks the cluster")
+    @Operation(summary = "Query the cluster for the clients that are using it now")
     public ClientsBody listClients(@PathParam("name") String name) {
         Cluster cluster = clusters.requireCluster(name).cluster();
         Optional<List<String>> clients = plans.describeClients(cluster);

@@ -75,8 +75,8 @@ class CommentsResource {
     @POST
     @RequiresPermission(Permission.PLAN_COMMENT)
     @Operation(
-            summary =
-                    "Comment on a plan or one of its steps. Until it is resolved, the plan cannot be approved and the cluster does not start")
+            summary = "Comment on a plan or one of its steps. Until the comment is resolved, the plan cannot be"
+                    + " approved and the cluster's migration does not start")
     public Response addComment(@PathParam("name") String name, @Nullable CommentOrder request) {
         if (request == null || request.text() == null) {
             throw Refusal.invalidAt("/text", "Send what you want to say: {\"text\": …, \"step\": …}");

@@ -35,7 +35,8 @@ class OrdersResource {
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(
             summary = "What each new node needs: placement, version, ports, settings and configuration files",
-            description = "From the plan of the cluster's run, or else from its newest plan. Secrets are references.")
+            description = "The data comes from the plan of the cluster's run or, if there is no run, from its latest"
+                    + " plan. Secrets appear as references, not as values.")
     public Page<OrderBody> listOrders(
             @PathParam("name") String name,
             @QueryParam("limit") @Nullable String limit,

@@ -68,10 +68,10 @@ class PlanResource {
     @RequiresPermission(Permission.PLAN_MAKE)
     @Consumes(MediaType.WILDCARD)
     @Operation(summary = "Read the cluster's state and create a plan. The request needs no body")
-    @APIResponse(responseCode = "201", description = "A PlanBody: a new revision")
+    @APIResponse(responseCode = "201", description = "A new revision was created. The response is its `PlanBody`.")
     @APIResponse(
             responseCode = "200",
-            description = "A PlanBody: the latest revision, because nothing has changed since")
+            description = "Nothing has changed since the latest revision. The response is that revision's `PlanBody`.")
     @APIResponse(responseCode = "409", description = "The cluster has no target, or its strategy is unknown")
     public Response createPlan(@PathParam("name") String name, @Context UriInfo uri) {
         PlanService.PlanningResult result = plans.createPlan(requireClusterName(name), caller.actor());
@@ -88,7 +88,9 @@ class PlanResource {
     @RequiresPermission(Permission.FLEET_READ)
     @Path("/{revision}")
     @Produces(MediaType.APPLICATION_JSON)
-    @Operation(summary = "One revision (a number, or latest) as JSON, application/yaml or text/markdown")
+    @Operation(
+            summary = "Get one revision of the plan as JSON, `application/yaml` or `text/markdown`. `revision` is a"
+                    + " number or `latest`")
     @APIResponse(responseCode = "200", description = "A PlanBody, the canonical YAML, or the text for reviewers")
     public PlanBody getJson(@PathParam("name") String name, @PathParam("revision") String revision) {
         return toBody(plans.requireRevision(requireClusterName(name), revision));
@@ -115,7 +117,7 @@ class PlanResource {
     @GET
     @RequiresPermission(Permission.FLEET_READ)
     @Path("/{revision}/diff")
-    @Operation(summary = "What has changed since an earlier revision: the one in against, or the previous one")
+    @Operation(summary = "Compare a plan revision with the revision given in `against`, by default the previous one")
     public PlanDifferenceBody compareRevisions(
             @PathParam("name") String name,
             @PathParam("revision") String revision,
@@ -133,7 +135,8 @@ class PlanResource {
     @APIResponse(responseCode = "200", description = "An ApprovalBody")
     @APIResponse(
             responseCode = "409",
-            description = "The plan has another digest, is blocked, or is stale; problems[] names the changed facts")
+            description = "The digest does not match the plan, or the plan is blocked or stale. `problems` lists the"
+                    + " facts that have changed since planning.")
     public ApprovalBody approvePlan(
             @PathParam("name") String name, @PathParam("revision") String revision, @Nullable ApprovalRequest request) {
         ApprovalRequest requestOrEmpty = request == null ? new ApprovalRequest(null, null) : request;
@@ -151,8 +154,12 @@ class PlanResource {
     @PUT
     @RequiresPermission(Permission.PLAN_APPROVE)
     @Path("/{revision}/refusal")
-    @Operation(summary = "Decline the latest revision by its digest, so that the cluster starts with the approved one")
-    @APIResponse(responseCode = "200", description = "An ApprovalBody: the approval that is kept")
+    @Operation(
+            summary = "Decline the latest revision, identified by its digest, so that the migration starts with the"
+                    + " earlier, approved revision")
+    @APIResponse(
+            responseCode = "200",
+            description = "The response is the `ApprovalBody` of the approval that remains in effect.")
     @APIResponse(
             responseCode = "409",
             description = "The revision has another digest or is not the latest, or no earlier revision is approved")

@@ -46,8 +46,8 @@ class ReviewQueueResource {
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(
-            summary =
-                    "The clusters whose plans need action, in the order of the program; state=all lists every cluster")
+            summary = "List the clusters whose plans need action, in the program's order. Set `state=all` to list"
+                    + " every cluster")
     public Page<ReviewItem> listReviews(
             @BeanParam ReviewFilter filter,
             @QueryParam("limit") @Nullable String limit,
@@ -58,7 +58,7 @@ class ReviewQueueResource {
     @GET
     @Path("/groups")
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
-    @Operation(summary = "The groups of alike plans that are not approved yet")
+    @Operation(summary = "List the groups of similar plans that await approval")
     public Page<ReviewGroup> listGroups(@QueryParam("wave") @Nullable String wave) {
         return new Page<>(groups.listGroups(wave), null);
     }
@@ -66,7 +66,7 @@ class ReviewQueueResource {
     @GET
     @Path("/groups/{id}")
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
-    @Operation(summary = "Everything in which the plans of a group differ from the plan of its reference cluster")
+    @Operation(summary = "List all differences between a group's plans and the plan of its reference cluster")
     public ReviewGroupDetail compareGroup(
             @PathParam("id") String id,
             @QueryParam("wave") @Nullable String wave,
@@ -77,7 +77,9 @@ class ReviewQueueResource {
     @POST
     @Path("/approvals")
     @RequiresPermission(value = Permission.PLAN_APPROVE, anywhere = true)
-    @Operation(summary = "Approve up to 500 latest plans, each by its digest; the answer has an outcome for each")
+    @Operation(
+            summary = "Approve the latest plans of up to 500 clusters, each identified by its digest. The response"
+                    + " reports the outcome for each plan")
     public Page<ApprovalResult> approvePlans(
             @QueryParam("dryRun") @Nullable String dryRun, @Nullable BulkApprovalRequest request) {
         if (request == null || request.plans() == null) {

@@ -29,8 +29,9 @@ class ReviewResource {
     @GET
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(
-            summary = "A revision in words: each step with its command and its undo, what clients notice, comments, and"
-                    + " which steps are as in the approved revision")
+            summary = "Get a plan revision in readable form for review: each step with its command and undo step,"
+                    + " the effects on clients, the comments, and which steps are unchanged from the approved"
+                    + " revision")
     public ReviewBody getReview(@PathParam("name") String name, @PathParam("revision") String revision) {
         return ReviewBody.of(reviews.assembleReview(
                 plans.requireRevision(clusters.requireCluster(name).cluster().name(), revision)));

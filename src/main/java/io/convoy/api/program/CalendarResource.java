@@ -50,9 +50,9 @@ class CalendarResource {
     @GET
     @RequiresPermission(value = Permission.CALENDAR_READ, anywhere = true)
     @Operation(
-            summary =
-                    "Windows, freezes, holds, and when clusters are expected to begin, change over, pass their point of no return"
-                            + " and end; from= to= (from two weeks ago, for three months)")
+            summary = "List windows, freezes, holds, and each cluster's expected start, cutover, point of no return"
+                    + " and end. `from` and `to` set the time range, by default from two weeks ago to three months"
+                    + " ahead")
     public Page<CalendarEntry> listEntries(
             @QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
         Instant start =
@@ -67,9 +67,10 @@ class CalendarResource {
     @Path("/feed.ics")
     @Produces("text/calendar")
     @Operation(
-            summary =
-                    "The same as iCalendar, for programs that subscribe. They send a token of the role calendar as token=",
-            description = "POST /calendar/feed makes such an address. Other tokens are refused in addresses.")
+            summary = "Get the calendar as an iCalendar feed. Calendar applications authenticate by sending a token"
+                    + " with the `calendar` role in the `token` query parameter",
+            description = "`POST /calendar/feed` creates a URL that contains such a token. Tokens with any other role"
+                    + " are rejected in URLs.")
     public String getFeed(@QueryParam("token") @Nullable String token) {
         boolean hasOnlyCalendarRole = caller.grants().all().stream().allMatch(grant -> grant.role() == Role.CALENDAR);
         if (token != null && !hasOnlyCalendarRole) {
@@ -85,8 +86,8 @@ class CalendarResource {
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Path("/feed")
     @Operation(
-            summary =
-                    "Make an address for your own calendar program. It shows what you may see, and is valid for a year")
+            summary = "Create a feed URL for your calendar application. The feed shows what you are allowed to see,"
+                    + " and the URL is valid for one year")
     public Response createFeed(@Context UriInfo uri) {
         return Response.status(Response.Status.CREATED)
                 .entity(feedIssuer.issueFeed(uri))

@@ -45,7 +45,9 @@ class ClusterSkipResource {
     @POST
     @RequiresPermission(Permission.MOVE_STOP)
     @Path("/skip")
-    @Operation(summary = "Skip a cluster: its wave continues without it. 409 while it moves and after it has moved")
+    @Operation(
+            summary = "Skip a cluster, so that its wave continues without it. Returns 409 if the cluster is being"
+                    + " migrated or has been migrated")
     public void skipCluster(@PathParam("name") ClusterName name, @Nullable SkipOrder request) {
         inventory.get(name);
         if (request == null || request.reason() == null) {

@@ -23,7 +23,7 @@ class ExplainResource {
 
     @GET
     @RequiresPermission(Permission.FLEET_READ)
-    @Operation(summary = "Why the cluster is or is not moving, and when it is expected to")
+    @Operation(summary = "Explain why the cluster is or is not being migrated, and when its migration is expected")
     public Explanation explainCluster(@PathParam("name") ClusterName name) {
         return explanations.explainCluster(name);
     }

@@ -27,12 +27,11 @@ class ForecastResource {
     @GET
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(
-            summary =
-                    "When the program and each wave will end, with a probability of 50, 80 and 90 %, and which clusters"
-                            + " decide that",
-            description =
-                    "Convoy simulates the rest of the program 200 times, as fast as earlier steps were. 'never' means that"
-                            + " the program may not end; left[] then names the clusters that do not move, and why.")
+            summary = "Forecast the end dates of the program and each wave at 50, 80 and 90 % probability, and list"
+                    + " the clusters that determine them",
+            description = "Convoy simulates the rest of the program 200 times, using the speed of earlier steps. The"
+                    + " value `never` means that the program may not end; `left` then names the clusters that would"
+                    + " not be migrated, each with the reason.")
     public ForecastBody getForecast(@Context HttpServerResponse response) {
         return ForecastBody.of(forecasts.forecast(schedules.currentSnapshot(), response::closed));
     }

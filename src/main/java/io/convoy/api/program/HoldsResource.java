@@ -70,9 +70,9 @@ class HoldsResource {
     @RequiresPermission(Permission.MOVE_STOP)
     @Path("/{scope: .+}")
     @Operation(
-            summary =
-                    "Set a hold: nothing in its scope starts or continues. The answer says how many clusters that affects",
-            description = "A scope without clusters is refused unless allowEmpty=true.")
+            summary = "Set a hold, which keeps the migrations in its scope from starting or continuing. The"
+                    + " response gives the number of affected clusters",
+            description = "A scope that matches no cluster is rejected unless you set `allowEmpty=true`.")
     public HoldView setHold(
             @PathParam("scope") String scope,
             @QueryParam("allowEmpty") @Nullable String allowEmpty,

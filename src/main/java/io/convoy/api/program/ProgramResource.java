@@ -69,7 +69,9 @@ class ProgramResource {
     @GET
     @RequiresPermission(Permission.FLEET_READ)
     @Produces(MediaType.APPLICATION_JSON)
-    @Operation(summary = "The program. The ETag is its version; there is none before the first one")
+    @Operation(
+            summary = "Get the migration program. The ETag is the program's version; there is no ETag until the"
+                    + " first version is stored")
     public Response getJson() {
         return toJsonResponse(programs.readProgram());
     }
@@ -136,10 +138,10 @@ class ProgramResource {
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Import the events of an iCalendar file for the next two years",
-            description =
-                    "as=freeze (the default) means that nothing moves during the events, as=window that clusters move"
-                            + " only then. timeZone is needed if the file has times without one. select chooses clusters"
-                            + " as in waves. Importing a calendar with the same name replaces its events.")
+            description = "With `as=freeze` (the default), no cluster is migrated during the events. With `as=window`,"
+                    + " clusters are migrated only during the events. `timeZone` is required if the file contains"
+                    + " times without a time zone. `select` chooses the clusters, in the selector syntax that waves"
+                    + " use. Importing a calendar under an existing name replaces that calendar's events.")
     public Response importCalendar(
             @PathParam("name") String name,
             @QueryParam("as") @Nullable String as,
@@ -182,11 +184,13 @@ class ProgramResource {
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "Replace the program (JSON or YAML). It applies at once to everything that starts from now on",
-            description =
-                    "Send the ETag of the version that you replace as If-Match, or If-None-Match: * for the first one."
-                            + " 428: you sent neither, and the server has convoy.api.require-if-match. 412: someone else has changed the program meanwhile. 422: nothing"
-                            + " was changed, and problems[] lists each problem with its place; a new selector that matches no"
-                            + " cluster is one, unless allowEmpty=true. comment says why; the list of versions shows it.")
+            description = "Send the ETag of the version that you are replacing in `If-Match`, or send `If-None-Match:"
+                    + " *` to store the first version. The status is 428 if you send neither header and the server"
+                    + " has `convoy.api.require-if-match` enabled, and 412 if the program has been changed in the"
+                    + " meantime. It is 422 if the program is invalid: nothing is changed, and `problems` lists each"
+                    + " error with its location. A new selector that matches no cluster is an error unless you set"
+                    + " `allowEmpty=true`. Use `comment` to give the reason for the change, which appears in the"
+                    + " list of versions.")
     public Response replaceProgram(
             @BeanParam Preconditions preconditions,
             @QueryParam("allowEmpty") @Nullable String allowEmpty,

@@ -34,8 +34,9 @@ class ProposalResource {
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
             summary = "The program with proposed waves, as JSON or application/yaml. Nothing is stored",
-            description =
-                    "keepWaves=true keeps the waves, and lists the clusters of each in the fastest order found. Preview the result with POST /program/what-if, and store it with PUT /program.")
+            description = "With `keepWaves=true`, the proposal keeps the existing waves and lists each wave's clusters"
+                    + " in the fastest order that Convoy found. Preview the result with `POST /program/what-if`, and"
+                    + " store it with `PUT /program`.")
     public String getJson(@QueryParam("keepWaves") @Nullable String keepWaves) {
         return ProgramSerializer.toJson(propose(keepWaves));
     }

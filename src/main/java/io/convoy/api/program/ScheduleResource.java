@@ -59,8 +59,10 @@ class ScheduleResource {
     @Path("/schedule")
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(
-            summary = "The dates of the program, its waves and its clusters, with their slip against the baseline",
-            description = "status NEVER_ENDS means that an operator must change something; neverBecause says what.")
+            summary = "Get the dates of the program, its waves and its clusters, with their delay against the"
+                    + " baseline (a saved schedule)",
+            description = "If `status` is `NEVER_ENDS`, the program cannot finish until an operator changes something."
+                    + " `neverBecause` gives the cause.")
     public ProgramSchedule getSchedule() {
         return schedules.load();
     }
@@ -68,7 +70,7 @@ class ScheduleResource {
     @GET
     @Path("/burn-up")
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
-    @Operation(summary = "How many clusters have moved by each day: as scheduled, in the baseline, and actually")
+    @Operation(summary = "Get the number of clusters migrated by each day: scheduled, in the baseline, and actual")
     public BurnUp getBurnUp() {
         return BurnUp.of(schedules.load());
     }
@@ -76,7 +78,7 @@ class ScheduleResource {
     @PUT
     @Path("/baseline")
     @RequiresPermission(Permission.PROGRAM_WRITE)
-    @Operation(summary = "Save the current schedule as the baseline. 409 if the program has no end")
+    @Operation(summary = "Save the current schedule as the baseline. Returns 409 if the program would never end")
     public ProgramSchedule saveBaseline() {
         baselines.saveBaseline(caller.actor());
         return schedules.load();
@@ -114,7 +116,8 @@ class ScheduleResource {
     @RequiresPermission(Permission.PROGRAM_WRITE)
     @Operation(
             summary = "Set the agreed cutover date of a cluster. Its cutover does not begin earlier",
-            description = "A date that cannot be met is stored too; agreed.problem of that cluster then says why.")
+            description = "A date that cannot be met is still stored. The cluster's `agreed.problem` field then"
+                    + " explains why it cannot be met.")
     public ProgramSchedule agreeCutover(@PathParam("cluster") ClusterName cluster, @Nullable CutoverRequest request) {
         CutoverRequest given = request == null ? new CutoverRequest(null, null, null) : request;
         Optional<ZoneId> zone = Optional.ofNullable(given.timeZone())

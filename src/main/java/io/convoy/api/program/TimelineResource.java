@@ -37,10 +37,11 @@ class TimelineResource {
     @GET
     @RequiresPermission(value = Permission.FLEET_READ, anywhere = true)
     @Operation(
-            summary = "When each wave and cluster has moved or is expected to, with windows (from=, to=; the next four"
-                    + " weeks), freezes and holds",
-            description =
-                    "The times are those of GET /program/schedule. Each end also has its P90 (latest), unless that is still being computed; forecastAt is then null.")
+            summary = "Get the actual or expected migration times of each wave and cluster, with windows, freezes"
+                    + " and holds. `from` and `to` set the time range for windows, by default the next four weeks",
+            description = "The times are the same as in `GET /program/schedule`. Each end time also has a"
+                    + " 90th-percentile (P90) estimate in `latest`. While the forecast is still being computed, that"
+                    + " estimate is missing and `forecastAt` is null.")
     public Timeline getTimeline(@QueryParam("from") @Nullable String from, @QueryParam("to") @Nullable String to) {
         Instant start = from == null ? clock.instant() : parseInstant("from", from);
         Instant end = to == null ? start.plus(DEFAULT_SPAN) : parseInstant("to", to);

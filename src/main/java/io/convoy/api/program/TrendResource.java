@@ -34,7 +34,8 @@ class TrendResource {
     @GET
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(
-            summary = "The program's likely end and the use of each limit, for each hour of the last week",
+            summary = "Get the program's expected end date and the usage of each limit for each hour of the last"
+                    + " week",
             description = "Convoy takes a sample every ten minutes. Hours in which a limit was unused are left out")
     public TrendBody getTrend() {
         return new TrendBody(trendStore.listEndSamples(), trendStore.listLimitSamples());

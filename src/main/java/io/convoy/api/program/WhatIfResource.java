@@ -51,9 +51,12 @@ class WhatIfResource {
     @POST
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(
-            summary = "When the program, its waves and clusters would end if it were changed. Nothing is stored",
-            description = "Send the whole program as document, or changes such as limits.clusters=12, freezes=[] or"
-                    + " waves.0.order=LONGEST_FIRST. 422: it could not be stored; problems[] has the lines.")
+            summary = "Simulate a change to the program, and return when the program, its waves and its clusters"
+                    + " would end. Nothing is stored",
+            description = "Send a complete program in `document`, or a list of edits in `changes`, such as"
+                    + " `limits.clusters=12`, `freezes=[]` or `waves.0.order=LONGEST_FIRST`. Status 422 means that"
+                    + " the resulting program is invalid and could not be stored; `problems` gives the lines with"
+                    + " errors.")
     public Trial simulateChange(@Nullable Question request, @Context HttpServerResponse response) {
         String document = request == null ? null : request.document();
         List<String> changes =

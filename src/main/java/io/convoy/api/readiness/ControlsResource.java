@@ -47,8 +47,8 @@ class ControlsResource {
     @RequiresPermission(Permission.PROGRAM_WRITE)
     @Operation(
             summary = "Replace the controls with the YAML, JSON or CSV file in the body",
-            description =
-                    "A control without a state keeps its stored one. If the file has a problem, nothing is stored, and problems[] has its line and column.")
+            description = "If the file gives no state for a control, the control keeps its stored state. If the file is"
+                    + " invalid, nothing is stored, and `problems` gives the line and column of each error.")
     public Page<ControlReport> importControls(byte @Nullable [] file) {
         controls.importControls(file == null ? new byte[0] : file, caller.actor());
         return listControls();
@@ -59,7 +59,8 @@ class ControlsResource {
     @RequiresPermission(Permission.PROGRAM_WRITE)
     @Operation(
             summary = "Set a control's state",
-            description = "met needs evidence; accepted needs reason and until, the last valid day.")
+            description = "The state `met` requires `evidence`. The state `accepted` requires `reason` and `until`, the"
+                    + " last day on which the acceptance is valid.")
     public ControlReport decideControl(@PathParam("id") String id, @Nullable ControlDecision decision) {
         if (decision == null) {
             throw Refusal.invalidAt("/state", "Send a state: open, gap, accepted or met");

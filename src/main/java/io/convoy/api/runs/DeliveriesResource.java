@@ -43,7 +43,7 @@ class DeliveriesResource {
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(
             summary = "Webhook messages that were sent for a run, newest first",
-            description = "said, what the webhook answered, is for administrators only")
+            description = "The `said` field contains the webhook's response. Only administrators can see it.")
     public Page<DeliveryBody> listDeliveries(
             @PathParam("id") String id,
             @QueryParam("limit") @Nullable String limit,

@@ -29,7 +29,9 @@ class DriftResource {
 
     @GET
     @RequiresPermission(Permission.FLEET_READ)
-    @Operation(summary = "What was changed about the cluster outside the run, and whether an operator has accepted it")
+    @Operation(
+            summary = "List the changes made to the cluster outside the run (drift), and whether an operator has"
+                    + " accepted each one")
     public Page<ReportedDrift.ToldChange> listDrift(@PathParam("id") String id) {
         Run run = runs.find(RunId.parse(id)).orElseThrow(() -> Refusal.notFound("There is no run " + id));
         return new Page<>(drift.listByRun(run.id()), null);

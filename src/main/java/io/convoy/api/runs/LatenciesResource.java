@@ -57,12 +57,12 @@ class LatenciesResource {
     @GET
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(
-            summary = "How long the clients of the run's cluster waited, oldest first",
-            description =
-                    "As its nodes measured it by JMX: one sample a minute for the last day, one in ten minutes before"
-                            + " that. Where there are more than " + MAX_SAMPLES
-                            + ", the worst of each stretch of time. Empty for Kafka"
-                            + " clusters whose inventory has no access.jmx")
+            summary = "List the client request latencies of the run's cluster, oldest sample first",
+            description = "The cluster's nodes measure the latencies and report them through JMX. There is one sample"
+                    + " per minute for the last day, and one per ten minutes before that. If there are more than "
+                    + MAX_SAMPLES
+                    + " samples, only the worst sample of each interval is returned. The list is empty for Kafka"
+                    + " clusters whose inventory entry has no `access.jmx`.")
     public Page<LatencyBody> listLatencies(@PathParam("id") String id) {
         RunId run = RunId.parse(id);
         if (runs.find(run).isEmpty()) {

@@ -149,7 +149,7 @@ class RunsResource {
     @POST
     @RequiresPermission(Permission.MOVE_UNDO)
     @Path("/{id}/rollback")
-    @Operation(summary = "Roll back all steps, last one first. 409 after the point of no return")
+    @Operation(summary = "Roll back all steps in reverse order. Returns 409 after the point of no return")
     public RunSummary rollBackRun(@PathParam("id") String id, @RequestBody(required = false) @Nullable Reason reason) {
         return summarize(commands.rollBackRun(RunId.parse(id), Reason.textOrEmpty(reason)));
     }
@@ -182,8 +182,8 @@ class RunsResource {
     @RequiresPermission(Permission.MOVE_OVERRIDE)
     @Path("/{id}/steps/{step}/override")
     @Operation(
-            summary =
-                    "Mark the current step or its undo as done by hand. 409 if a guard objects, unless 'lose' names exactly what will be lost")
+            summary = "Mark the current step or its undo step as done manually. If a guard (a check against data"
+                    + " loss) blocks the step, returns 409 unless `lose` names exactly what will be lost")
     public RunDetail overrideStep(
             @PathParam("id") String id, @PathParam("step") String step, @Nullable OverrideRequest request) {
         OverrideRequest requestOrEmpty = request == null ? new OverrideRequest(null, null) : request;
@@ -203,7 +203,7 @@ class RunsResource {
     @POST
     @RequiresPermission(Permission.MOVE_OVERRIDE)
     @Path("/{id}/waivers")
-    @Operation(summary = "Leave named clients, groups or tables out of the run's checks")
+    @Operation(summary = "Exclude the named clients, consumer groups or tables from the run's checks")
     public RunDetail waiveObjections(@PathParam("id") String id, @Nullable WaiverRequest request) {
         WaiverRequest requestOrEmpty = request == null ? new WaiverRequest(null, null) : request;
         overrides.waiveObjections(RunId.parse(id), requestOrEmpty.names(), requestOrEmpty.reason());
@@ -213,7 +213,9 @@ class RunsResource {
     @POST
     @RequiresPermission(Permission.MOVE_OVERRIDE)
     @Path("/{id}/abandon")
-    @Operation(summary = "End a run where it stands, release its leases and list what is left. Nothing is deleted")
+    @Operation(
+            summary = "Abandon a run at its current step, restore the settings that it changed temporarily (its"
+                    + " leases), and list what it leaves behind. Nothing is deleted")
     public RunDetail abandonRun(@PathParam("id") String id, @Nullable Reason reason) {
         overrides.abandonRun(RunId.parse(id), Reason.textOrEmpty(reason));
         return getRun(id);

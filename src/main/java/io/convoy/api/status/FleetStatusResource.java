@@ -46,12 +46,16 @@ class FleetStatusResource {
     @RequiresPermission(value = Permission.STATUS_READ, anywhere = true)
     @Produces(MediaType.APPLICATION_JSON)
     @Operation(
-            summary = "What every node of many clusters is doing",
-            description =
-                    "select takes selectors as in waves: tier=gold; name=orders,carts. nodes=false leaves the lists of nodes empty."
-                            + " fullyAvailable and schemaChangesAllowed are true only if the page has all selected clusters, at least one, and they all say so.")
+            summary = "Get the status of every node in the selected clusters",
+            description = "`select` takes a selector in the syntax that waves use, such as `tier=gold;"
+                    + " name=orders,carts`. With `nodes=false`, the node lists are empty. The top-level"
+                    + " `fullyAvailable` and `schemaChangesAllowed` are each true only if at least one cluster is"
+                    + " selected, the page contains all selected clusters, and the field is true for every one of"
+                    + " them.")
     @APIResponse(responseCode = "200", description = "A FleetStatusBody, with an ETag")
-    @APIResponse(responseCode = "304", description = "Nothing has changed since the ETag in If-None-Match")
+    @APIResponse(
+            responseCode = "304",
+            description = "Nothing has changed since the version whose ETag was sent in `If-None-Match`.")
     public Response getStatuses(
             @QueryParam("select") @Nullable String select,
             @QueryParam("nodes") @Nullable String nodes,

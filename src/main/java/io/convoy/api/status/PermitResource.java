@@ -80,12 +80,17 @@ class PermitResource {
     @RequiresPermission(Permission.PERMIT_TAKE)
     @Operation(
             summary = "Ask for a permit to create, drop, truncate or alter tables, or to change roles",
-            description =
-                    "Until you return the permit or it expires, no migration starts anything that a schema change could"
-                            + " break. The same Idempotency-Key returns the same permit.")
+            description = "Until you return the permit or it expires, no migration starts anything that a schema change"
+                    + " could break. Repeating the request with the same `Idempotency-Key` header returns the same"
+                    + " permit.")
     @APIResponse(responseCode = "201", description = "A PermitBody")
-    @APIResponse(responseCode = "422", description = "ttl is not between PT10S and PT1H, or purpose is missing")
-    @APIResponse(responseCode = "423", description = "Not now. Ask again after the seconds in Retry-After")
+    @APIResponse(
+            responseCode = "422",
+            description = "`ttl` is not between `PT10S` (10 seconds) and `PT1H` (one hour), or `purpose` is missing.")
+    @APIResponse(
+            responseCode = "423",
+            description = "A permit cannot be granted now. Retry after the number of seconds in the `Retry-After`"
+                    + " header.")
     public Response acquirePermit(
             @PathParam("name") String name,
             @HeaderParam("Idempotency-Key") @Nullable String key,
@@ -125,9 +130,9 @@ class PermitResource {
     @PUT
     @RequiresPermission(Permission.PERMIT_TAKE)
     @Path("/{id}")
-    @Operation(summary = "Renew an open permit: it now expires after ttl")
+    @Operation(summary = "Renew an open permit, so that it expires after `ttl`, counted from now")
     @APIResponse(responseCode = "200", description = "A PermitBody")
-    @APIResponse(responseCode = "409", description = "It has expired or was returned")
+    @APIResponse(responseCode = "409", description = "The permit has expired or was returned.")
     @APIResponse(
             responseCode = "423",
             description = "Schema changes are not allowed now. The permit keeps its end time")

@@ -33,11 +33,13 @@ class SchemaChangesResource {
     @RequiresPermission(Permission.STATUS_READ)
     @Operation(
             summary = "Whether tables may be dropped, truncated or altered now",
-            description = "The answer can change right after a yes. To be sure, take a permit.")
+            description = "Schema changes can become forbidden immediately after a positive response. To be sure that"
+                    + " they stay allowed, acquire a permit.")
     @APIResponse(responseCode = "200", description = "Yes")
     @APIResponse(
             responseCode = "423",
-            description = "No, or Convoy does not know. Ask again after the seconds in Retry-After")
+            description = "Schema changes are not allowed, or Convoy cannot tell whether they are. Retry after the"
+                    + " number of seconds in the `Retry-After` header.")
     public SchemaChangesBody checkSchemaChanges(@PathParam("name") String name) {
         ClusterStatus status =
                 statuses.readCurrent(clusters.requireCluster(name).cluster());

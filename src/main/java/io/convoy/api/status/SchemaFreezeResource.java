@@ -63,11 +63,11 @@ class SchemaFreezeResource {
     @RequiresPermission(Permission.SCHEMA_FREEZE)
     @Operation(
             summary = "Freeze the schema until a given time, or change the freeze's reason and end",
-            description =
-                    "Permits are refused at once. The nodes refuse drops when no permit is open any more: wait for enforcedAt.")
+            description = "Convoy refuses permits immediately. The nodes reject drops only once no permit is open, so"
+                    + " wait until `enforcedAt` is set.")
     @APIResponse(responseCode = "200", description = "A SchemaFreezeBody")
-    @APIResponse(responseCode = "409", description = "It is not a Cassandra cluster")
-    @APIResponse(responseCode = "422", description = "reason is missing, or until is not within the next 14 days")
+    @APIResponse(responseCode = "409", description = "The cluster is not a Cassandra cluster.")
+    @APIResponse(responseCode = "422", description = "`reason` is missing, or `until` is not within the next 14 days.")
     public SchemaFreezeBody setFreeze(@PathParam("name") String name, @Nullable SchemaFreezeRequest request) {
         Cluster cluster = clusters.requireCluster(name).cluster();
         if (request == null || request.until() == null) {
@@ -79,11 +79,13 @@ class SchemaFreezeResource {
 
     @DELETE
     @RequiresPermission(Permission.SCHEMA_FREEZE)
-    @Operation(summary = "End the operator's freeze early; a run's freeze stays. Repeating the request does no harm")
+    @Operation(
+            summary = "End the operator's schema freeze early. A freeze set by a run stays in effect. The request"
+                    + " is safe to repeat")
     @APIResponse(responseCode = "204", description = "The freeze has ended")
     @APIResponse(
             responseCode = "202",
-            description = "It ends as soon as Convoy can restore the guardrails of the nodes")
+            description = "The freeze will end as soon as Convoy can restore the nodes' guardrail settings.")
     public Response liftFreeze(@PathParam("name") String name) {
         boolean isLifted = freezes.liftFreeze(clusters.requireCluster(name).cluster(), caller.actor());
         return (isLifted ? Response.noContent() : Response.accepted()).build();

@@ -49,13 +49,17 @@ class StatusResource {
     @Produces(MediaType.APPLICATION_JSON)
     @Blocking
     @Operation(
-            summary = "What every node is doing",
-            description =
-                    "With since and wait (30s or PT30S, at most PT2M), the answer comes as soon as the version differs from"
-                            + " since, at the latest after wait. If Convoy has no recent information about a node, the node is not"
-                            + " reported as available, and schema changes are not allowed.")
-    @APIResponse(responseCode = "200", description = "A ClusterStatusBody; its version is the ETag")
-    @APIResponse(responseCode = "304", description = "Nothing has changed since the ETag in If-None-Match")
+            summary = "Get the status of every node in the cluster",
+            description = "To long-poll, set `since` to the last version that you received and `wait` to a timeout"
+                    + " (such as `30s` or `PT30S`, at most `PT2M`). The response is sent as soon as the version"
+                    + " differs from `since`, or when the timeout expires. If Convoy has no recent information about"
+                    + " a node, the node is not reported as available, and schema changes are not allowed.")
+    @APIResponse(
+            responseCode = "200",
+            description = "The response is a `ClusterStatusBody`. Its `version` is also the ETag.")
+    @APIResponse(
+            responseCode = "304",
+            description = "Nothing has changed since the version whose ETag was sent in `If-None-Match`.")
     @APIResponse(responseCode = "404", description = "No such cluster")
     public Uni<Response> getStatus(
             @PathParam("name") String name,
@@ -74,7 +78,9 @@ class StatusResource {
     @RequiresPermission(Permission.STATUS_READ)
     @Produces("text/event-stream;qs=0.5")
     @Blocking
-    @Operation(summary = "The same as a stream of events: one now, one for each new version, and one every ttlSeconds")
+    @Operation(
+            summary = "Stream the cluster's status as server-sent events: one immediately, one for each new"
+                    + " version, and one every `ttlSeconds` seconds")
     public Multi<OutboundSseEvent> streamStatus(@PathParam("name") String name, @Context Sse sse) {
         Cluster cluster = clusters.requireCluster(name).cluster();
         return statuses.streamChanges(cluster).map(status -> toEvent(status, sse));
