@@ -165,7 +165,7 @@ steps:
             deployment: k8ssandra-operator
             dataPlaneMode: true
       why: It runs as before; by then nothing is left that it would change.
-    why: "The old operator knows only its own datacenters, and takes every other one out of system_auth. Nobody could log in to the new nodes."
+    why: "The old operator knows only its own datacenters, and takes every other one out of system_auth.  No role could log in to the new nodes."
     expected: PT30S
     limit: PT15M
   - id: 040-keep-volumes

@@ -72,8 +72,8 @@ final class GanttChart {
         List<TimeAxis.Tick> ticks = axis.ticks();
         double nextTickX = Double.MAX_VALUE;
         double nextHeadingX = Double.MAX_VALUE;
-        // Ticks are drawn from right to left, so that of two overlapping labels the left one is omitted. That suits the
-        // first tick, which lies before the chart's start and is only moved to the left edge.
+        // Ticks are drawn from right to left, so that of two overlapping labels the left one is omitted. The first tick
+        // lies before the chart's start and is drawn at the left edge, so its label is the least accurate one.
         for (int index = ticks.size() - 1; index >= 0; index--) {
             TimeAxis.Tick tick = ticks.get(index);
             double x = axis.toX(tick.at());

@@ -203,12 +203,12 @@ public final class AddDatacenterPlanBuilder {
         StepDraft draft = StepDraft.of(
                         "aftercare",
                         "resume-repairs",
-                        "Have Reaper repair again, by way of " + remainingDatacenter,
+                        "Resume Reaper's repairs, with contact points in " + remainingDatacenter,
                         new ResumeRepairs(remainingDatacenter),
                         policy.rates().schemaChange())
                 .withReason(
-                        "Reaper keeps the contact points that it was once given. If they leave, it repairs no more and"
-                                + " tells nobody.");
+                        "Reaper keeps the contact points that it was first given. If those nodes leave, it stops repairing"
+                                + " without reporting an error.");
         return migration.replacesSource()
                 ? draft.notUndone("This step comes after the point of no return.")
                 : draft.undoneBy(new PauseRepairs(), "Repairs would get in the way of nodes that leave.");

@@ -54,7 +54,7 @@ final class PlatformNodeSteps implements NodeLifecycleSteps {
                         Finding.Severity.BLOCKER,
                         "datacenter " + datacenter,
                         "It is in the ring, but the K8ssandraCluster does not know it. The new operator would take its"
-                                + " replicas of system_auth away, and nobody could log in there.",
+                                + " replicas of system_auth away, and no role could log in there.",
                         "Add it to spec.externalDatacenters of the old K8ssandraCluster, spelled exactly so, and plan"
                                 + " again."))
                 .forEach(findings::add);

@@ -57,14 +57,15 @@ final class RebuildWarnings {
     private static String describeStall(RebuildSnapshot snapshot, OpenRebuildCall openCall, Instant now) {
         Set<String> downNodes = new TreeSet<>(openCall.call().sources());
         downNodes.removeAll(snapshot.liveNodes());
-        String peerState = downNodes.isEmpty() ? "UP" : "DOWN: " + String.join(", ", downNodes);
+        String peerState =
+                downNodes.isEmpty() ? "All sources are UP" : "These sources are DOWN: " + String.join(", ", downNodes);
         String sourceToRestart = openCall.call().sources().size() == 1
                 ? String.join("", openCall.call().sources())
                 : "the source that hangs";
         return "Rebuild of " + openCall.call().target() + " has received nothing for "
                 + DurationText.format(Duration.between(openCall.lastProgressAt(), now)) + ", after "
                 + new ByteSize(openCall.receivedBytes())
-                + " of " + openCall.call() + ", which its peers see " + peerState
+                + " of " + openCall.call() + ". " + peerState
                 + ". Cassandra cannot stop a stream: restart " + sourceToRestart + ", or "
                 + openCall.call().target() + "; the rest is then streamed again";
     }

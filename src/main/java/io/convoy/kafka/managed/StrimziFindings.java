@@ -79,7 +79,7 @@ final class StrimziFindings {
         return new Finding(
                 Severity.WARNING,
                 "replicas",
-                "Strimzi runs as many brokers as its resources say (replicas), and starts a broker again that somebody"
+                "Strimzi runs as many brokers as its resources say (replicas), and starts a broker again that an operator"
                         + " else has stopped.",
                 "To stop them for good, delete the resources.");
     }
@@ -99,7 +99,7 @@ final class StrimziFindings {
                 "Strimzi",
                 "Strimzi runs the old cluster and starts its brokers again when they are stopped. The resources"
                         + " KafkaTopic and KafkaUser do not describe the new cluster.",
-                "Whoever stops the old brokers must delete the resources: first every KafkaTopic, which cannot be deleted"
+                "To stop the old brokers, the operator must delete the resources: first every KafkaTopic, which cannot be deleted"
                         + " without Strimzi's Topic Operator, then Kafka and KafkaNodePool. Manage topics and users of the"
                         + " new cluster in another way."));
     }

@@ -90,7 +90,7 @@ final class ZooKeeperPromotionSteps {
                                 zooKeeper.newServers(), zooKeeper.promotion().oldVoters()),
                         DURATION_PER_NODE)
                 .withReason(
-                        "Whoever stops them may use other names for them. This step asks the servers themselves, and"
+                        "The operator who stops them may use other names for them. This step asks the servers themselves, and"
                                 + " the leader.")
                 .notUndone("This step changes nothing.");
     }

@@ -214,7 +214,7 @@ final class KubernetesPhases {
                             SHORT_STEP_DURATION.multipliedBy(3))
                     .withReason(
                             "The old operator knows only its own datacenters, and takes every other one out of system_auth."
-                                    + " Nobody could log in to the new nodes.")
+                                    + "  No role could log in to the new nodes.")
                     .undoneBy(
                             new ResumeOperators(operators),
                             "It runs as before; by then nothing is left that it would change."));
