@@ -100,6 +100,8 @@ final class ClassArchive {
     private Optional<NodeDescription> describeStandaloneNode(ServerSoftware software) {
         String address = LoopbackAddresses.findFreeAddress(kind.ports());
         return kind.standaloneSettings(address)
+                .filter(settings ->
+                        kind.usesClassArchive(software.jars().artifact().version()))
                 .map(settings -> new NodeDescription(
                         "archive",
                         "node",

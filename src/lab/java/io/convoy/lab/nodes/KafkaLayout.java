@@ -6,6 +6,7 @@ import io.convoy.lab.servers.DeterministicKafkaIds;
 import io.convoy.lab.servers.KafkaNodeSettings;
 import io.convoy.lab.servers.KafkaServerKind;
 import io.convoy.lab.software.LoopbackDaemon;
+import io.convoy.lab.software.ReleaseNumber;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.provision.NodeOrder;
 import java.util.List;
@@ -59,6 +60,10 @@ public record KafkaLayout(
      */
     public record Brokers(String datacenter, String addressPrefix, int count, int firstId, String version, int racks) {
 
+        private Brokers withVersion(String otherVersion) {
+            return new Brokers(datacenter, addressPrefix, count, firstId, otherVersion, racks);
+        }
+
         private List<String> addresses() {
             return nodeNumbers().mapToObj(this::addressOf).toList();
         }
@@ -99,23 +104,24 @@ public record KafkaLayout(
         return new KafkaLayout(cluster, newBrokers, controllerEndpoints(), settings);
     }
 
+    /** Returns the same nodes with another Kafka version. KRaft before 3.9 also needs {@link #withStaticQuorum()}. */
+    public KafkaLayout withVersion(String version) {
+        return new KafkaLayout(cluster, brokers.withVersion(version), controllers, settings);
+    }
+
     public KafkaLayout withSettings(Map<String, String> newSettings) {
         return new KafkaLayout(cluster, brokers, controllers, newSettings);
     }
 
     /**
-     * Returns the same nodes as brokers in ZooKeeper mode, using the last Kafka release that supports it.
+     * Returns the same nodes as brokers in ZooKeeper mode. Kafka 4 is replaced by the last release that supports it.
      *
      * @param connectString the value of {@code zookeeper.connect}, in the form {@code address:port,…/chroot}
      */
     public KafkaLayout onZooKeeper(String connectString) {
-        Brokers zooKeeperBrokers = new Brokers(
-                brokers.datacenter(),
-                brokers.addressPrefix(),
-                brokers.count(),
-                brokers.firstId(),
-                ServerArtifact.LAST_KAFKA_WITH_ZOOKEEPER,
-                brokers.racks());
+        Brokers zooKeeperBrokers = ReleaseNumber.of(brokers.version()).isBefore(4, 0)
+                ? brokers
+                : brokers.withVersion(ServerArtifact.LAST_KAFKA_WITH_ZOOKEEPER);
         Map<String, String> nodeSettings = new TreeMap<>(settings);
         nodeSettings.put(KafkaNodeSettings.ZOOKEEPER, connectString);
         return new KafkaLayout(cluster, zooKeeperBrokers, List.of(), nodeSettings);
@@ -140,7 +146,10 @@ public record KafkaLayout(
 
     /** Returns the same nodes as dedicated brokers that use the given layout's controllers. */
     public KafkaLayout asBrokersOf(KafkaLayout quorum) {
-        return withRoles("broker", quorum.controllerEndpoints());
+        Map<String, String> nodeSettings = new TreeMap<>(settings);
+        Optional.ofNullable(quorum.settings().get(KafkaNodeSettings.VOTERS))
+                .ifPresent(voters -> nodeSettings.put(KafkaNodeSettings.VOTERS, voters));
+        return withSettings(nodeSettings).withRoles("broker", quorum.controllerEndpoints());
     }
 
     private KafkaLayout withRoles(String roles, List<String> quorum) {
@@ -220,6 +229,10 @@ public record KafkaLayout(
     private void addQuorumSettings(Map<String, String> nodeSettings) {
         nodeSettings.putIfAbsent(KafkaNodeSettings.CLUSTER_ID, DeterministicKafkaIds.derivedFrom(cluster.value()));
         nodeSettings.putIfAbsent(KafkaNodeSettings.ROLES, KafkaNodeSettings.BOTH_ROLES);
+        if (ReleaseNumber.of(brokers.version()).isBefore(3, 9)) {
+            // These versions know only static quorums.
+            return;
+        }
         // List the controllers among these nodes, as well as those of the quorum that the nodes join. A node could
         // otherwise reach no controller if it restarts after the quorum's original controllers were deleted.
         nodeSettings.putIfAbsent(

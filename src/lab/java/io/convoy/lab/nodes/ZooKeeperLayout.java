@@ -3,6 +3,7 @@ package io.convoy.lab.nodes;
 import io.convoy.base.ClusterName;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.lab.servers.ZooKeeperServerKind;
+import io.convoy.lab.software.ReleaseNumber;
 import io.convoy.provision.NodeOrder;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,8 @@ public record ZooKeeperLayout(
         String datacenter,
         String addressPrefix,
         int serverCount,
-        Map<String, String> extraSettings) {
+        Map<String, String> extraSettings,
+        String version) {
 
     public ZooKeeperLayout {
         extraSettings = Map.copyOf(extraSettings);
@@ -31,6 +33,20 @@ public record ZooKeeperLayout(
 
     public ZooKeeperLayout(ClusterName cluster, String datacenter, String addressPrefix, int serverCount) {
         this(cluster, datacenter, addressPrefix, serverCount, Map.of());
+    }
+
+    public ZooKeeperLayout(
+            ClusterName cluster,
+            String datacenter,
+            String addressPrefix,
+            int serverCount,
+            Map<String, String> extraSettings) {
+        this(cluster, datacenter, addressPrefix, serverCount, extraSettings, ZooKeeperServerKind.VERSION);
+    }
+
+    /** Returns the same servers with another version. An ensemble of ZooKeeper 3.4 needs at least two servers. */
+    public ZooKeeperLayout withVersion(String otherVersion) {
+        return new ZooKeeperLayout(cluster, datacenter, addressPrefix, serverCount, extraSettings, otherVersion);
     }
 
     /**
@@ -52,8 +68,11 @@ public record ZooKeeperLayout(
         // Disable ZooKeeper's AdminServer, because it would listen on every network interface.
         settings.putIfAbsent("admin.enableServer", "false");
         serverIds()
-                .forEach(peerId ->
-                        settings.put("server." + peerId, ZooKeeperServerKind.participantSpec(addressOf(peerId))));
+                .forEach(peerId -> settings.put(
+                        "server." + peerId, ZooKeeperServerKind.participantSpec(addressOf(peerId), version)));
+        if (ReleaseNumber.of(version).isBefore(3, 5)) {
+            settings.put("clientPort", Integer.toString(ZooKeeperServerKind.CLIENT_PORT));
+        }
         settings.put(NodeOrder.NODE_ID_KEY, Integer.toString(serverId));
         return new NodeOrder(
                 cluster,
@@ -61,7 +80,7 @@ public record ZooKeeperLayout(
                 new NodeOrder.Placement(datacenter, datacenter, Optional.empty()),
                 Optional.of(addressOf(serverId)),
                 "zookeeper",
-                ZooKeeperServerKind.VERSION,
+                version,
                 settings);
     }
 

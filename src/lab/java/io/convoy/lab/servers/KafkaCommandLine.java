@@ -1,11 +1,17 @@
 package io.convoy.lab.servers;
 
 import io.convoy.lab.files.ArgumentFile;
+import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.files.LabNodeDirectory;
+import io.convoy.lab.files.LabWaits;
 import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.LowMemoryJvm;
+import io.convoy.lab.software.ReleaseNumber;
 import io.convoy.lab.software.ServerSoftware;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +33,9 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
                 LabFiles.writeAtomically(directory.configuration().resolve(name), text));
         Optional<String> formatArguments = Optional.ofNullable(files.get("storage-format.args"));
         LabFiles.writeAtomically(javaArguments(), formatJvmArguments(archiveOptions));
+        if (ReleaseNumber.of(node.version()).isBefore(3, 9) && Files.notExists(formatMarkerFile())) {
+            formatArguments.ifPresent(this::formatInSeparateProcess);
+        }
         List<String> commandLine = new ArrayList<>();
         commandLine.add("@" + javaArguments());
         commandLine.add(KafkaStarter.class.getName());
@@ -37,6 +46,34 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
         formatArguments.ifPresent(
                 arguments -> commandLine.addAll(List.of(arguments.strip().split(" ", -1))));
         return new ServerCommand(List.of(software.java().toString()), commandLine, LowMemoryJvm.ENVIRONMENT);
+    }
+
+    /** Runs the storage tool of Kafka before 3.9, which {@code KafkaStarter} cannot call because it ends the JVM. */
+    private void formatInSeparateProcess(String arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                software.java().toString(),
+                "@" + javaArguments(),
+                "kafka.tools.StorageTool",
+                "format",
+                "--ignore-formatted",
+                "--config",
+                serverProperties().toString()));
+        command.addAll(List.of(arguments.strip().split(" ", -1)));
+        try {
+            Process tool = new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.appendTo(
+                            directory.outputLog().toFile()))
+                    .start();
+            if (tool.waitFor() != 0) {
+                throw new LabException(
+                        "Could not format the storage of " + directory.label() + ": " + directory.readLastLogLines());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw LabWaits.restoreInterruptAndWrap(e);
+        }
     }
 
     private Path serverProperties() {

@@ -3,6 +3,7 @@ package io.convoy.lab.servers;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.NodeDescription;
+import io.convoy.lab.software.ReleaseNumber;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.List;
@@ -50,9 +51,11 @@ public record KafkaServerKind() implements ServerKind {
     @Override
     public List<String> contactAddresses(Map<String, String> settings) {
         String servers = settings.getOrDefault(
-                KafkaNodeSettings.ZOOKEEPER, settings.getOrDefault(KafkaNodeSettings.BOOTSTRAP_CONTROLLERS, ""));
+                KafkaNodeSettings.ZOOKEEPER,
+                settings.getOrDefault(
+                        KafkaNodeSettings.BOOTSTRAP_CONTROLLERS, settings.getOrDefault(KafkaNodeSettings.VOTERS, "")));
         return Stream.of(servers.split("\\s*,\\s*"))
-                .map(server -> server.replaceFirst(":\\d+(/.*)?$", ""))
+                .map(server -> server.replaceFirst("^\\d+@", "").replaceFirst(":\\d+(/.*)?$", ""))
                 .toList();
     }
 
@@ -75,6 +78,12 @@ public record KafkaServerKind() implements ServerKind {
                 KafkaNodeSettings.initialController(1, address)));
         settings.putAll(new KafkaNodeSettings(settings).plainListeners(address));
         return Optional.of(settings);
+    }
+
+    /** Returns whether the version has dynamic quorums, which {@link #standaloneSettings} needs. */
+    @Override
+    public boolean usesClassArchive(String version) {
+        return !ReleaseNumber.of(version).isBefore(3, 9);
     }
 
     @Override

@@ -78,7 +78,7 @@ final class LabKafkaConfig {
      * Replaces the references to secrets in a value with the secrets themselves. Convoy leaves this to the system that
      * installs a node's files, which for local test nodes is this class.
      */
-    private static String resolveSecrets(String value) {
+    static String resolveSecrets(String value) {
         return Provisioning.SECRET_REFERENCE
                 .matcher(value)
                 .replaceAll(match -> Matcher.quoteReplacement(new SecretReference(match.group(1))

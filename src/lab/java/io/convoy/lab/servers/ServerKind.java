@@ -62,6 +62,11 @@ public sealed interface ServerKind
      */
     Optional<Map<String, String>> standaloneSettings(String address);
 
+    /** Returns whether a class data sharing archive is created for this version. */
+    default boolean usesClassArchive(String version) {
+        return true;
+    }
+
     /**
      * Writes the node's configuration and returns the command that starts it.
      *

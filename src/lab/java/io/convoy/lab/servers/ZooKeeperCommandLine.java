@@ -65,6 +65,13 @@ record ZooKeeperCommandLine(NodeDescription node, LabNodeDirectory directory, Se
         Map<String, String> settings = new TreeMap<>(node.settings());
         settings.put("dataDir", directory.data().toString());
         settings.computeIfPresent("dataLogDir", (key, path) -> directory.data().toString());
+        // All servers share one machine, so a port without an address is bound to the server's own.
+        for (String port : List.of("clientPort", "secureClientPort")) {
+            if (settings.containsKey(port)) {
+                settings.putIfAbsent(port + "Address", node.address());
+            }
+        }
+        settings.replaceAll((key, value) -> LabKafkaConfig.resolveSecrets(value));
         return node.toOrder(settings);
     }
 

@@ -1,9 +1,9 @@
 package io.convoy.lab.servers;
 
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.NodeDescription;
+import io.convoy.lab.software.ReleaseNumber;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.List;
@@ -12,10 +12,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Defines how the lab runs a voter or observer of Apache ZooKeeper, in the release that ships with Kafka 3.9. */
+/** Defines how the lab runs a voter or observer of Apache ZooKeeper 3.4 or later. */
 public record ZooKeeperServerKind() implements ServerKind {
 
+    /** The default version, which ships with Kafka 3.9 and needs no further download. */
     public static final String VERSION = "3.8.4";
+
     public static final int CLIENT_PORT = 2181;
     static final int QUORUM_PORT = 2888;
     static final int ELECTION_PORT = 3888;
@@ -35,10 +37,9 @@ public record ZooKeeperServerKind() implements ServerKind {
 
     @Override
     public ServerArtifact artifactOf(String version) {
-        if (!version.equals(VERSION)) {
-            throw new LabException("This lab runs ZooKeeper " + VERSION + ", not " + version);
-        }
-        return ServerArtifact.forKafka(ServerArtifact.LAST_KAFKA_WITH_ZOOKEEPER);
+        return version.equals(VERSION)
+                ? ServerArtifact.forKafka(ServerArtifact.LAST_KAFKA_WITH_ZOOKEEPER)
+                : ServerArtifact.forZooKeeper(version);
     }
 
     @Override
@@ -70,7 +71,10 @@ public record ZooKeeperServerKind() implements ServerKind {
     }
 
     /** Returns the value of the {@code server.N} setting for a voter. */
-    public static String participantSpec(String address) {
+    public static String participantSpec(String address, String version) {
+        if (ReleaseNumber.of(version).isBefore(3, 5)) {
+            return "%s:%d:%d".formatted(address, QUORUM_PORT, ELECTION_PORT);
+        }
         return "%s:%d:%d:participant;%s"
                 .formatted(address, QUORUM_PORT, ELECTION_PORT, new Endpoint(address, CLIENT_PORT));
     }

@@ -22,7 +22,23 @@ public record ServerArtifact(String group, String name, String version, List<Str
 
     /** Returns the Kafka server artifact plus an SLF4J binding, which Kafka does not declare. */
     public static ServerArtifact forKafka(String version) {
-        return new ServerArtifact("org.apache.kafka", "kafka_2.13", version, List.of("org.slf4j:slf4j-simple:1.7.36"));
+        List<String> libraries = ReleaseNumber.of(version).isBefore(3, 9)
+                // Older brokers load Log4j's classes at start, but do not declare them.
+                ? List.of("org.slf4j:slf4j-simple:1.7.36", "ch.qos.reload4j:reload4j:1.2.25")
+                : List.of("org.slf4j:slf4j-simple:1.7.36");
+        return new ServerArtifact("org.apache.kafka", "kafka_2.13", version, libraries);
+    }
+
+    /** Returns the ZooKeeper server plus an SLF4J binding and the libraries that servers from 3.6 on expect. */
+    public static ServerArtifact forZooKeeper(String version) {
+        return new ServerArtifact(
+                "org.apache.zookeeper",
+                "zookeeper",
+                version,
+                List.of(
+                        "org.slf4j:slf4j-simple:1.7.36",
+                        "io.dropwizard.metrics:metrics-core:4.1.12.1",
+                        "org.xerial.snappy:snappy-java:1.1.10.5"));
     }
 
     /** Returns the artifact of Kafka's command-line tools plus the server jar, which contains some of the tools. */
