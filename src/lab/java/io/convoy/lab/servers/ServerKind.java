@@ -14,15 +14,22 @@ import java.util.stream.Collectors;
 public sealed interface ServerKind
         permits CassandraServerKind, KafkaServerKind, ZooKeeperServerKind, MirrorMakerServerKind {
 
-    List<ServerKind> ALL = List.of(
-            new CassandraServerKind(), new KafkaServerKind(), new ZooKeeperServerKind(), new MirrorMakerServerKind());
+    private static List<ServerKind> listAll() {
+        return List.of(
+                new CassandraServerKind(),
+                new KafkaServerKind(),
+                new ZooKeeperServerKind(),
+                new MirrorMakerServerKind());
+    }
 
     /**
      * Returns the server kind for a software name such as {@code cassandra}, or empty if that software cannot be run
      * locally.
      */
     static Optional<ServerKind> find(String software) {
-        return ALL.stream().filter(kind -> kind.software().equals(software)).findFirst();
+        return listAll().stream()
+                .filter(kind -> kind.software().equals(software))
+                .findFirst();
     }
 
     static ServerKind of(NodeDescription node) {
@@ -33,7 +40,7 @@ public sealed interface ServerKind
 
     /** Returns the supported software names as a comma-separated list, for messages. */
     static String describeSupportedSoftware() {
-        return ALL.stream().map(ServerKind::software).collect(Collectors.joining(", "));
+        return listAll().stream().map(ServerKind::software).collect(Collectors.joining(", "));
     }
 
     /** Returns the name by which node specifications refer to this software, such as {@code cassandra}. */
