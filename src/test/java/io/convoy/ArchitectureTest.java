@@ -57,6 +57,7 @@ class ArchitectureTest {
                     "sandbox",
                     Set.of(
                             "base",
+                            "aftercare",
                             "database",
                             "audit",
                             "inventory",
@@ -72,6 +73,19 @@ class ArchitectureTest {
                     Set.of("base", "database", "audit", "inventory", "plan", "hooks", "execution", "program", "wave")),
             Map.entry("cost", Set.of("base", "database", "audit", "inventory", "program", "wave")),
             Map.entry("readiness", Set.of("base", "database", "audit", "inventory", "execution", "program", "wave")),
+            Map.entry(
+                    "aftercare",
+                    Set.of(
+                            "base",
+                            "database",
+                            "audit",
+                            "inventory",
+                            "plan",
+                            "execution",
+                            "program",
+                            "wave",
+                            "people",
+                            "provision")),
             Map.entry("customer", Set.of("base", "inventory", "plan", "execution", "wave", "notify")),
             Map.entry("chart", Set.of("base", "program", "simulation", "wave")),
             Map.entry("provision", Set.of("base", "inventory", "plan", "execution")),
@@ -79,6 +93,7 @@ class ArchitectureTest {
                     "cassandra",
                     Set.of(
                             "base",
+                            "aftercare",
                             "database",
                             "jmx",
                             "audit",
@@ -118,6 +133,7 @@ class ArchitectureTest {
                     "api",
                     Set.of(
                             "base",
+                            "aftercare",
                             "customer",
                             "readiness",
                             "notify",
@@ -140,6 +156,7 @@ class ArchitectureTest {
                     "ui",
                     Set.of(
                             "base",
+                            "aftercare",
                             "customer",
                             "readiness",
                             "notify",

@@ -1,0 +1,28 @@
+package io.convoy.aftercare;
+
+import java.util.Locale;
+
+/** The state of an {@link AftercareItem}. */
+public enum AftercareState {
+    /** The item waits for its owner. */
+    OPEN,
+    RUNNING,
+    /** The work has been started, but waits for a window, a hold's release or a node. */
+    WAITING,
+    PAUSED,
+    FAILED,
+    DONE,
+    WAIVED;
+
+    public boolean isSettled() {
+        return this == DONE || this == WAIVED;
+    }
+
+    public boolean isInProgress() {
+        return this == RUNNING || this == WAITING;
+    }
+
+    public String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,36 @@
+package io.convoy.aftercare;
+
+import io.convoy.base.ClusterName;
+import io.convoy.execution.run.Run;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.SimulatedClusters;
+import io.convoy.plan.model.ChangePlan;
+
+/**
+ * A cluster whose migration has succeeded.
+ *
+ * @param run the run that moved it, from {@code createdAt} to {@code changedAt}
+ * @param before the inventory entry with the old datacenters and the target; it equals {@code after} once the cluster
+ *     has been given a new target
+ * @param after the current inventory entry
+ */
+public record MovedCluster(Run run, ChangePlan plan, Cluster before, Cluster after) {
+
+    public ClusterName name() {
+        return run.cluster();
+    }
+
+    /** Returns whether the cluster has no real nodes, as in the sandbox. */
+    public boolean isSimulated() {
+        return isPretended() && SimulatedClusters.isUnreachable(after);
+    }
+
+    /** Returns whether the run only rehearsed the migration of a real cluster, which therefore needs no aftercare. */
+    boolean isRehearsal() {
+        return isPretended() && !isSimulated();
+    }
+
+    private boolean isPretended() {
+        return plan.strategy().equals(SimulatedClusters.STRATEGY);
+    }
+}
