@@ -73,7 +73,7 @@ public record DatacenterLayout(
 
     private NodeOrder buildOrder(int number) {
         Map<String, String> nodeSettings =
-                TestClusterSettings.of(cluster.value(), seeds.isEmpty() ? addresses() : seeds);
+                TestClusterSettings.of(version, cluster.value(), seeds.isEmpty() ? addresses() : seeds);
         nodeSettings.putAll(settings);
         return new NodeOrder(
                 cluster,

@@ -17,6 +17,12 @@ public final class LabCluster {
     /** The Cassandra version that local test clusters run by default. */
     public static final String DEFAULT_VERSION = "5.0.9";
 
+    /** The release of Cassandra 4.0 that tests use. It needs Java 11. */
+    public static final String VERSION_4_0 = "4.0.19";
+
+    /** The release of Cassandra 3.11 that tests use. It needs Java 8. */
+    public static final String VERSION_3_11 = "3.11.19";
+
     /**
      * Settings that stop Cassandra from flushing a dozen tables at each schema change, which is most of a small node's
      * work. Use them only for nodes that are never killed, because a killed node could lose the unflushed changes.

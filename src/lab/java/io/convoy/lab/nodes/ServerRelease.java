@@ -17,10 +17,15 @@ record ServerRelease(ServerKind kind, String version) {
      * can take a minute.
      */
     ServerSoftware prepareSoftware(LabHome home) {
+        int javaVersion = kind.javaVersionOf(version);
         ServerJars jars = new ServerJarResolver(home)
                 .resolveJars(kind.artifactOf(version))
-                .prepend(LauncherJar.findOrCreate(home, kind.launcherClass()));
-        ServerSoftware withoutArchive = new ServerSoftware(jars, ServerJava.find(), Optional.empty());
+                .prepend(LauncherJar.findOrCreate(home, kind.launcherClass(), javaVersion));
+        ServerSoftware withoutArchive = new ServerSoftware(jars, ServerJava.find(javaVersion), Optional.empty());
+        if (javaVersion < ServerJava.DEFAULT_VERSION) {
+            // Java 8 and 11 cannot write an archive at exit.
+            return withoutArchive;
+        }
         return new ServerSoftware(
                 jars, withoutArchive.java(), new ClassArchive(home, kind).findOrCreate(withoutArchive));
     }

@@ -5,10 +5,12 @@ import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.LoopbackDaemon;
+import io.convoy.lab.software.LowMemoryJvm;
 import io.convoy.lab.software.ServerSoftware;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -65,42 +67,50 @@ final class CassandraCommandLine {
     static ServerCommand prepare(
             NodeDescription node, LabNodeDirectory directory, ServerSoftware software, List<String> archiveOptions) {
         LabCassandraFiles files = new LabCassandraFiles(directory);
-        LabFiles.writeAtomically(files.javaArguments(), formatJvmArguments(node, files, software, archiveOptions));
-        return new ServerCommand(
-                List.of(software.java().toString()),
-                List.of(
-                        "@" + files.javaArguments(),
-                        LoopbackDaemon.class.getName(),
-                        node.address(),
-                        Integer.toString(LoopbackDaemon.JMX_PORT),
-                        MAIN_CLASS),
-                Map.of("MALLOC_ARENA_MAX", "2"));
+        List<String> options = listJvmOptions(node, files, software, archiveOptions);
+        List<String> arguments = new ArrayList<>();
+        Map<String, String> environment = new HashMap<>(LowMemoryJvm.ENVIRONMENT);
+        if (CassandraRelease.of(node.version()) == CassandraRelease.V3_11) {
+            // Java 8 has no argument files.
+            arguments.addAll(options);
+            environment.put("CLASSPATH", software.jars().classPath());
+        } else {
+            EXPORTS.forEach(name -> options.add("--add-exports=" + name + "=ALL-UNNAMED"));
+            OPENS.forEach(name -> options.add("--add-opens=" + name + "=ALL-UNNAMED"));
+            options.addAll(List.of("-cp", software.jars().classPath()));
+            LabFiles.writeAtomically(files.javaArguments(), ArgumentFile.format(options));
+            arguments.add("@" + files.javaArguments());
+        }
+        arguments.addAll(List.of(
+                LoopbackDaemon.class.getName(), node.address(), Integer.toString(LoopbackDaemon.JMX_PORT), MAIN_CLASS));
+        return new ServerCommand(List.of(software.java().toString()), arguments, environment);
     }
 
-    private static String formatJvmArguments(
+    private static List<String> listJvmOptions(
             NodeDescription node, LabCassandraFiles files, ServerSoftware software, List<String> archiveOptions) {
-        List<String> arguments = new ArrayList<>(archiveOptions);
-        arguments.addAll(lowMemoryOptions(files.directory()));
-        arguments.addAll(agentOptions(software));
+        List<String> options = new ArrayList<>(archiveOptions);
+        options.addAll(lowMemoryOptions(files.directory()));
+        options.addAll(agentOptions(software));
+        if (CassandraRelease.of(node.version()) != CassandraRelease.V4_1_OR_LATER) {
+            // These releases start without a class archive. Skipping bytecode verification saves part of that time.
+            options.add("-Xverify:none");
+        } else if (!agentOptions(software).isEmpty()) {
+            options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:+AllowArchivingWithJavaAgent"));
+        }
         Optional.ofNullable(node.settings().get(CassandraServerKind.AGENT_SETTING))
-                .ifPresent(jar -> arguments.add("-javaagent:" + jar));
-        EXPORTS.forEach(name -> arguments.add("--add-exports=" + name + "=ALL-UNNAMED"));
-        OPENS.forEach(name -> arguments.add("--add-opens=" + name + "=ALL-UNNAMED"));
-        systemProperties(node, files).forEach(property -> arguments.add("-D" + property));
-        arguments.add("-cp");
-        arguments.add(software.jars().classPath());
-        return ArgumentFile.format(arguments);
+                .ifPresent(jar -> options.add("-javaagent:" + jar));
+        systemProperties(node, files).forEach(property -> options.add("-D" + property));
+        return options;
     }
 
     /**
-     * Returns the options that load jamm as a Java agent. Cassandra 4.1 measures objects with jamm, which works on Java
-     * 17 only as an agent.
+     * Returns the options that load jamm as a Java agent. Before 5.0, Cassandra measures objects with jamm 0.3, which
+     * needs to be one.
      */
     private static List<String> agentOptions(ServerSoftware software) {
         return software.jars().jars().stream()
                 .filter(jar -> jar.getFileName().toString().startsWith("jamm-0.3"))
-                .flatMap(jar -> Stream.of(
-                        "-javaagent:" + jar, "-XX:+UnlockDiagnosticVMOptions", "-XX:+AllowArchivingWithJavaAgent"))
+                .map(jar -> "-javaagent:" + jar)
                 .toList();
     }
 
@@ -130,7 +140,9 @@ final class CassandraCommandLine {
                 "logback.configurationFile=" + files.logback(),
                 "cassandra-foreground=yes",
                 "cassandra.skip_wait_for_gossip_to_settle=0",
-                "cassandra.ring_delay_ms=2000",
+                // Cassandra 3.11 lacks the next property, so it needs a longer ring delay.
+                "cassandra.ring_delay_ms="
+                        + (CassandraRelease.of(node.version()) == CassandraRelease.V3_11 ? 6000 : 2000),
                 // Gossip evicts a silent peer that is still starting after a fraction of the quarantine delay. That
                 // delay defaults to twice the ring delay, which here would evict the peer after one second. The peer
                 // would then lose its recorded messaging version and receive no more schema changes.

@@ -38,6 +38,11 @@ public record CassandraServerKind() implements ServerKind {
     }
 
     @Override
+    public int javaVersionOf(String version) {
+        return CassandraRelease.of(version).javaVersion();
+    }
+
+    @Override
     public Class<?> launcherClass() {
         return LoopbackDaemon.class;
     }

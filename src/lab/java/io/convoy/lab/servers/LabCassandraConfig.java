@@ -6,7 +6,6 @@ import io.convoy.lab.files.NodeDescription;
 import io.convoy.provision.NodeOrder;
 import io.convoy.provision.files.NodeFiles;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 
 /**
@@ -42,7 +41,7 @@ final class LabCassandraConfig {
      * system property {@code cassandra.storagedir}.
      */
     static Map<String, String> renderFiles(NodeDescription node) {
-        Map<String, String> settings = new TreeMap<>(LAB_DEFAULTS);
+        Map<String, String> settings = CassandraRelease.of(node.version()).translate(LAB_DEFAULTS);
         settings.putAll(node.settings());
         settings.keySet().removeIf(key -> key.startsWith(JAVA_PROPERTY_PREFIX) || key.startsWith(SECRET_PREFIX));
         settings.replaceAll((key, value) ->

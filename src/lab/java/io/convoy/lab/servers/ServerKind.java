@@ -4,6 +4,7 @@ import io.convoy.lab.files.LabException;
 import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.ServerArtifact;
+import io.convoy.lab.software.ServerJava;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.List;
 import java.util.Map;
@@ -50,6 +51,11 @@ public sealed interface ServerKind
     String displayName();
 
     ServerArtifact artifactOf(String version);
+
+    /** Returns the Java version on which a version of this software runs. */
+    default int javaVersionOf(String version) {
+        return ServerJava.DEFAULT_VERSION;
+    }
 
     /** Returns the main class of the server process, which runs without Convoy's class path. */
     Class<?> launcherClass();

@@ -31,11 +31,22 @@ public final class TestClusterSettings {
 
     private TestClusterSettings() {}
 
-    /** Returns a mutable map of the settings for one node, with password authentication enabled. */
+    /** Returns a mutable map of the settings for one node of Cassandra 4.1 or later, with password authentication enabled. */
     public static Map<String, String> of(String clusterName, List<String> seeds) {
         Map<String, String> settings = new TreeMap<>(SETTINGS);
         settings.put("cluster_name", clusterName);
         settings.put("seeds", String.join(",", seeds));
+        return settings;
+    }
+
+    /** Returns a mutable map of the settings for one node, with the keys that the given Cassandra version knows. */
+    public static Map<String, String> of(String version, String clusterName, List<String> seeds) {
+        CassandraRelease release = CassandraRelease.of(version);
+        Map<String, String> settings = release.translate(of(clusterName, seeds));
+        if (release == CassandraRelease.V3_11) {
+            // The cassandra.yaml that ships with 3.11 reverses these two built-in defaults.
+            settings.putAll(Map.of("start_native_transport", "true", "start_rpc", "false"));
+        }
         return settings;
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -18,14 +19,23 @@ import java.util.jar.JarOutputStream;
  */
 public final class LauncherJar {
 
+    private static final int MAJOR_VERSION_OFFSET = 6;
+
+    /** The major version of a class file is this number plus the Java version. */
+    private static final int MAJOR_VERSION_BASE = 44;
+
     private LauncherJar() {}
 
     /**
      * Returns the path of a cached jar that contains only the launcher class. The jar is written only once per version
      * of the class, because a new modification time would invalidate the JVM's class data sharing archive.
+     *
+     * <p>The class file is marked as one of {@code javaVersion}, because an older JVM refuses a newer file. The launcher
+     * must use only the APIs and bytecode features of that version.
      */
-    public static Path findOrCreate(LabHome home, Class<?> launcher) {
+    public static Path findOrCreate(LabHome home, Class<?> launcher, int javaVersion) {
         byte[] bytes = readClassFile(launcher);
+        ByteBuffer.wrap(bytes).putShort(MAJOR_VERSION_OFFSET, (short) (MAJOR_VERSION_BASE + javaVersion));
         Path jar = home.cache().resolve("launchers").resolve(Digest.of(bytes).brief() + ".jar");
         PathLocks.withLock(jar, () -> writeIfAbsent(jar, launcher, bytes));
         return jar;

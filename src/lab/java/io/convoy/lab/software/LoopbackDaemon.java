@@ -8,6 +8,8 @@ import java.rmi.registry.LocateRegistry;
 import java.rmi.registry.Registry;
 import java.rmi.server.RMIClientSocketFactory;
 import java.rmi.server.RMIServerSocketFactory;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import javax.management.remote.JMXAuthenticator;
 import javax.management.remote.JMXConnectorServer;
@@ -25,7 +27,8 @@ import org.jspecify.annotations.Nullable;
  * server. Cassandra's own JMX binds either 127.0.0.1 or every address, and the JDK's agent opens a second, random port
  * on every address.
  *
- * <p>This class runs without Convoy's class path, so it must use only the JDK and have no nested classes.
+ * <p>This class runs without Convoy's class path, so it must use only the JDK and have no nested classes. It also
+ * runs on Java 8 (see {@link LauncherJar}), so it must not use newer APIs or concatenate strings with {@code +}.
  */
 public final class LoopbackDaemon implements RMIServerSocketFactory {
 
@@ -68,15 +71,17 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
                 null,
                 new LoopbackDaemon(address, ServerSocketFactory.getDefault()),
                 Boolean.getBoolean(ROLE_LOGIN_PROPERTY)
-                        ? Map.of(JMXConnectorServer.AUTHENTICATOR, (JMXAuthenticator) LoopbackDaemon::authenticateRole)
-                        : Map.of());
+                        ? Collections.singletonMap(
+                                JMXConnectorServer.AUTHENTICATOR, (JMXAuthenticator) LoopbackDaemon::authenticateRole)
+                        : Collections.emptyMap());
         String securedPort = System.getProperty(SECURED_PORT_PROPERTY);
         if (securedPort != null) {
             openJmx(
                     Integer.parseInt(securedPort),
                     new SslRMIClientSocketFactory(),
                     new LoopbackDaemon(address, SSLServerSocketFactory.getDefault()),
-                    Map.of(JMXConnectorServer.AUTHENTICATOR, (JMXAuthenticator) LoopbackDaemon::authenticate));
+                    Collections.singletonMap(
+                            JMXConnectorServer.AUTHENTICATOR, (JMXAuthenticator) LoopbackDaemon::authenticate));
         }
         // This property tells Cassandra that JMX is already open (CASSANDRA-11540). It is set only at run time, because
         // on the command line it would also start the JDK's own JMX agent.
@@ -119,12 +124,15 @@ public final class LoopbackDaemon implements RMIServerSocketFactory {
         }
         try {
             if (!String.join(":", login).equals(PROBE_LOGIN)) {
+                Map<String, String> loginByKey = new HashMap<>();
+                loginByKey.put("username", login[0]);
+                loginByKey.put("password", login[1]);
                 Object authenticator = Class.forName("org.apache.cassandra.config.DatabaseDescriptor")
                         .getMethod("getAuthenticator")
                         .invoke(null);
                 Class.forName("org.apache.cassandra.auth.IAuthenticator")
                         .getMethod("legacyAuthenticate", Map.class)
-                        .invoke(authenticator, Map.of("username", login[0], "password", login[1]));
+                        .invoke(authenticator, loginByKey);
             }
             // The login is accepted without a JAAS Subject. None is needed, and threads that inherit one can fail under
             // Cassandra's security manager.

@@ -17,7 +17,12 @@ public record ServerArtifact(String group, String name, String version, List<Str
     }
 
     public static ServerArtifact forCassandra(String version) {
-        return new ServerArtifact("org.apache.cassandra", "cassandra-all", version, List.of());
+        // Cassandra 3 does not start without its Thrift classes, but does not declare them.
+        return new ServerArtifact(
+                "org.apache.cassandra",
+                "cassandra-all",
+                version,
+                version.startsWith("3.") ? List.of("org.apache.cassandra:cassandra-thrift:" + version) : List.of());
     }
 
     /** Returns the Kafka server artifact plus an SLF4J binding, which Kafka does not declare. */

@@ -3,52 +3,73 @@ package io.convoy.lab.software;
 import io.convoy.lab.files.LabException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Finds a Java 17 for the lab's servers, because Convoy's own Java may be too new for them. */
+/** Finds the Java that a lab server needs, because Convoy's own Java may be too new for it. */
 public final class ServerJava {
 
-    private static final int REQUIRED_VERSION = 17;
+    /** The Java version of every server that does not need an older one. */
+    public static final int DEFAULT_VERSION = 17;
 
     private ServerJava() {}
 
-    /**
-     * Returns the {@code java} executable from {@code CONVOY_LAB_JAVA_HOME}, or else from the current JVM if it is Java
-     * 17, or else from an installed Java 17.
-     */
+    /** Returns the {@code java} executable of {@link #DEFAULT_VERSION}. */
     public static Path find() {
-        String configuredHome = System.getenv("CONVOY_LAB_JAVA_HOME");
+        return find(DEFAULT_VERSION);
+    }
+
+    /** Returns the {@code java} executable of a version such as 8 or 11, and throws if none is installed. */
+    public static Path find(int version) {
+        return findInstalled(version)
+                .orElseThrow(() -> new LabException("A server of the lab needs Java " + version
+                        + " and Convoy runs on Java " + Runtime.version().feature() + ": set " + homeVariableOf(version)
+                        + " to the home of a Java " + version));
+    }
+
+    /**
+     * Returns the {@code java} executable of a version. The search order is the environment variable, the current JVM,
+     * {@code convoy/jdk/VERSION} in the user's cache directory and {@code /usr/lib/jvm}.
+     */
+    public static Optional<Path> findInstalled(int version) {
+        String configuredHome = System.getenv(homeVariableOf(version));
         if (configuredHome != null && !configuredHome.isBlank()) {
-            return javaExecutableIn(Path.of(configuredHome));
+            return Optional.of(javaExecutableIn(Path.of(configuredHome)));
         }
-        if (Runtime.version().feature() == REQUIRED_VERSION) {
-            return javaExecutableIn(Path.of(System.getProperty("java.home")));
+        if (Runtime.version().feature() == version) {
+            return Optional.of(javaExecutableIn(Path.of(System.getProperty("java.home"))));
         }
-        return listInstalledHomes().stream()
+        Path cachedHome = LabHome.userCache().resolve("convoy").resolve("jdk").resolve(Integer.toString(version));
+        return Stream.concat(Stream.of(cachedHome), listSystemHomes(version).stream())
                 .map(ServerJava::javaExecutableIn)
                 .filter(Files::isExecutable)
-                .findFirst()
-                .orElseThrow(() -> new LabException("The lab's servers need Java 17 and Convoy runs on Java "
-                        + Runtime.version().feature() + ": set CONVOY_LAB_JAVA_HOME to the home of a Java 17"));
+                .findFirst();
+    }
+
+    private static String homeVariableOf(int version) {
+        return version == DEFAULT_VERSION ? "CONVOY_LAB_JAVA_HOME" : "CONVOY_LAB_JAVA_" + version + "_HOME";
     }
 
     private static Path javaExecutableIn(Path home) {
         return home.resolve("bin").resolve("java");
     }
 
-    private static List<Path> listInstalledHomes() {
+    private static List<Path> listSystemHomes(int version) {
         Path jvmDirectory = Path.of("/usr/lib/jvm");
         if (!Files.isDirectory(jvmDirectory)) {
             return List.of();
         }
-        try (DirectoryStream<Path> homes = Files.newDirectoryStream(jvmDirectory, "*17*")) {
-            List<Path> candidates = new ArrayList<>();
-            homes.forEach(candidates::add);
-            return candidates;
+        // The version is the first number in names such as java-11-openjdk, java-1.8.0-openjdk and jdk-17.0.8.
+        Pattern name = Pattern.compile("\\D*(1\\.)?" + version + "(\\D.*)?");
+        try (Stream<Path> homes = Files.list(jvmDirectory)) {
+            return homes.filter(
+                            home -> name.matcher(home.getFileName().toString()).matches())
+                    .sorted()
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
