@@ -44,7 +44,8 @@ final class PackageRules {
             execution.lease           run store
             execution.steps           run guard store lease
             identity.roles
-            identity.tokens           roles
+            identity.directory
+            identity.tokens           roles directory
             program.selection
             program.times             selection
             program.model             selection times

@@ -1,0 +1,12 @@
+package io.convoy.identity.directory;
+
+import java.time.Instant;
+import java.util.UUID;
+
+/**
+ * A stored user or group.
+ *
+ * @param version a number that grows whenever the entry or its memberships change
+ */
+public record DirectoryEntry(
+        UUID id, EntryKind kind, EntryContent content, long version, Instant created, Instant modified) {}

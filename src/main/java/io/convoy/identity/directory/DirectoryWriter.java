@@ -1,0 +1,180 @@
+package io.convoy.identity.directory;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.base.Actor;
+import io.convoy.database.Sql;
+import io.convoy.database.WallTime;
+import io.convoy.identity.directory.DirectoryReader.Link;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import jakarta.transaction.Transactional.TxType;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import javax.sql.DataSource;
+
+/**
+ * Changes the directory and audits each change, in the caller's transaction. The caller takes {@link #lock()} before it
+ * reads what it is going to change.
+ */
+@ApplicationScoped
+@Transactional(TxType.MANDATORY)
+public class DirectoryWriter {
+
+    private final Sql sql;
+    private final DirectoryReader reader;
+    private final AuditLog audit;
+    private final Clock clock;
+
+    DirectoryWriter(DataSource database, DirectoryReader reader, AuditLog audit, @WallTime Clock clock) {
+        this.sql = new Sql(database);
+        this.reader = reader;
+        this.audit = audit;
+        this.clock = clock;
+    }
+
+    /** Serialises changes to the directory on all instances until the transaction ends. */
+    public void lock() {
+        sql.execute("select pg_advisory_xact_lock(hashtextextended('user directory', 0))");
+    }
+
+    /** Stores a new user or group. A user has no members. */
+    public UUID create(EntryKind kind, EntryContent content, List<Link> members, Actor actor) {
+        UUID id = UUID.randomUUID();
+        Instant now = clock.instant();
+        sql.execute(
+                "insert into directory_entry (id, kind, name, name_key, external_id, active, attributes, version, created_at, modified_at) values (?, ?, ?, ?, ?, ?, ?, 1, ?, ?)",
+                id,
+                kind.name(),
+                content.name(),
+                content.nameKey(),
+                content.externalId().orElse(null),
+                content.isActive(),
+                content.attributes(),
+                now,
+                now);
+        addMembers(id, members);
+        if (!content.isActive()) {
+            lockOut(id, content);
+        }
+        recordChange(
+                actor,
+                kind,
+                "created",
+                content,
+                kind == EntryKind.USER ? Map.of("active", content.isActive()) : Map.of("added", listNames(members)));
+        return id;
+    }
+
+    /** Replaces an entry's content, and changes its members. An update that changes nothing keeps the version. */
+    public void update(DirectoryEntry entry, EntryContent content, List<Link> added, List<Link> removed, Actor actor) {
+        EntryContent previous = entry.content();
+        if (previous.equals(content) && added.isEmpty() && removed.isEmpty()) {
+            return;
+        }
+        sql.execute(
+                "update directory_entry set name = ?, name_key = ?, external_id = ?, active = ?, attributes = ? where id = ?",
+                content.name(),
+                content.nameKey(),
+                content.externalId().orElse(null),
+                content.isActive(),
+                content.attributes(),
+                entry.id());
+        markModified(List.of(entry.id()));
+        addMembers(entry.id(), added);
+        removeMembers(entry.id(), removed);
+        Map<String, Object> details = new TreeMap<>();
+        if (!previous.name().equals(content.name())) {
+            details.put("previousName", previous.name());
+            markLinksModified(entry);
+        }
+        if (entry.kind() == EntryKind.GROUP) {
+            details.put("added", listNames(added));
+            details.put("removed", listNames(removed));
+        } else {
+            updateLockouts(entry, content);
+        }
+        String activation = content.isActive() ? "reactivated" : "deactivated";
+        recordChange(
+                actor,
+                entry.kind(),
+                previous.isActive() == content.isActive() ? "changed" : activation,
+                content,
+                details);
+    }
+
+    public void delete(DirectoryEntry entry, Actor actor) {
+        markLinksModified(entry);
+        sql.execute("delete from directory_entry where id = ?", entry.id());
+        if (entry.kind() == EntryKind.USER) {
+            lockOut(entry.id(), entry.content());
+        }
+        recordChange(actor, entry.kind(), "deleted", entry.content(), Map.of());
+    }
+
+    /** Locks out a name that a user gives up too, because Entra ID renames a user whom it deactivates. */
+    private void updateLockouts(DirectoryEntry user, EntryContent content) {
+        if (!user.content().nameKey().equals(content.nameKey())) {
+            lockOut(user.id(), user.content());
+        }
+        if (!content.isActive()) {
+            lockOut(user.id(), content);
+        }
+    }
+
+    private void lockOut(UUID user, EntryContent content) {
+        sql.execute(
+                "insert into directory_lockout values (?, ?, ?) on conflict (name_key) do update set user_id = excluded.user_id, locked_at = excluded.locked_at",
+                content.nameKey(),
+                user,
+                clock.instant());
+    }
+
+    private void addMembers(UUID group, List<Link> users) {
+        if (!users.isEmpty()) {
+            sql.execute(
+                    "insert into directory_member select ?, unnest(?)",
+                    group,
+                    DirectoryReader.toArrayParameter(listIds(users)));
+            markModified(listIds(users));
+        }
+    }
+
+    private void removeMembers(UUID group, List<Link> users) {
+        if (!users.isEmpty()) {
+            sql.execute(
+                    "delete from directory_member where group_id = ? and user_id = any(?)",
+                    group,
+                    DirectoryReader.toArrayParameter(listIds(users)));
+            markModified(listIds(users));
+        }
+    }
+
+    /** Gives a new version to the entries whose representation names this one. */
+    private void markLinksModified(DirectoryEntry entry) {
+        markModified(listIds(reader.readLinks(entry.kind(), List.of(entry.id())).getOrDefault(entry.id(), List.of())));
+    }
+
+    private void markModified(List<UUID> ids) {
+        sql.execute(
+                "update directory_entry set version = version + 1, modified_at = ? where id = any(?)",
+                clock.instant(),
+                DirectoryReader.toArrayParameter(ids));
+    }
+
+    private void recordChange(
+            Actor actor, EntryKind kind, String change, EntryContent content, Map<String, ?> details) {
+        audit.record(actor, kind.word() + "." + change, kind.word() + ":" + content.name(), details);
+    }
+
+    private static List<UUID> listIds(List<Link> links) {
+        return links.stream().map(Link::id).toList();
+    }
+
+    private static List<String> listNames(List<Link> links) {
+        return links.stream().map(Link::name).toList();
+    }
+}
