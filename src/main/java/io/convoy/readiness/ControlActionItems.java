@@ -1,5 +1,6 @@
 package io.convoy.readiness;
 
+import io.convoy.wave.state.FleetStatus;
 import io.convoy.wave.today.ActionItem;
 import io.convoy.wave.today.ActionItemSource;
 import io.convoy.wave.today.BlockedWork;
@@ -24,9 +25,9 @@ class ControlActionItems implements ActionItemSource {
     }
 
     @Override
-    public List<ActionItem> listItems() {
+    public List<ActionItem> listItems(FleetStatus fleet) {
         LocalDate today = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC);
-        return controls.listControls().stream()
+        return controls.listControls(fleet.roster(), fleet::situation).stream()
                 .filter(control -> control.problem().isPresent())
                 .filter(control -> !control.waitingClusters().isEmpty()
                         || control.due().filter(today::isAfter).isPresent())

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,10 +60,15 @@ public class ControlService {
 
     /** Lists the controls in the order of the imported file. Stored controls that cannot be parsed come first. */
     public List<ControlReport> listControls() {
-        PartialReadResult<Control> stored = store.readAll();
         ProgramRoster roster = rosterCache.current();
+        return listControls(roster, () -> reports.readSituation(roster));
+    }
+
+    /** Lists the controls for a caller that has read the program's situation already. */
+    public List<ControlReport> listControls(ProgramRoster roster, Supplier<ProgramSituation> situation) {
+        PartialReadResult<Control> stored = store.readAll();
         List<UnmetControl> unmet = UnmetControl.listAll(stored, roster, clock.instant());
-        List<ProgramMember> unfinished = unmet.isEmpty() ? List.of() : listUnfinished(roster);
+        List<ProgramMember> unfinished = unmet.isEmpty() ? List.of() : listUnfinished(roster, situation.get());
         Function<UnmetControl, List<ClusterName>> waiting = control -> unfinished.stream()
                 .filter(member -> control.withholds(member, Milestone.POINT_OF_NO_RETURN))
                 .map(ProgramMember::cluster)
@@ -83,8 +89,7 @@ public class ControlService {
                 .toList();
     }
 
-    private List<ProgramMember> listUnfinished(ProgramRoster roster) {
-        ProgramSituation situation = reports.readSituation(roster);
+    private static List<ProgramMember> listUnfinished(ProgramRoster roster, ProgramSituation situation) {
         return roster.members().stream()
                 .filter(member -> !Set.of(Phase.SUCCEEDED, Phase.SKIPPED)
                         .contains(situation.progressOf(member).phase()))

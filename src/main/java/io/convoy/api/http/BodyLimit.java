@@ -23,6 +23,8 @@ final class BodyLimit {
             "/ui/costs/prices",
             "/api/v1/controls",
             "/ui/controls",
+            "/api/v1/people",
+            "/ui/people/import",
             "/api/v1/program",
             "/ui/program/change",
             "/ui/import",

@@ -2,6 +2,7 @@ package io.convoy.api.program;
 
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
+import io.convoy.people.Person;
 import io.convoy.program.decide.HoldScope;
 import io.convoy.wave.state.MigrationState;
 import io.convoy.wave.today.ActionItem;
@@ -41,6 +42,7 @@ public record AgendaBody(Standings standings, Map<MigrationState, Long> states, 
      * @param since when the task began to wait, if known
      * @param heldUp the number of clusters whose migrations cannot start until the task is done
      * @param work the duration of the longest sequence of those blocked migrations that must run one after another
+     * @param people who is responsible for the task; empty if the program names no person
      */
     public record Item(
             String kind,
@@ -56,9 +58,10 @@ public record AgendaBody(Standings standings, Map<MigrationState, Long> states, 
             Optional<String> hold,
             Optional<Instant> since,
             int heldUp,
-            Duration work) {
+            Duration work,
+            List<Person> people) {
 
-        static Item of(ActionItem actionItem, String visibleReason) {
+        static Item of(ActionItem actionItem, String visibleReason, List<Person> people) {
             return new Item(
                     actionItem.remedy().kind().name(),
                     actionItem.remedy(),
@@ -76,7 +79,8 @@ public record AgendaBody(Standings standings, Map<MigrationState, Long> states, 
                     actionItem.hold().map(HoldScope::value),
                     actionItem.since(),
                     actionItem.blockedWork().clusterCount(),
-                    actionItem.blockedWork().longestChain());
+                    actionItem.blockedWork().longestChain(),
+                    people);
         }
     }
 

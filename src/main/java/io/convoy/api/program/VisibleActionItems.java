@@ -1,6 +1,8 @@
 package io.convoy.api.program;
 
 import io.convoy.api.http.CallerPermissions;
+import io.convoy.people.People;
+import io.convoy.people.PeopleService;
 import io.convoy.wave.service.ProgramSchedule;
 import io.convoy.wave.state.MigrationStatus;
 import io.convoy.wave.today.ActionItem;
@@ -20,8 +22,14 @@ public class VisibleActionItems {
     private final ActionItemService actionItemService;
     private final VisibleSchedule schedules;
     private final CallerPermissions permissions;
+    private final PeopleService peopleService;
 
-    VisibleActionItems(ActionItemService actionItemService, VisibleSchedule schedules, CallerPermissions permissions) {
+    VisibleActionItems(
+            ActionItemService actionItemService,
+            VisibleSchedule schedules,
+            CallerPermissions permissions,
+            PeopleService peopleService) {
+        this.peopleService = peopleService;
         this.actionItemService = actionItemService;
         this.schedules = schedules;
         this.permissions = permissions;
@@ -43,13 +51,17 @@ public class VisibleActionItems {
     public Overview loadOverview(ProgramSchedule schedule) {
         ActionItemService.ActionItemList itemList =
                 actionItemService.listActionItems(permissions::canSeeCluster, schedule);
+        People people = peopleService.load();
         AgendaBody agenda = new AgendaBody(
                 itemList.clusterCounts(),
                 itemList.clusters().stream()
                         .collect(Collectors.groupingBy(MigrationStatus::state, TreeMap::new, Collectors.counting())),
                 itemList.items().stream()
                         .filter(this::isVisible)
-                        .map(item -> AgendaBody.Item.of(item, permissions.redactReason(item.reason())))
+                        .map(item -> AgendaBody.Item.of(
+                                item,
+                                permissions.redactReason(item.reason()),
+                                people.findResponsible(item, itemList.fleet().roster())))
                         .toList());
         return new Overview(agenda, itemList.clusters());
     }

@@ -11,6 +11,7 @@ import io.convoy.cli.cost.SizeCommand;
 import io.convoy.cli.provisioning.OrdersCommand;
 import io.convoy.cli.provisioning.ProvisionerCommand;
 import io.convoy.cli.readiness.ControlsCommand;
+import io.convoy.cli.readiness.PeopleCommand;
 import io.convoy.cli.steering.SteeringCommands;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
@@ -41,6 +42,7 @@ import picocli.CommandLine.Model.CommandSpec;
             OrdersCommand.class,
             ProvisionerCommand.class,
             ControlsCommand.class,
+            PeopleCommand.class,
             SizeCommand.class,
             CostCommand.class,
             PricesCommand.class,

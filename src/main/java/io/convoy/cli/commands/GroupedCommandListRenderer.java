@@ -17,7 +17,7 @@ final class GroupedCommandListRenderer implements IHelpSectionRenderer {
             Map.entry(
                     "To see the state",
                     List.of("today", "open", "status", "explain", "forecast", "get", "events", "evidence", "audit")),
-            Map.entry("Telling people", List.of("notify", "my-clusters")),
+            Map.entry("Telling people", List.of("people", "notify", "my-clusters")),
             Map.entry("Backups", List.of("backup", "restore")),
             Map.entry("Plans", List.of("plan", "review", "approve", "approval", "comment", "diff")),
             Map.entry("Schema changes", List.of("freeze", "unfreeze")),

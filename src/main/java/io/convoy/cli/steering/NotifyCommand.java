@@ -72,7 +72,7 @@ final class NotifyCommand {
                             names = "--to",
                             split = ",",
                             paramLabel = "RECIPIENT",
-                            description = "E-mail addresses, owner or on-call.")
+                            description = "E-mail addresses, owner, on-call, or roles such as technical-lead.")
                     @Nullable
                     List<String> to,
             @Option(

@@ -37,7 +37,12 @@ final class TodayCommand implements Callable<Integer> {
             Column.fromPointer("why", "/why"),
             Column.computed("since", item -> TimestampFormatter.formatToMinute(item.path("since")))
                     .wideOnly(),
-            Column.fromPointer("command", "/command"));
+            Column.fromPointer("command", "/command"),
+            Column.computed("who", item -> item.path("people")
+                    .valueStream()
+                    .map(person -> person.path("name").asText())
+                    .distinct()
+                    .collect(Collectors.joining(", "))));
 
     @Mixin
     CommandSession session;

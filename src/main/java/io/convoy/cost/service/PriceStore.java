@@ -15,6 +15,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.Map;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** Stores the price tables with which users replace the built-in ones. */
 @ApplicationScoped
@@ -23,14 +24,31 @@ public class PriceStore {
 
     private final Sql sql;
     private final AuditLog audit;
+    private volatile @Nullable ParsedPrices cached;
+
+    /** The parsed tables, with the stored revision from which they were parsed. */
+    private record ParsedPrices(String revision, PriceList prices) {}
 
     PriceStore(DataSource database, AuditLog audit) {
         this.sql = new Sql(database);
         this.audit = audit;
     }
 
+    /** Returns the prices. The tables are parsed again only after this or another instance has changed one. */
     public PriceList readPrices() {
-        return new PriceList(Catalogue.parse(read(PriceTable.CATALOGUE)), Rates.parse(read(PriceTable.RATES)));
+        // PostgreSQL's xmin identifies the transaction that last wrote a row. It is read before the tables, so a
+        // concurrent change causes at most one more parse.
+        String revision = String.join(
+                " ",
+                sql.query("select name || ':' || xmin::text from price_table order by name", row -> row.getString(1)));
+        ParsedPrices parsed = cached;
+        if (parsed == null || !parsed.revision().equals(revision)) {
+            parsed = new ParsedPrices(
+                    revision,
+                    new PriceList(Catalogue.parse(read(PriceTable.CATALOGUE)), Rates.parse(read(PriceTable.RATES))));
+            cached = parsed;
+        }
+        return parsed.prices();
     }
 
     public String read(PriceTable table) {

@@ -40,4 +40,11 @@ public record Notice(String event, String key, String subject, String title, Str
         boolean splitsPair = Character.isHighSurrogate(line.charAt(maxLength - 2));
         return line.substring(0, maxLength - (splitsPair ? 2 : 1)) + "…";
     }
+
+    /** Returns this notice with a further sentence. The existing text is shortened to make room for it. */
+    public Notice withSentence(String sentence) {
+        String added = toLine(sentence, MAX_TEXT_LENGTH / 2);
+        return new Notice(
+                event, key, subject, title, toLine(text, MAX_TEXT_LENGTH - added.length() - 1) + " " + added, path, at);
+    }
 }

@@ -1,6 +1,7 @@
 package io.convoy.notify.model;
 
 import io.convoy.hooks.delivery.EventType;
+import io.convoy.people.ProgramRole;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -56,5 +57,12 @@ public enum NoticeKind {
      */
     public boolean isUrgent() {
         return isWait() || this == HOLD_SET || this == HOLD_REMOVED || this == RUN_ROLLED_BACK;
+    }
+
+    /** Returns the role whose holders act on this event, or answer questions about it. */
+    public ProgramRole responsibleRole() {
+        return isWait() || this == PLAN_NEEDS_REVIEW || this == PLAN_COMMENTED || this == RUN_ROLLED_BACK
+                ? ProgramRole.TECHNICAL_LEAD
+                : ProgramRole.PROJECT_MANAGER;
     }
 }

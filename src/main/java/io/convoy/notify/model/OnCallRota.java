@@ -1,5 +1,6 @@
 package io.convoy.notify.model;
 
+import io.convoy.base.EmailAddresses;
 import io.convoy.base.Refusal;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,7 @@
 package io.convoy.notify.model;
 
 import io.convoy.base.SecretReference;
+import io.convoy.people.ProgramRole;
 import io.convoy.program.selection.Selector;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import java.util.Optional;
 /**
  * A rule that sends some kinds of notice about some clusters to one channel.
  *
- * @param recipients for e-mail: addresses, {@value #OWNER} and {@value #ON_CALL}; otherwise empty
+ * @param recipients for e-mail: addresses, {@value #OWNER}, {@value #ON_CALL} and the words of {@link ProgramRole}s; otherwise empty
  * @param secret the reference to the webhook URL of Slack or Teams, or to PagerDuty's routing key; empty for e-mail
  * @param select selects the clusters that the route covers; empty for the whole fleet
  * @param audience how much the messages may reveal. The recipient {@value #OWNER} is always treated as a customer.
@@ -41,5 +42,10 @@ public record Route(
                 kinds.stream().map(NoticeKind::word).toList(),
                 select.map(Selector::text).orElse(null),
                 audience.word());
+    }
+
+    /** Returns whether the recipient stands for the customers of the cluster concerned, who learn only about that cluster. */
+    public static boolean isCustomerRecipient(String recipient) {
+        return recipient.equals(OWNER) || recipient.equals(ProgramRole.CUSTOMER_CONTACT.word());
     }
 }

@@ -1,7 +1,9 @@
 package io.convoy.notify.model;
 
+import io.convoy.base.EmailAddresses;
 import io.convoy.base.Refusal;
 import io.convoy.base.SecretReference;
+import io.convoy.people.ProgramRole;
 import io.convoy.program.selection.Condition;
 import io.convoy.program.selection.Selector;
 import java.util.Arrays;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A notification route as a user writes it.
  *
  * @param channel {@code email}, {@code slack}, {@code teams} or {@code pagerduty}
- * @param to for e-mail: addresses, {@code owner} and {@code on-call}
+ * @param to for e-mail: addresses, {@code owner}, {@code on-call} and roles such as {@code technical-lead}
  * @param secret for channels other than e-mail: a reference such as {@code env:CHAT_HOOK} to the webhook URL or routing
  *     key
  * @param events event names or patterns; by default all that the channel can carry
@@ -48,7 +50,9 @@ public record RouteDefinition(
         Audience parsedAudience = findText(audience)
                 .map(word -> parseWord("/audience", word, Audience.values(), Audience::word))
                 .orElse(selector.isPresent() ? Audience.CUSTOMERS : Audience.OPERATORS);
-        if (parsedAudience == Audience.CUSTOMERS && selector.isEmpty() && !recipients.equals(List.of(Route.OWNER))) {
+        if (parsedAudience == Audience.CUSTOMERS
+                && selector.isEmpty()
+                && (recipients.isEmpty() || !recipients.stream().allMatch(Route::isCustomerRecipient))) {
             throw Refusal.invalidAt(
                     "/select", "A route for customers needs a selector of their clusters, such as customer=acme");
         }
@@ -77,9 +81,12 @@ public record RouteDefinition(
             String recipient = String.valueOf(recipients.get(i));
             if (!recipient.equals(Route.OWNER)
                     && !recipient.equals(Route.ON_CALL)
+                    && ProgramRole.findByWord(recipient).isEmpty()
                     && !EmailAddresses.isValid(recipient)) {
                 throw Refusal.invalidAt(
-                        "/to", "Recipient " + (i + 1) + " is not owner, on-call or an address such as ann@example.com");
+                        "/to",
+                        "Recipient " + (i + 1)
+                                + " is not owner, on-call, a role such as technical-lead, or an address such as ann@example.com");
             }
         }
         return recipients.stream().distinct().toList();

@@ -12,6 +12,8 @@ import io.convoy.notify.routing.AuditEvent;
 import io.convoy.notify.routing.ClusterContact;
 import io.convoy.notify.routing.ClusterDirectory;
 import io.convoy.notify.routing.NoticeRouter;
+import io.convoy.people.People;
+import io.convoy.people.PeopleService;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import jakarta.transaction.Transactional.TxType;
@@ -35,10 +37,17 @@ class NoticeCollector {
     private final NoticeStore notices;
     private final ClusterDirectory directory;
     private final OnCallService onCall;
+    private final PeopleService peopleService;
     private final AuditLog audit;
 
     NoticeCollector(
-            RouteStore routes, NoticeStore notices, ClusterDirectory directory, OnCallService onCall, AuditLog audit) {
+            RouteStore routes,
+            NoticeStore notices,
+            ClusterDirectory directory,
+            OnCallService onCall,
+            PeopleService peopleService,
+            AuditLog audit) {
+        this.peopleService = peopleService;
         this.routes = routes;
         this.notices = notices;
         this.directory = directory;
@@ -60,6 +69,7 @@ class NoticeCollector {
                         NoticeKind.findForAuditAction(entry.act().act()).isPresent());
         Map<String, ClusterContact> contacts = hasNotices ? directory.loadContacts() : Map.of();
         OnCallRota rota = hasNotices ? onCall.loadRota() : OnCallRota.NONE;
+        People people = hasNotices ? peopleService.load() : People.NONE;
         for (RouteRow row : rows) {
             Route route = row.toRoute();
             for (AuditEntry entry : page) {
@@ -68,7 +78,7 @@ class NoticeCollector {
                             route,
                             entry,
                             new NoticeRouter(
-                                    contacts, rota.findOnCall(entry.act().at())),
+                                    contacts, rota.findOnCall(entry.act().at()), people),
                             now);
                     row.position = entry.sequence();
                 }

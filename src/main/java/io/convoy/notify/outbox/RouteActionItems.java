@@ -1,6 +1,7 @@
 package io.convoy.notify.outbox;
 
 import io.convoy.base.Plurals;
+import io.convoy.wave.state.FleetStatus;
 import io.convoy.wave.today.ActionItem;
 import io.convoy.wave.today.ActionItemSource;
 import io.convoy.wave.today.Remedy;
@@ -18,7 +19,7 @@ class RouteActionItems implements ActionItemSource {
     }
 
     @Override
-    public List<ActionItem> listItems() {
+    public List<ActionItem> listItems(FleetStatus fleet) {
         return routes.listReports().stream()
                 .filter(route -> route.problem().isPresent())
                 .map(route -> ActionItem.ofServer(

@@ -11,10 +11,13 @@ import io.convoy.notify.model.NotificationChannel;
 import io.convoy.notify.model.Route;
 import io.convoy.notify.routing.ClusterContact;
 import io.convoy.notify.routing.ClusterDirectory;
+import io.convoy.notify.routing.NoticeRouter;
+import io.convoy.people.PeopleService;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 /** Sends a test message through a route at once, and reports the result for each recipient. */
@@ -24,11 +27,18 @@ public class RouteTester {
     private final RouteService routes;
     private final OnCallService onCall;
     private final ClusterDirectory directory;
+    private final PeopleService people;
     private final MessageSender sender;
     private final Clock clock;
 
     RouteTester(
-            RouteService routes, OnCallService onCall, ClusterDirectory directory, MessageSender sender, Clock clock) {
+            RouteService routes,
+            OnCallService onCall,
+            ClusterDirectory directory,
+            PeopleService people,
+            MessageSender sender,
+            Clock clock) {
+        this.people = people;
         this.routes = routes;
         this.onCall = onCall;
         this.directory = directory;
@@ -51,7 +61,7 @@ public class RouteTester {
         if (route.channel() != NotificationChannel.EMAIL) {
             results.add(sendTest(route, ""));
         }
-        route.recipients().forEach(recipient -> results.add(testRecipient(route, recipient)));
+        route.recipients().forEach(recipient -> results.addAll(testRecipient(route, recipient)));
         route.select()
                 .filter(selector ->
                         directory.loadContacts().values().stream().noneMatch(cluster -> cluster.isSelectedBy(route)))
@@ -60,34 +70,48 @@ public class RouteTester {
         return results;
     }
 
-    private RouteTestResult testRecipient(Route route, String recipient) {
-        return switch (recipient) {
-            case Route.OWNER -> checkOwners(route);
-            case Route.ON_CALL ->
-                onCall.loadRota()
-                        .findOnCall(clock.instant())
-                        .map(address -> sendTest(route, address))
-                        .orElse(new RouteTestResult(recipient, false, "the on-call rota is empty"));
-            default -> sendTest(route, recipient);
-        };
+    private List<RouteTestResult> testRecipient(Route route, String recipient) {
+        Map<String, ClusterContact> contacts = directory.loadContacts();
+        List<ClusterContact> clusters = contacts.values().stream()
+                .filter(cluster -> cluster.isSelectedBy(route))
+                .toList();
+        NoticeRouter router = new NoticeRouter(contacts, onCall.loadRota().findOnCall(clock.instant()), people.load());
+        if (Route.isCustomerRecipient(recipient)) {
+            return List.of(checkCustomers(recipient, clusters, router));
+        }
+        List<String> addresses = router.resolveAddresses(recipient, clusters);
+        if (addresses.isEmpty()) {
+            return List.of(new RouteTestResult(
+                    recipient,
+                    false,
+                    recipient.equals(Route.ON_CALL)
+                            ? "the on-call rota is empty"
+                            : "no person in this role has an e-mail address"));
+        }
+        return addresses.stream()
+                .distinct()
+                .map(address -> sendTest(route, address))
+                .toList();
     }
 
     /**
-     * Checks that the owner of every cluster that the route selects has an e-mail address. It sends nothing, because a
+     * Checks that every cluster that the route selects has an address for the recipient. It sends nothing, because a
      * test must not e-mail all customers.
      */
-    private RouteTestResult checkOwners(Route route) {
-        List<ClusterContact> clusters = directory.loadContacts().values().stream()
-                .filter(cluster -> cluster.isSelectedBy(route))
-                .toList();
+    private static RouteTestResult checkCustomers(
+            String recipient, List<ClusterContact> clusters, NoticeRouter router) {
         List<String> missing = clusters.stream()
-                .filter(cluster -> cluster.ownerAddresses().isEmpty())
+                .filter(cluster ->
+                        router.resolveAddresses(recipient, List.of(cluster)).isEmpty())
                 .map(ClusterContact::name)
                 .toList();
-        String detail = "owners get no test message; " + (clusters.size() - missing.size()) + " of "
-                + Plurals.format(clusters.size(), "cluster") + " have an address in owner.contact"
+        boolean isOwner = recipient.equals(Route.OWNER);
+        String detail = (isOwner ? "owners" : "customers") + " get no test message; "
+                + (clusters.size() - missing.size()) + " of "
+                + Plurals.format(clusters.size(), "cluster")
+                + (isOwner ? " have an address in owner.contact" : " have a contact with an address")
                 + (missing.isEmpty() ? "" : ", but not " + Notice.toLine(String.join(", ", missing), 200));
-        return new RouteTestResult(Route.OWNER, missing.isEmpty() && !clusters.isEmpty(), detail);
+        return new RouteTestResult(recipient, missing.isEmpty() && !clusters.isEmpty(), detail);
     }
 
     private RouteTestResult sendTest(Route route, String address) {

@@ -1,8 +1,8 @@
 package io.convoy.notify.routing;
 
+import io.convoy.base.EmailAddresses;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
-import io.convoy.notify.model.EmailAddresses;
 import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.model.ProgramMember;
 import io.convoy.program.selection.SchedulingSubject;

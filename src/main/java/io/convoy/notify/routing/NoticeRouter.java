@@ -5,13 +5,18 @@ import io.convoy.notify.model.Notice;
 import io.convoy.notify.model.NoticeKind;
 import io.convoy.notify.model.NotificationChannel;
 import io.convoy.notify.model.Route;
+import io.convoy.people.People;
+import io.convoy.people.Person;
+import io.convoy.people.ProgramRole;
 import io.convoy.program.decide.HoldScope;
+import io.convoy.program.selection.ClusterTraits;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Creates the notices that a notification route sends about an event, and finds their addresses. Operators get one
@@ -22,8 +27,10 @@ public final class NoticeRouter {
 
     private final Map<String, ClusterContact> contacts;
     private final Optional<String> onCallAddress;
+    private final People people;
 
-    public NoticeRouter(Map<String, ClusterContact> contacts, Optional<String> onCallAddress) {
+    public NoticeRouter(Map<String, ClusterContact> contacts, Optional<String> onCallAddress, People people) {
+        this.people = people;
         this.contacts = contacts;
         this.onCallAddress = onCallAddress;
     }
@@ -35,42 +42,105 @@ public final class NoticeRouter {
         if (!route.kinds().contains(kind) || (route.select().isPresent() && clusters.isEmpty())) {
             return List.of();
         }
-        List<Notice> notices = route.audience() == Audience.OPERATORS
-                ? List.of(OperatorWording.describe(kind, event))
-                : clusters.stream()
-                        .map(cluster -> CustomerWording.describe(kind, event, cluster.name()))
-                        .toList();
+
         List<AddressedNotice> addressed = new ArrayList<>();
         Set<String> usedAddresses = new HashSet<>();
-        for (String recipient : route.channel() == NotificationChannel.EMAIL ? route.recipients() : List.of("")) {
-            Optional<String> address = recipient.equals(Route.ON_CALL) ? onCallAddress : Optional.of(recipient);
-            if (recipient.equals(Route.OWNER)) {
-                continue;
-            }
-            if (address.isEmpty()) {
-                notices.forEach(notice -> addressed.add(unroutable(recipient, notice, "the on-call rota is empty")));
-            } else if (usedAddresses.add(address.get())) {
-                notices.forEach(notice ->
-                        addressed.add(new AddressedNotice(recipient, address.get(), notice, Optional.empty())));
-            }
+        List<List<ClusterContact>> groups = route.audience() == Audience.OPERATORS
+                ? List.of(clusters)
+                : clusters.stream().map(List::of).toList();
+        for (List<ClusterContact> group : groups) {
+            Notice notice = route.audience() == Audience.OPERATORS
+                    ? nameResponsible(OperatorWording.describe(kind, event), kind, group)
+                    : describeForCustomer(kind, event, group.get(0));
+            List<AddressedNotice> forTeam = routeToTeam(route, notice, group);
+            forTeam.forEach(routed -> usedAddresses.add(routed.address()));
+            addressed.addAll(forTeam);
         }
-        if (route.recipients().contains(Route.OWNER)) {
-            clusters.forEach(cluster -> addressed.addAll(routeToOwner(kind, event, cluster, usedAddresses)));
+        clusters.forEach(cluster -> addressed.addAll(
+                routeToCustomers(route, describeForCustomer(kind, event, cluster), cluster, usedAddresses)));
+        return addressed;
+    }
+
+    private Notice describeForCustomer(NoticeKind kind, AuditEvent event, ClusterContact cluster) {
+        return nameResponsible(CustomerWording.describe(kind, event, cluster.name()), kind, List.of(cluster));
+    }
+
+    private Notice nameResponsible(Notice notice, NoticeKind kind, List<ClusterContact> clusters) {
+        List<Person> responsible = people.findResponsible(kind.responsibleRole(), toTraits(clusters));
+        return responsible.isEmpty()
+                ? notice
+                : notice.withSentence(responsible.stream()
+                        .map(Person::describe)
+                        .collect(Collectors.joining(", ", "Responsible: ", ".")));
+    }
+
+    /** Addresses a notice to the route's channel, or to those of its recipients who are not a cluster's customers. */
+    private List<AddressedNotice> routeToTeam(Route route, Notice notice, List<ClusterContact> clusters) {
+        List<String> recipients = route.channel() == NotificationChannel.EMAIL ? route.recipients() : List.of("");
+        return address(
+                recipients.stream()
+                        .filter(recipient -> !Route.isCustomerRecipient(recipient))
+                        .toList(),
+                notice,
+                clusters,
+                Set.of());
+    }
+
+    private List<AddressedNotice> routeToCustomers(
+            Route route, Notice notice, ClusterContact cluster, Set<String> usedAddresses) {
+        return address(
+                route.recipients().stream().filter(Route::isCustomerRecipient).toList(),
+                notice,
+                List.of(cluster),
+                usedAddresses);
+    }
+
+    /** Resolves the recipients. An address gets the notice once, even if several recipients lead to it. */
+    private List<AddressedNotice> address(
+            List<String> recipients, Notice notice, List<ClusterContact> clusters, Set<String> excludedAddresses) {
+        Set<String> usedAddresses = new HashSet<>(excludedAddresses);
+        List<AddressedNotice> addressed = new ArrayList<>();
+        for (String recipient : recipients) {
+            List<String> addresses = resolveAddresses(recipient, clusters);
+            if (addresses.isEmpty()) {
+                addressed.add(unroutable(recipient, notice, describeMissingAddress(recipient, notice)));
+            }
+            for (String address : addresses) {
+                if (usedAddresses.add(address)) {
+                    addressed.add(new AddressedNotice(recipient, address, notice, Optional.empty()));
+                }
+            }
         }
         return addressed;
     }
 
-    private static List<AddressedNotice> routeToOwner(
-            NoticeKind kind, AuditEvent event, ClusterContact cluster, Set<String> usedAddresses) {
-        Notice notice = CustomerWording.describe(kind, event, cluster.name());
-        if (cluster.ownerAddresses().isEmpty()) {
-            return List.of(unroutable(
-                    Route.OWNER, notice, "the owner.contact of " + cluster.name() + " has no e-mail address"));
-        }
-        return cluster.ownerAddresses().stream()
-                .filter(address -> !usedAddresses.contains(address))
-                .map(address -> new AddressedNotice(Route.OWNER, address, notice, Optional.empty()))
-                .toList();
+    /** Returns the e-mail addresses for which a recipient of a route stands in an event about the clusters. */
+    public List<String> resolveAddresses(String recipient, List<ClusterContact> clusters) {
+        return switch (recipient) {
+            case Route.ON_CALL -> onCallAddress.stream().toList();
+            case Route.OWNER ->
+                clusters.stream()
+                        .flatMap(cluster -> cluster.ownerAddresses().stream())
+                        .toList();
+            default ->
+                ProgramRole.findByWord(recipient)
+                        .map(role -> people.findResponsible(role, toTraits(clusters)).stream()
+                                .flatMap(person -> person.email().stream())
+                                .toList())
+                        .orElse(List.of(recipient));
+        };
+    }
+
+    private static String describeMissingAddress(String recipient, Notice notice) {
+        return switch (recipient) {
+            case Route.ON_CALL -> "the on-call rota is empty";
+            case Route.OWNER -> "the owner.contact of " + notice.subject() + " has no e-mail address";
+            default -> "no " + recipient + " for " + notice.subject() + " has an e-mail address (./convoy people)";
+        };
+    }
+
+    private static List<ClusterTraits> toTraits(List<ClusterContact> clusters) {
+        return clusters.stream().map(cluster -> cluster.subject().traits()).toList();
     }
 
     private static AddressedNotice unroutable(String recipient, Notice notice, String problem) {

@@ -12,6 +12,7 @@ public enum Section {
     RUNS("Runs", "/ui/runs", "runs", "r", Permission.FLEET_READ),
     CONTROLS("Controls", "/ui/controls", "locked", "t", Permission.FLEET_READ),
     COSTS("Costs", "/ui/costs", "costs", "o", Permission.FLEET_READ),
+    PEOPLE("People", "/ui/people", "people", "w", Permission.FLEET_READ),
     EVIDENCE("Evidence", "/ui/evidence", "evidence", "e", Permission.FLEET_READ),
     AUDIT("Audit", "/ui/audit", "audit", "a", Permission.AUDIT_READ),
     SETTINGS("Settings", "/ui/settings", "settings", "s", Permission.ME_READ);
@@ -58,6 +59,6 @@ public enum Section {
 
     /** Returns whether the section is hidden from callers who have its permission only for a part of the fleet. */
     boolean needsWholeFleet() {
-        return this == CONTROLS || this == COSTS;
+        return this == CONTROLS || this == PEOPLE || this == COSTS;
     }
 }

@@ -3,6 +3,7 @@ package io.convoy.ui.today;
 import io.convoy.api.program.AgendaBody;
 import io.convoy.base.Plurals;
 import io.convoy.identity.roles.Permission;
+import io.convoy.people.People;
 import io.convoy.ui.page.ActionButton;
 import io.convoy.ui.page.ActionButtons;
 import io.convoy.ui.page.ConsoleUrl;
@@ -192,5 +193,10 @@ record ActionItemRow(AgendaBody.Item item) {
      */
     public String blockedWork() {
         return item.heldUp() == 0 ? "" : Plurals.format(item.heldUp(), "cluster waits", "clusters wait") + " for this";
+    }
+
+    /** Returns the names of the people who are responsible for the item, or an empty string. */
+    public String people() {
+        return People.joinNames(item.people());
     }
 }

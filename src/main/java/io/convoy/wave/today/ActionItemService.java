@@ -56,8 +56,10 @@ public class ActionItemService {
      *
      * @param clusters the visible clusters that are in a wave, in the migration program's order
      * @param items ordered by the number of clusters that wait for each item, highest first
+     * @param fleet the snapshot of the whole fleet from which the items were derived
      */
-    public record ActionItemList(Standings clusterCounts, List<MigrationStatus> clusters, List<ActionItem> items) {
+    public record ActionItemList(
+            Standings clusterCounts, List<MigrationStatus> clusters, List<ActionItem> items, FleetStatus fleet) {
         public ActionItemList {
             clusters = List.copyOf(clusters);
             items = List.copyOf(items);
@@ -77,7 +79,7 @@ public class ActionItemService {
         List<ActionItem> items = Stream.of(
                         MigrationActionItems.listItems(fleet),
                         schedule.listMissedCutovers().stream().map(ActionItemService::createCutoverItem),
-                        otherSources.stream().flatMap(source -> source.listItems().stream()),
+                        otherSources.stream().flatMap(source -> source.listItems(fleet).stream()),
                         findClockItem(clock.localClockOffset()).stream(),
                         subscribers.listReports().stream()
                                 .flatMap(report ->
@@ -95,7 +97,8 @@ public class ActionItemService {
                 fleet.scheduled().stream()
                         .filter(status -> isVisible.test(status.cluster()))
                         .toList(),
-                items);
+                items,
+                fleet);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.convoy.wave.today;
 
+import io.convoy.wave.state.FleetStatus;
 import java.util.List;
 
 /** Contributes action items from a package that {@link ActionItemService} must not depend on. */
@@ -9,5 +10,5 @@ public interface ActionItemSource {
      * Returns the open action items. This is called inside a transaction whenever the list is shown, so it must be
      * quick.
      */
-    List<ActionItem> listItems();
+    List<ActionItem> listItems(FleetStatus fleet);
 }

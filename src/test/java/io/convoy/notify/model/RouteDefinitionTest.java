@@ -3,6 +3,7 @@ package io.convoy.notify.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.convoy.base.EmailAddresses;
 import io.convoy.base.Refusal;
 import java.time.Duration;
 import java.time.Instant;

@@ -8,6 +8,9 @@ import io.convoy.base.ClusterName;
 import io.convoy.notify.model.NoticeKind;
 import io.convoy.notify.model.Route;
 import io.convoy.notify.model.RouteDefinition;
+import io.convoy.people.People;
+import io.convoy.people.Person;
+import io.convoy.people.ProgramRole;
 import io.convoy.program.selection.ClusterTraits;
 import io.convoy.program.selection.Dimension;
 import io.convoy.program.selection.SchedulingSubject;
@@ -32,7 +35,7 @@ class NoticeRouterTest {
             "carts", contact("carts", "acme"),
             "rival-db", contact("rival-db", "rival", "db@rival.example")));
 
-    private final NoticeRouter router = new NoticeRouter(CONTACTS, Optional.of("duty@example.com"));
+    private final NoticeRouter router = new NoticeRouter(CONTACTS, Optional.of("duty@example.com"), People.NONE);
 
     private static ClusterContact contact(String name, String customer, String... addresses) {
         ClusterTraits traits = new ClusterTraits(Map.of(Dimension.CUSTOMER, Set.of(customer)));
@@ -112,10 +115,39 @@ class NoticeRouterTest {
 
     @Test
     void anEmptyRotaIsReportedInsteadOfDroppingTheNotice() {
-        NoticeRouter withoutRota = new NoticeRouter(CONTACTS, Optional.empty());
+        NoticeRouter withoutRota = new NoticeRouter(CONTACTS, Optional.empty(), People.NONE);
 
         assertThat(withoutRota.route(NoticeKind.GATE_WAITING, event("orders"), emailRoute(null, "on-call")))
                 .singleElement()
                 .returns(Optional.of("the on-call rota is empty"), AddressedNotice::problem);
+    }
+
+    @Test
+    void rolesReachTheirPeopleAndACustomerContactHearsOnlyOfItsOwnClusters() {
+        People people = new People(List.of(
+                new Person(
+                        "Pia",
+                        ProgramRole.PROGRAM_MANAGER,
+                        Optional.of("pia@example.com"),
+                        Optional.empty(),
+                        Optional.empty()),
+                new Person(
+                        "Cy",
+                        ProgramRole.CUSTOMER_CONTACT,
+                        Optional.of("cy@acme.example"),
+                        Optional.empty(),
+                        Optional.of("acme"))));
+
+        List<AddressedNotice> notices = new NoticeRouter(CONTACTS, Optional.empty(), people)
+                .route(NoticeKind.HOLD_SET, event("program"), emailRoute(null, "technical-lead", "customer-contact"));
+
+        assertThat(notices)
+                .extracting(AddressedNotice::address)
+                .containsExactly("pia@example.com", "cy@acme.example", "cy@acme.example", "");
+        assertThat(notices.subList(1, 3))
+                .allSatisfy(notice -> assertThat(notice.notice().toString())
+                        .doesNotContain("rival")
+                        .contains("Responsible: Pia (program manager)."));
+        assertThat(notices.get(3).problem().orElseThrow()).contains("no customer-contact for rival-db");
     }
 }
