@@ -67,7 +67,7 @@ public class Authentication {
     Response identifyCaller(ContainerRequestContext request) {
         String path = request.getUriInfo().getPath();
         Response refusal = isTokenRequired ? null : identifyByActorHeader(request, path);
-        return refusal == null && path.startsWith("/api/") ? identifyByToken(request, path) : refusal;
+        return refusal == null && isApiPath(path) ? identifyByToken(request, path) : refusal;
     }
 
     private @Nullable Response identifyByToken(ContainerRequestContext request, String path) {
@@ -191,5 +191,10 @@ public class Authentication {
             caller.authenticateAs(new TokenHolder(new Actor(actorName), Grants.EVERYTHING));
         }
         return null;
+    }
+
+    /** Returns whether callers of this path authenticate with a bearer token. */
+    static boolean isApiPath(String path) {
+        return path.startsWith("/api/") || path.startsWith("/scim/");
     }
 }

@@ -60,7 +60,7 @@ class Authorization {
     Response authorizeRequest(ContainerRequestContext request, ResourceInfo resource) {
         UriInfo uri = request.getUriInfo();
         boolean isConsolePage = uri.getPath().startsWith(CONSOLE_PREFIX);
-        if (!isConsolePage && !uri.getPath().startsWith("/api/")) {
+        if (!isConsolePage && !Authentication.isApiPath(uri.getPath())) {
             return null;
         }
         if (isConsolePage ? authentication.requiresToken() && !caller.isAuthenticated() : !resolvePendingToken()) {

@@ -30,7 +30,8 @@ public enum Permission {
     AUDIT_READ("audit.read", "read and verify the audit record, follow events"),
     HOOK_READ("hook.read", "read what webhooks answered"),
     TOKEN_READ("token.read", "see who has tokens"),
-    TOKEN_MANAGE("token.manage", "create, rotate and revoke tokens");
+    TOKEN_MANAGE("token.manage", "create, rotate and revoke tokens"),
+    DIRECTORY_MANAGE("directory.manage", "read and change users and groups through SCIM");
 
     private final String word;
     private final String description;

@@ -2,6 +2,7 @@ package io.convoy.identity.roles;
 
 import static io.convoy.identity.roles.Permission.AUDIT_READ;
 import static io.convoy.identity.roles.Permission.CALENDAR_READ;
+import static io.convoy.identity.roles.Permission.DIRECTORY_MANAGE;
 import static io.convoy.identity.roles.Permission.FLEET_READ;
 import static io.convoy.identity.roles.Permission.GATE_ANSWER;
 import static io.convoy.identity.roles.Permission.INVENTORY_IMPORT;
@@ -75,6 +76,8 @@ public enum Role {
      * programs and in logs.
      */
     CALENDAR(ME_READ, CALENDAR_READ),
+    /** The role for an identity provider's SCIM client. Groups grant roles, so its token needs an administrator's care. */
+    SCIM(ME_READ, DIRECTORY_MANAGE),
     ADMINISTRATOR(Permission.values());
 
     // The set is never exposed, so it cannot be modified.
