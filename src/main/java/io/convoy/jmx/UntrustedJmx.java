@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.management.JMException;
+import javax.management.ObjectName;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.rmi.RMIConnection;
 import javax.management.remote.rmi.RMIConnectionImpl_Stub;
 import javax.management.remote.rmi.RMIConnector;
 import javax.management.remote.rmi.RMIServer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects to the JMX servers of other machines without trusting them. Every call must run inside {@link
@@ -86,16 +88,28 @@ public final class UntrustedJmx {
     public static JMXConnector connect(
             String address, HostSockets registrySockets, HostSockets sockets, int port, Optional<String[]> credentials)
             throws IOException {
+        JMXConnector connector =
+                new RMIConnector(findServer(address, registrySockets, sockets, port), createEnvironment(credentials));
+        connector.connect();
+        return connector;
+    }
+
+    /** Opens a connection that only receives the notifications of one MBean. Call this inside {@link #callFiltered}. */
+    public static NotificationReader subscribe(
+            String address, HostSockets sockets, int port, Optional<String[]> credentials, ObjectName bean)
+            throws IOException, JMException {
+        return NotificationReader.subscribe(
+                findServer(address, sockets, sockets, port).newClient(credentials.orElse(null)), bean);
+    }
+
+    private static ServerStub findServer(String address, HostSockets registrySockets, HostSockets sockets, int port)
+            throws IOException {
         if (!FILTER_ACTIVE.get()) {
             throw new IllegalStateException("JMX of " + address + " would be read unfiltered");
         }
         RemoteReference server = new JrmpClient(address, registrySockets)
                 .callForReference(port, new ObjID(ObjID.REGISTRY_ID), JrmpClient.Method.LOOKUP, "jmxrmi");
-        JrmpClient jrmpClient = new JrmpClient(address, sockets);
-        JMXConnector connector =
-                new RMIConnector(new ServerStub(jrmpClient, server, sockets), createEnvironment(credentials));
-        connector.connect();
-        return connector;
+        return new ServerStub(new JrmpClient(address, sockets), server, sockets);
     }
 
     private record ServerStub(JrmpClient jrmpClient, RemoteReference server, HostSockets sockets) implements RMIServer {
@@ -106,7 +120,7 @@ public final class UntrustedJmx {
         }
 
         @Override
-        public RMIConnection newClient(Object credentials) throws IOException {
+        public RMIConnection newClient(@Nullable Object credentials) throws IOException {
             RemoteReference connection =
                     jrmpClient.callForReference(server.port(), server.id(), JrmpClient.Method.NEW_CLIENT, credentials);
             return new RMIConnectionImpl_Stub(connection.toRemoteRef(sockets));

@@ -1,11 +1,12 @@
 package io.convoy.cassandra.clients;
 
 import io.convoy.cassandra.link.CassandraConnections;
+import io.convoy.cassandra.link.ClientRow;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.JmxNode;
-import io.convoy.cassandra.link.NodeLocalTables;
-import io.convoy.cassandra.link.NodeLocalTables.RequestKind;
+import io.convoy.cassandra.link.NodeCapabilities;
 import io.convoy.cassandra.link.NodeResponses;
+import io.convoy.cassandra.link.RequestKind;
 import io.convoy.cassandra.link.RequestMetrics;
 import io.convoy.cassandra.model.ClientName;
 import io.convoy.cassandra.model.KnownTools;
@@ -67,7 +68,7 @@ final class NodeClientSampler implements ClientSampler {
                 .toList();
         return NodeResponses.queryAll(
                         otherAddresses,
-                        address -> readClients(new NodeLocalTables(clusterConnections.cqlNode(address))),
+                        address -> readClients(clusterConnections.capabilities(address)),
                         connections.executor())
                 .results()
                 .values()
@@ -84,7 +85,7 @@ final class NodeClientSampler implements ClientSampler {
     }
 
     private NodeSample sampleNode(ClusterConnections clusterConnections, String address, Instant now) {
-        NodeLocalTables views = new NodeLocalTables(clusterConnections.cqlNode(address));
+        NodeCapabilities views = clusterConnections.capabilities(address);
         // Connections are read first, so that a client that disconnects meanwhile is either listed or has all its
         // requests in the counters.
         List<ConnectedClient> clients = readClients(views);
@@ -103,14 +104,14 @@ final class NodeClientSampler implements ClientSampler {
                 clients);
     }
 
-    private Map<String, Long> readUserTables(NodeLocalTables views, RequestKind kind) {
+    private Map<String, Long> readUserTables(NodeCapabilities views, RequestKind kind) {
         Map<String, Long> counts = new TreeMap<>(views.readCoordinatedRequests(kind));
         counts.keySet().removeIf(table -> !tools.isUserKeyspace(table.substring(0, table.indexOf('.'))));
         return counts;
     }
 
-    private List<ConnectedClient> readClients(NodeLocalTables views) {
-        Map<String, List<NodeLocalTables.ClientRow>> byName = views.readClients().stream()
+    private List<ConnectedClient> readClients(NodeCapabilities views) {
+        Map<String, List<ClientRow>> byName = views.readClients().stream()
                 .collect(Collectors.groupingBy(
                         client -> ClientName.of(client.username(), client.driver(), client.application()),
                         TreeMap::new,
@@ -120,21 +121,19 @@ final class NodeClientSampler implements ClientSampler {
                 .toList();
     }
 
-    private ConnectedClient summarizeConnections(String name, List<NodeLocalTables.ClientRow> clientConnections) {
-        NodeLocalTables.ClientRow first = clientConnections.get(0);
+    private ConnectedClient summarizeConnections(String name, List<ClientRow> clientConnections) {
+        ClientRow first = clientConnections.get(0);
         return new ConnectedClient(
                 name,
                 first.driver().strip(),
                 clientConnections.stream()
-                        .map(NodeLocalTables.ClientRow::address)
+                        .map(ClientRow::address)
                         .distinct()
                         .sorted()
                         .limit(ConnectedClient.MAX_ADDRESSES)
                         .toList(),
                 clientConnections.size(),
-                clientConnections.stream()
-                        .mapToLong(NodeLocalTables.ClientRow::requests)
-                        .sum(),
+                clientConnections.stream().mapToLong(ClientRow::requests).sum(),
                 tools.isTool(first.username(), first.application()));
     }
 }

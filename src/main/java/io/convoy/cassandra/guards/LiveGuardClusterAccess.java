@@ -4,7 +4,6 @@ import io.convoy.base.RunId;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.marks.HintCounters;
@@ -101,7 +100,7 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
         NodeResponses<NodeHints> responses = NodeResponses.queryAll(
                 addresses,
                 address -> new NodeHints(
-                        new NodeLocalTables(clusterConnections.cqlNode(address)).readHintTargetsOutside(datacenter),
+                        clusterConnections.capabilities(address).readHintTargetsOutside(datacenter),
                         HintCounters.readTotalHints(clusterConnections.jmxNode(address))),
                 connections.executor());
         if (!responses.failures().isEmpty()) {

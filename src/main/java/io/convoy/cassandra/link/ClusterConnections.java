@@ -1,6 +1,7 @@
 package io.convoy.cassandra.link;
 
 import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
+import io.convoy.cassandra.model.CassandraVersion;
 import io.convoy.cassandra.model.ClientConsistencyUsage;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
@@ -31,6 +32,8 @@ public final class ClusterConnections implements AutoCloseable {
     private final ConsistencyLevelSampler requestSampler = new ConsistencyLevelSampler();
     private final Map<Endpoint, LazyCqlSession> sessions = new ConcurrentHashMap<>();
     private final Map<String, JmxNode> jmxNodes = new ConcurrentHashMap<>();
+    private final Map<String, CassandraVersion> versions = new ConcurrentHashMap<>();
+    private final Map<String, NodeAccess.Memory> nodeMemories = new ConcurrentHashMap<>();
 
     /**
      * Creates an instance without opening any connection yet.
@@ -121,7 +124,28 @@ public final class ClusterConnections implements AutoCloseable {
      */
     public ClientConsistencyUsage sampleClientUsage(Collection<String> nodes, Executor executor) {
         return requestSampler.sampleIfDue(
-                nodes, node -> RequestMetrics.readCounts(jmxNode(node), new NodeLocalTables(cqlNode(node))), executor);
+                nodes, node -> RequestMetrics.readCounts(jmxNode(node), capabilities(node)), executor);
+    }
+
+    /** Returns the operations of a node that depend on its Cassandra version. */
+    public NodeCapabilities capabilities(String address) {
+        CassandraVersion knownVersion = versions.get(address);
+        return new NodeAccess(
+                        knownVersion == null
+                                ? CassandraVersion.parse(storageService(address).readReleaseVersion())
+                                : knownVersion,
+                        () -> cqlNode(address),
+                        jmxNode(address),
+                        nodeMemories.computeIfAbsent(address, ignored -> new NodeAccess.Memory()))
+                .toCapabilities();
+    }
+
+    /** Records a node's version as the ring lists it, which saves asking the node. A joining node may have none yet. */
+    public void recordVersion(String address, String release) {
+        CassandraVersion version = CassandraVersion.parse(release);
+        if (version.major() > 0) {
+            versions.put(address, version);
+        }
     }
 
     public StorageService storageService(String address) {
@@ -139,6 +163,8 @@ public final class ClusterConnections implements AutoCloseable {
      */
     public void updateRing(Map<String, Endpoint> ring) {
         contactPoints.updateMembers(ring);
+        versions.keySet().retainAll(ring.keySet());
+        nodeMemories.keySet().retainAll(ring.keySet());
         rangeCache.updateMembers(ring.keySet());
         Set<Endpoint> usableEndpoints = contactPoints.listCandidates();
         List.copyOf(sessions.keySet()).stream()

@@ -8,6 +8,7 @@ import com.datastax.oss.driver.api.core.NoNodeAvailableException;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.CoordinatorException;
+import io.convoy.cassandra.model.Cql;
 import io.convoy.cassandra.model.Login;
 import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.model.Endpoint;
@@ -15,15 +16,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** A CQL session that is pinned to exactly one node, so that results reflect what this node knows. */
 public final class CqlNode {
 
     private final Endpoint endpoint;
-    private final Login login;
+    private final RecordingAuthProvider authProvider;
     private final CqlSession session;
     private final Timeouts timeouts;
     private final Function<Login, CqlNode> sessionOpener;
+    private volatile @Nullable Boolean checksPermissions;
 
     /**
      * Wraps an open session.
@@ -32,12 +35,12 @@ public final class CqlNode {
      */
     CqlNode(
             Endpoint endpoint,
-            Login login,
+            RecordingAuthProvider authProvider,
             CqlSession session,
             Timeouts timeouts,
             Function<Login, CqlNode> sessionOpener) {
         this.endpoint = endpoint;
-        this.login = login;
+        this.authProvider = authProvider;
         this.session = session;
         this.timeouts = timeouts;
         this.sessionOpener = sessionOpener;
@@ -49,7 +52,37 @@ public final class CqlNode {
 
     /** Returns the login with which this session was opened. */
     public Login login() {
-        return login;
+        return authProvider.login();
+    }
+
+    /** Returns the class of the node's authenticator, or empty if the node admits clients without a login. */
+    Optional<String> authenticator() {
+        return authProvider.findAuthenticator(endpoint.host());
+    }
+
+    /**
+     * Returns whether the node has an authorizer. It is asked once for each session, because Cassandra 3.11 without an
+     * authorizer logs the question as an error.
+     */
+    boolean checksPermissions() {
+        Boolean result = checksPermissions;
+        if (result == null) {
+            result = authenticator().isPresent() && canListPermissions();
+            checksPermissions = result;
+        }
+        return result;
+    }
+
+    private boolean canListPermissions() {
+        try {
+            queryRows("LIST ALL PERMISSIONS OF " + Cql.quoteString(login().user()));
+            return true;
+        } catch (NodeRefusedException e) {
+            if (e.nodeMessage().contains("AllowAllAuthorizer")) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     /** Opens a new session to the same node with a different login. The caller must close it. */

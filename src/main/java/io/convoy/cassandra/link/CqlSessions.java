@@ -27,7 +27,9 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -57,10 +59,11 @@ final class CqlSessions implements AutoCloseable {
         UnreachableException lastFailure = new UnreachableException("There is no login for CQL of " + endpoint);
         for (Login login : logins) {
             try {
+                RecordingAuthProvider authProvider = new RecordingAuthProvider(login);
                 return new CqlNode(
                         endpoint,
-                        login,
-                        openSession(sockets, Optional.of(login)),
+                        authProvider,
+                        openSession(sockets, Optional.of(authProvider)),
                         timeouts,
                         otherLogin -> openNode(sockets, List.of(otherLogin)));
             } catch (AllNodesFailedException e) {
@@ -95,7 +98,7 @@ final class CqlSessions implements AutoCloseable {
                                 .orElseGet(() -> UnreachableException.rootCauseMessage(cause)));
     }
 
-    private CqlSession openSession(NodeSockets sockets, Optional<Login> login) {
+    private CqlSession openSession(NodeSockets sockets, Optional<RecordingAuthProvider> authProvider) {
         Endpoint endpoint = sockets.listener().endpoint();
         CqlSessionBuilder builder = new PinnedSessionBuilder(netty)
                 .withSslEngineFactory(createSslEngineFactory(sockets))
@@ -103,7 +106,7 @@ final class CqlSessions implements AutoCloseable {
                 .withApplicationName(APPLICATION_NAME)
                 .withNodeDistanceEvaluator((node, datacenter) -> distanceOf(node, endpoint))
                 .withConfigLoader(createDriverConfig());
-        login.ifPresent(user -> builder.withAuthCredentials(user.user(), user.password()));
+        authProvider.ifPresent(builder::withAuthProvider);
         var sessionFuture = builder.buildAsync().toCompletableFuture();
         try {
             return sessionFuture.get(
@@ -112,7 +115,7 @@ final class CqlSessions implements AutoCloseable {
             var unused = sessionFuture.thenAccept(CqlSession::closeAsync);
             throw toUnreachableException(
                     sockets,
-                    login,
+                    authProvider.map(RecordingAuthProvider::login),
                     new SocketTimeoutException("no session within "
                             + DurationText.format(timeouts.connect().plus(timeouts.response()))));
         } catch (InterruptedException e) {
@@ -206,6 +209,14 @@ final class CqlSessions implements AutoCloseable {
                 @Override
                 protected NettyOptions buildNettyOptions() {
                     return netty;
+                }
+
+                @Override
+                public Map<String, String> getStartupOptions() {
+                    // Cassandra 4.0 lists a connection's driver name, but not its application name.
+                    Map<String, String> options = new HashMap<>(super.getStartupOptions());
+                    options.put("DRIVER_NAME", APPLICATION_NAME);
+                    return options;
                 }
             };
         }

@@ -6,6 +6,7 @@ import io.convoy.cassandra.access.NodeSockets;
 import io.convoy.cassandra.model.Login;
 import io.convoy.cassandra.model.Timeouts;
 import io.convoy.jmx.HostSockets;
+import io.convoy.jmx.NotificationReader;
 import io.convoy.jmx.UntrustedJmx;
 import java.io.IOException;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import java.util.function.Supplier;
 import javax.management.JMException;
 import javax.management.MBeanException;
 import javax.management.MBeanServerConnection;
+import javax.management.ObjectName;
 import javax.management.RuntimeMBeanException;
 import javax.management.remote.JMXConnector;
 import org.jboss.logging.Logger;
@@ -130,6 +132,24 @@ public final class JmxNode implements AutoCloseable {
         }));
     }
 
+    /** Opens a separate connection that receives the notifications of one MBean. The caller must close it. */
+    NotificationReader subscribe(ObjectName bean) {
+        return call(beans -> UntrustedJmx.subscribe(
+                target.address(),
+                target.sockets(),
+                target.sockets().listener().endpoint().port(),
+                findCredentials(),
+                bean));
+    }
+
+    void runInBackground(Runnable task) {
+        executor.execute(task);
+    }
+
+    private Optional<String[]> findCredentials() {
+        return target.login().get().map(login -> new String[] {login.user(), login.password()});
+    }
+
     private <T> T callOnSharedConnection(JmxCall<T> jmxCall) throws IOException, JMException {
         JMXConnector sharedConnector = connector.get();
         if (sharedConnector != null) {
@@ -161,7 +181,7 @@ public final class JmxNode implements AutoCloseable {
                 target.address(),
                 sockets,
                 target.sockets().listener().endpoint().port(),
-                target.login().get().map(login -> new String[] {login.user(), login.password()}));
+                findCredentials());
     }
 
     private RuntimeException translateFailure(ExecutionException e) {

@@ -1,6 +1,7 @@
 package io.convoy.cassandra.link;
 
 import io.convoy.cassandra.model.CrossDatacenterLevel;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.model.RequestCounts;
 import java.io.IOException;
 import java.util.Arrays;
@@ -11,10 +12,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import javax.management.InstanceNotFoundException;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
-import javax.management.ObjectName;
 
 /**
  * Reads a node's counters of the requests that it coordinates. The counts by consistency level omit table scans,
@@ -41,12 +40,16 @@ public final class RequestMetrics {
      * by keyspace and the number of logins are therefore read twice, before and after the counts by level, to bracket
      * their values at that moment.
      */
-    static RequestCounts readCounts(JmxNode jmx, NodeLocalTables views) {
-        Map<String, Long> countsBeforeLevels = countByKeyspace(views);
-        countsBeforeLevels.put(RequestCounts.LOGINS, jmx.call(RequestMetrics::countLogins));
+    static RequestCounts readCounts(JmxNode jmx, NodeCapabilities views) {
+        Map<String, Long> countsBeforeLevels = countByKeyspace(jmx, views);
+        countsBeforeLevels.put(RequestCounts.LOGINS, countLogins(jmx));
         Map<String, Long> counts = new HashMap<>(jmx.call(RequestMetrics::countByScope));
-        counts.putAll(countByKeyspace(views));
-        counts.put(RequestCounts.LOGINS, jmx.call(RequestMetrics::countLogins));
+        counts.putAll(countByKeyspace(jmx, views));
+        if (!views.has(NodeFeature.WRITES_BY_TABLE)) {
+            // Repairs write their history at ONE, and the node cannot tell these writes from an application's.
+            counts.put("Write-ONE", 0L);
+        }
+        counts.put(RequestCounts.LOGINS, countLogins(jmx));
         readPrepares(jmx).forEach((keyspace, count) -> counts.put(RequestCounts.PREPARE_PREFIX + keyspace, count));
         return new RequestCounts(counts, countsBeforeLevels, readAuthenticationSettings(views));
     }
@@ -64,18 +67,11 @@ public final class RequestMetrics {
      * out.
      */
     public static Map<String, Long> readPrepares(JmxNode jmx) {
-        return jmx.call(beans -> {
-            Map<String, Long> prepares = new TreeMap<>();
-            ObjectName pattern =
-                    StorageService.toObjectName(METRICS_DOMAIN + "type=Keyspace,keyspace=*,name=CasPrepareLatency");
-            for (ObjectName metric : beans.queryNames(pattern, null)) {
-                long count = countUnlessDropped(beans, metric);
-                if (count > 0) {
-                    prepares.put(metric.getKeyProperty("keyspace"), count);
-                }
-            }
-            return prepares;
-        });
+        Map<String, Long> prepares = new TreeMap<>();
+        NodeMetrics.readAll(jmx, "type=Keyspace,keyspace=*,name=CasPrepareLatency", "Count")
+                .forEach((metric, count) -> prepares.put(metric.getKeyProperty("keyspace"), count));
+        prepares.values().removeIf(count -> count == 0);
+        return prepares;
     }
 
     /** Returns the start time of the node's process in epoch milliseconds, which is when all its counters were zero. */
@@ -85,21 +81,22 @@ public final class RequestMetrics {
                 .longValue());
     }
 
-    private static long countUnlessDropped(MBeanServerConnection beans, ObjectName metric)
-            throws IOException, JMException {
-        try {
-            return ((Number) beans.getAttribute(metric, "Count")).longValue();
-        } catch (InstanceNotFoundException e) {
-            return 0;
-        }
+    /** Returns the number of plain writes and batches that the node has coordinated, including Cassandra's own. */
+    public static long readWrites(JmxNode jmx) {
+        return jmx.call(beans -> readCount(beans, "type=ClientRequest,scope=Write,name=Latency"));
     }
 
-    private static Map<String, Long> countByKeyspace(NodeLocalTables views) {
+    private static Map<String, Long> countByKeyspace(JmxNode jmx, NodeCapabilities views) {
         Map<String, Long> counts = new HashMap<>();
-        Map<String, Long> reads = views.readCoordinatedRequests(NodeLocalTables.RequestKind.READ);
+        Map<String, Long> reads = views.readCoordinatedRequests(RequestKind.READ);
         reads.forEach((table, count) -> counts.merge("Read/" + keyspaceOf(table), count, Long::sum));
-        views.readCoordinatedRequests(NodeLocalTables.RequestKind.WRITE)
+        views.readCoordinatedRequests(RequestKind.WRITE)
                 .forEach((table, count) -> counts.merge("Write/" + keyspaceOf(table), count, Long::sum));
+        if (!views.has(NodeFeature.WRITES_BY_TABLE)) {
+            // The writes that the node has applied as a replica are the closest estimate of those that it coordinated.
+            NodeMetrics.readAll(jmx, "type=Keyspace,keyspace=*,name=WriteLatency", "Count")
+                    .forEach((metric, count) -> counts.put("Write/" + metric.getKeyProperty("keyspace"), count));
+        }
         counts.put(RequestCounts.ROLE_READS, reads.getOrDefault("system_auth.roles", 0L));
         return counts;
     }
@@ -108,22 +105,24 @@ public final class RequestMetrics {
         return table.substring(0, table.indexOf('.'));
     }
 
-    private static RequestCounts.AuthReadSettings readAuthenticationSettings(NodeLocalTables views) {
-        RequestCounts.AuthReadSettings defaults = RequestCounts.AuthReadSettings.DEFAULT;
+    private static RequestCounts.AuthReadSettings readAuthenticationSettings(NodeCapabilities views) {
+
         Map<String, Optional<String>> settings = views.readSettings();
         Function<String, Optional<String>> setting = name -> settings.getOrDefault(name, Optional.empty());
         // Cassandra reads the default role "cassandra" at QUORUM. With active cache updates it keeps rereading that
         // role after the role's last connection has closed, so the role counts as in use even without a connection.
         boolean hasActiveCacheUpdates = Stream.of("roles_cache_active_update", "credentials_cache_active_update")
                 .anyMatch(name -> setting.apply(name).equals(Optional.of("true")));
+        // Before Cassandra 4.1, the levels are fixed and the settings do not exist.
         return new RequestCounts.AuthReadSettings(
-                setting.apply("auth_read_consistency_level").orElse(defaults.readLevel()),
-                setting.apply("auth_write_consistency_level").orElse(defaults.writeLevel()),
-                hasActiveCacheUpdates || views.isConnected("cassandra"));
+                setting.apply("auth_read_consistency_level").orElse("LOCAL_ONE"),
+                setting.apply("auth_write_consistency_level").orElse("ONE"),
+                hasActiveCacheUpdates || views.mayBeConnected("cassandra"));
     }
 
-    private static long countLogins(MBeanServerConnection beans) throws IOException, JMException {
-        return readCount(beans, "type=Client,name=AuthSuccess") + readCount(beans, "type=Client,name=AuthFailure");
+    private static long countLogins(JmxNode jmx) {
+        return NodeMetrics.readSum(jmx, "type=Client,name=AuthSuccess", "Count")
+                + NodeMetrics.readSum(jmx, "type=Client,name=AuthFailure", "Count");
     }
 
     private static Map<String, Long> countByScope(MBeanServerConnection beans) throws IOException, JMException {

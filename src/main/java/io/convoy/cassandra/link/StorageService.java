@@ -4,8 +4,10 @@ import io.convoy.cassandra.model.OwnedRange;
 import io.convoy.cassandra.model.RequestTotals;
 import io.convoy.cassandra.model.TokenRange;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +26,7 @@ import javax.management.ObjectName;
 /** A JMX client for the MBeans of one Cassandra node that Convoy uses, mainly the StorageService MBean. */
 public final class StorageService {
 
-    private static final ObjectName STORAGE_SERVICE = toObjectName("org.apache.cassandra.db:type=StorageService");
+    static final ObjectName STORAGE_SERVICE = toObjectName("org.apache.cassandra.db:type=StorageService");
     private static final ObjectName GOSSIPER = toObjectName("org.apache.cassandra.net:type=Gossiper");
     private static final ObjectName RUNTIME = toObjectName("java.lang:type=Runtime");
     private static final String STRING_TYPE = String.class.getName();
@@ -157,33 +159,33 @@ public final class StorageService {
                 beans -> beans.invoke(STORAGE_SERVICE, "rebuild", arguments, stringSignature(arguments.length)));
     }
 
-    /**
-     * Starts verifying the checksums of all SSTables of a keyspace. This neither changes their repair status nor
-     * triggers the node's disk failure policy.
-     *
-     * @return a future with 0 on success, or another number if Cassandra could not interrupt running compactions to
-     *     verify their files. The future fails if a file is corrupt.
-     */
-    public Future<Integer> startFileVerification(String keyspace) {
-        String booleanType = boolean.class.getName();
-        String[] signature = {
-            booleanType,
-            booleanType,
-            booleanType,
-            booleanType,
-            booleanType,
-            booleanType,
-            STRING_TYPE,
-            String[].class.getName()
-        };
-        Object[] arguments = {false, false, false, false, false, false, keyspace, new String[0]};
-        return node.startOperationForResult(
-                beans -> (Integer) beans.invoke(STORAGE_SERVICE, "verify", arguments, signature));
+    /** Starts the operation {@code verify} with all its flags off. Their number depends on the Cassandra version. */
+    Future<Integer> startVerify(int flagCount, String keyspace) {
+        List<Object> arguments = new ArrayList<>(Collections.nCopies(flagCount, false));
+        arguments.add(keyspace);
+        arguments.add(new String[0]);
+        List<String> signature = new ArrayList<>(Collections.nCopies(flagCount, boolean.class.getName()));
+        signature.addAll(List.of(STRING_TYPE, String[].class.getName()));
+        return node.startOperationForResult(beans -> (Integer)
+                beans.invoke(STORAGE_SERVICE, "verify", arguments.toArray(), signature.toArray(String[]::new)));
     }
 
-    public Future<Optional<String>> startDecommission(boolean force) {
-        return node.startOperation(beans -> beans.invoke(
-                STORAGE_SERVICE, "decommission", new Object[] {force}, new String[] {boolean.class.getName()}));
+    /** Starts the node's decommission. Cassandra 3.11 takes no {@code force} argument. */
+    Future<Optional<String>> startDecommission(Optional<Boolean> force) {
+        String[] signature = force.stream().map(flag -> boolean.class.getName()).toArray(String[]::new);
+        return node.startOperation(beans ->
+                beans.invoke(STORAGE_SERVICE, "decommission", force.stream().toArray(), signature));
+    }
+
+    String readReleaseVersion() {
+        return readStringAttribute("ReleaseVersion");
+    }
+
+    /** Returns the datacenter of any node, as this node's snitch knows it. */
+    String readDatacenterOf(String address) {
+        ObjectName snitch = toObjectName("org.apache.cassandra.db:type=EndpointSnitchInfo");
+        return (String)
+                node.call(beans -> beans.invoke(snitch, "getDatacenter", new Object[] {address}, stringSignature(1)));
     }
 
     public Future<Optional<String>> startRemoveNode(String hostId) {
@@ -196,7 +198,7 @@ public final class StorageService {
     }
 
     /** Starts a repair and returns its command number, or 0 if there is nothing to repair. */
-    public int startRepair(String keyspace, Map<String, String> options) {
+    int startRepair(String keyspace, Map<String, String> options) {
         return node.call(beans -> (Integer) beans.invoke(
                 STORAGE_SERVICE, "repairAsync", new Object[] {keyspace, new TreeMap<>(options)}, new String[] {
                     STRING_TYPE, Map.class.getName()
@@ -207,7 +209,7 @@ public final class StorageService {
      * Returns IN_PROGRESS, COMPLETED or FAILED, followed by messages. The list is empty if the node does not know the
      * command or has forgotten it.
      */
-    public List<String> readRepairStatus(int command) {
+    List<String> readRepairStatus(int command) {
         Object status = node.call(beans -> beans.invoke(
                 STORAGE_SERVICE, "getParentRepairStatus", new Object[] {command}, new String[] {int.class.getName()}));
         return status == null ? List.of() : toStringList(status);

@@ -8,14 +8,16 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
+import javax.management.openmbean.CompositeData;
 
 /**
- * One row of a node's {@code system_views.streaming} table.
+ * A streaming operation between one node and its peers.
  *
  * @param isFollower whether the peer initiated the stream
  * @param operation the operation, for example {@code Rebuild}
  * @param peers the addresses of the peers, without ports
- * @param startedAt the start time on the node's own clock
+ * @param startedAt the start time on the node's own clock; the epoch if the node does not report it
  */
 public record StreamPlan(
         UUID id,
@@ -68,6 +70,30 @@ public record StreamPlan(
                         row.getLong("bytes_sent"),
                         row.getLong("bytes_to_send")),
                 Optional.ofNullable(row.getString("failure_cause")));
+    }
+
+    /**
+     * Converts one of the StreamManager MBean's current streams. The MBean reports neither the start time nor the
+     * initiator. In a rebuild or bootstrap, the node that has something to send is the follower.
+     */
+    static StreamPlan ofRunning(CompositeData stream) {
+        ByteCounts bytes = new ByteCounts(
+                (Long) stream.get("currentRxBytes"),
+                (Long) stream.get("totalRxBytes"),
+                (Long) stream.get("currentTxBytes"),
+                (Long) stream.get("totalTxBytes"));
+        return new StreamPlan(
+                UUID.fromString((String) stream.get("planId")),
+                bytes.toSend() > 0 && bytes.toReceive() == 0,
+                (String) stream.get("description"),
+                Stream.of((CompositeData[]) stream.get("sessions"))
+                        .map(session -> Endpoint.normalizeHost((String) session.get("peer")))
+                        .distinct()
+                        .toList(),
+                Status.START,
+                Instant.EPOCH,
+                bytes,
+                Optional.empty());
     }
 
     public boolean isRunning() {

@@ -3,11 +3,10 @@ package io.convoy.cassandra.marks;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.link.JmxNode;
-import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeCapabilities;
+import io.convoy.cassandra.link.NodeMetrics;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.StorageService;
-import io.convoy.inventory.model.Endpoint;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,8 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.management.JMException;
-import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
 
 /**
@@ -43,14 +40,16 @@ public record NodeHintCounts(
             StorageService.toObjectName("org.apache.cassandra.db:type=StorageProxy");
     private static final ObjectName HINTS_SUCCEEDED =
             StorageService.toObjectName("org.apache.cassandra.metrics:type=HintsService,name=HintsSucceeded");
-    private static final String NOT_STORED_PREFIX = "Hints_not_stored-";
 
     /** Reads all nodes in parallel and combines their counters into a snapshot. */
     public static HintLossSnapshot takeSnapshot(
             ClusterConnections clusterConnections, Collection<String> nodes, Instant now, Executor executor) {
         NodeResponses<NodeHintCounts> responses = NodeResponses.queryAll(
                 nodes,
-                address -> readNode(clusterConnections.jmxNode(address), clusterConnections.cqlNode(address)),
+                address -> readNode(
+                        clusterConnections.jmxNode(address),
+                        clusterConnections.cqlNode(address),
+                        clusterConnections.capabilities(address)),
                 executor);
         Map<String, Long> startTimes = new HashMap<>();
         Map<String, Long> lostHints = new HashMap<>();
@@ -72,7 +71,7 @@ public record NodeHintCounts(
                                 Collectors.toMap(NodeHintCounts::datacenter, NodeHintCounts::undelivered, Long::sum))));
     }
 
-    private static NodeHintCounts readNode(JmxNode node, CqlNode cqlNode) {
+    private static NodeHintCounts readNode(JmxNode node, CqlNode cqlNode, NodeCapabilities capabilities) {
         StorageService service = new StorageService(node);
         String datacenter = String.valueOf(
                 cqlNode.queryRows("SELECT data_center FROM system.local").get(0).getString("data_center"));
@@ -80,10 +79,10 @@ public record NodeHintCounts(
                 service.hostId(),
                 datacenter,
                 service.readStartMillis(),
-                node.call(NodeHintCounts::readLostHints),
+                NodeMetrics.readLostHints(node),
                 node.call(beans -> Boolean.TRUE.equals(beans.getAttribute(STORAGE_PROXY, "HintedHandoffEnabled")))
-                        && countsEveryLostHint(new NodeLocalTables(cqlNode).readSettings()),
-                countWrites(cqlNode, datacenter),
+                        && countsEveryLostHint(capabilities.readSettings()),
+                countWrites(capabilities, datacenter),
                 HintCounters.readTotalHints(node) - countDelivered(node));
     }
 
@@ -109,38 +108,9 @@ public record NodeHintCounts(
                 : 0L);
     }
 
-    private static Map<String, Long> countWrites(CqlNode node, String datacenter) {
-        return node.queryRows("SELECT keyspace_name, count FROM system_views.coordinator_write_latency").stream()
-                .filter(row -> row.getLong("count") > 0)
+    private static Map<String, Long> countWrites(NodeCapabilities node, String datacenter) {
+        return node.readWriteCounters().entrySet().stream()
                 .collect(Collectors.toMap(
-                        row -> HintLossSnapshot.writesKey(datacenter, String.valueOf(row.getString("keyspace_name"))),
-                        row -> row.getLong("count"),
-                        Long::sum));
-    }
-
-    private static Map<String, Long> readLostHints(MBeanServerConnection beans) throws IOException, JMException {
-        Map<String, Long> counts = new HashMap<>();
-        ObjectName pattern = StorageService.toObjectName(
-                "org.apache.cassandra.metrics:type=HintedHandOffManager,name=" + NOT_STORED_PREFIX + "*");
-        for (ObjectName metric : beans.queryNames(pattern, null)) {
-            counts.merge(
-                    parseAddress(metric.getKeyProperty("name")),
-                    ((Number) beans.getAttribute(metric, "Count")).longValue(),
-                    Long::sum);
-        }
-        return counts;
-    }
-
-    /**
-     * Extracts the address from a metric name such as {@code Hints_not_stored-/127.0.0.1.7000}, in which every colon
-     * was replaced by a dot.
-     */
-    static String parseAddress(String metricName) {
-        String addressText = metricName.substring(NOT_STORED_PREFIX.length()).replaceAll("^.*/", "");
-        if (addressText.startsWith("[")) {
-            return Endpoint.normalizeHost(
-                    addressText.substring(1, addressText.indexOf(']')).replace('.', ':'));
-        }
-        return addressText.replaceAll("\\.\\d+$", "");
+                        keyspace -> HintLossSnapshot.writesKey(datacenter, keyspace.getKey()), Map.Entry::getValue));
     }
 }

@@ -19,17 +19,16 @@ public record CassandraVersion(int major, int minor) {
         return new CassandraVersion(Integer.parseInt(matcher.group(1)), minor == null ? 0 : Integer.parseInt(minor));
     }
 
-    /** Returns the message that explains why Convoy does not support a Cassandra version before 4.1. */
+    /** Returns the message that explains why Convoy does not support a Cassandra version before 3.11. */
     static String describeTooOld(String version) {
-        return "Cassandra " + version
-                + " does not report its streams (system_views.streaming came with 4.1), so Convoy could"
-                + " not tell when a node has all its data";
+        return "Cassandra " + version + " is older than 3.11, the first version that can rebuild a node from"
+                + " chosen replicas";
     }
 
     /** Returns a sentence that explains why Convoy cannot migrate this version, or empty if it can. */
     public static Optional<String> findUnsupportedReason(String version) {
         CassandraVersion parsed = parse(version);
-        if (parsed.isBefore(4, 1)) {
+        if (parsed.isBefore(3, 11)) {
             return Optional.of(describeTooOld(version) + ".");
         }
         return parsed.isBefore(5, 1)
@@ -40,5 +39,9 @@ public record CassandraVersion(int major, int minor) {
 
     public boolean isBefore(int otherMajor, int otherMinor) {
         return major < otherMajor || (major == otherMajor && minor < otherMinor);
+    }
+
+    public boolean has(NodeFeature feature) {
+        return feature.isIn(this);
     }
 }

@@ -31,12 +31,12 @@ public record DatabaseIdentity(
         keyspaces = Set.copyOf(keyspaces);
     }
 
-    /** Returns why Convoy cannot read this database, or empty for Apache Cassandra 4.0 and later. */
+    /** Returns why Convoy cannot read this database, or empty for Apache Cassandra 3.11 and later. */
     public Optional<String> findUnsupportedReason() {
         return detectOtherProduct()
                 .map(product -> "it is " + product + ", not Apache Cassandra, and Convoy does not move it")
                 .or(() -> Optional.of(release)
-                        .filter(version -> CassandraVersion.parse(version).isBefore(4, 0))
+                        .filter(version -> CassandraVersion.parse(version).isBefore(3, 11))
                         .map(CassandraVersion::describeTooOld));
     }
 

@@ -3,7 +3,6 @@ package io.convoy.cassandra.nodes;
 import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.AddressOrder;
@@ -72,7 +71,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
 
     private static StartupSettings readStartupSettings(ClusterConnections clusterConnections, String node) {
         EffectiveSettings settings =
-                EffectiveSettings.of(new NodeLocalTables(clusterConnections.cqlNode(node)).readSettings());
+                EffectiveSettings.of(clusterConnections.capabilities(node).readSettings());
         Set<String> seeds = new TreeSet<>(clusterConnections
                 .storageService(node)
                 .reloadSeeds()

@@ -3,7 +3,6 @@ package io.convoy.cassandra.nodes;
 import io.convoy.base.DurationText;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.marks.HintCounters;
 import io.convoy.cassandra.ring.GossipView;
@@ -75,7 +74,7 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
                 ring.peersIn(step.datacenter()).stream().map(Peer::address).toList();
         NodeResponses<Set<String>> hints = NodeResponses.queryAll(
                 coordinators,
-                node -> new NodeLocalTables(clusterConnections.cqlNode(node)).readHintTargetsOutside(step.datacenter()),
+                node -> clusterConnections.capabilities(node).readHintTargetsOutside(step.datacenter()),
                 connections.executor());
         // The counts of written hints are stored for HintDeliveryGuard, which needs to know how long they have been
         // unchanged before replicas are removed.

@@ -4,7 +4,6 @@ import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.ring.DatacenterDependencies;
 import io.convoy.cassandra.ring.GossipView;
@@ -107,8 +106,8 @@ final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Depar
     private Optional<String> findRunningRebuild(ClusterConnections clusterConnections, List<Peer> members) {
         NodeResponses<Boolean> responses = NodeResponses.queryAll(
                 members.stream().map(Peer::address).toList(),
-                address -> new NodeLocalTables(clusterConnections.cqlNode(address))
-                        .readStreams().stream().anyMatch(stream -> stream.isRebuild() && stream.isRunning()),
+                address -> clusterConnections.capabilities(address).readStreams().stream()
+                        .anyMatch(stream -> stream.isRebuild() && stream.isRunning()),
                 connections.executor());
         return responses.results().entrySet().stream()
                 .filter(Map.Entry::getValue)

@@ -2,9 +2,11 @@ package io.convoy.cassandra.nodes;
 
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
+import io.convoy.cassandra.link.NodeCapabilities;
 import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.UnreachableException;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.StepMemory;
@@ -94,16 +96,13 @@ final class NodeDeparture {
                 && ring.findPeer(address).isEmpty()) {
             return describeRemovedNode(address, mode);
         }
-        if (mode.equals(Optional.of("LEAVING"))
-                && ring.findPeer(address)
-                        .filter(peer -> peer.version().startsWith("4."))
-                        .isPresent()) {
-            return resumeDecommission(address, retry, () -> clusterConnections
-                    .storageService(address)
-                    .startDecommission(force));
-        }
         if (mode.isPresent()) {
-            return advanceDecommission(clusterConnections.storageService(address), mode.get(), force, retry);
+            return advanceDecommission(
+                    clusterConnections.storageService(address),
+                    clusterConnections.capabilities(address),
+                    mode.get(),
+                    force,
+                    retry);
         }
         if (observer.liveNodes().contains(address)) {
             return DepartureState.inProgress(
@@ -119,20 +118,36 @@ final class NodeDeparture {
                         + mode.map(currentMode -> "says " + currentMode).orElse("does not answer")));
     }
 
-    private DepartureState advanceDecommission(StorageService node, String mode, boolean force, boolean retry) {
+    private DepartureState advanceDecommission(
+            StorageService node, NodeCapabilities capabilities, String mode, boolean force, boolean retry) {
         String address = node.address();
+        Supplier<Future<Optional<String>>> starter = () -> capabilities.startDecommission(force);
         return switch (mode) {
-            case "LEAVING" -> DepartureState.inProgress(address + " is leaving: " + describeInitiator(address));
+            case "LEAVING" -> followDecommission(address, capabilities, retry, starter);
             case "DECOMMISSIONED" ->
                 DepartureState.inProgress(address + " is decommissioned, but its peers do not know it yet");
             case "DECOMMISSION_FAILED" ->
                 retry
-                        ? trackOperation(address, node.startDecommission(force), "its decommission was started again")
+                        ? trackOperation(address, starter.get(), "its decommission was started again")
                         : DepartureState.failure("Decommission of " + address + " failed: "
                                 + findCallError(address).orElse("see its log"));
-            case "NORMAL" -> startDecommissionIfReady(node, force, retry);
+            case "NORMAL" -> startDecommissionIfReady(node, starter, retry);
             default -> DepartureState.inProgress(address + " is " + mode + "; it can leave when it is NORMAL");
         };
+    }
+
+    private DepartureState followDecommission(
+            String address, NodeCapabilities node, boolean retry, Supplier<Future<Optional<String>>> starter) {
+        String progress = address + " is leaving: " + describeInitiator(address);
+        if (node.has(NodeFeature.FAILED_DECOMMISSION_MODE)) {
+            return DepartureState.inProgress(progress);
+        }
+        // A node that would run two decommissions at once is asked again only if the first is known to have failed.
+        return node.has(NodeFeature.EXCLUSIVE_DECOMMISSION)
+                        || findCallError(address).isPresent()
+                ? resumeDecommission(address, retry, starter)
+                : DepartureState.inProgress(progress
+                        + ". If its log shows that the decommission has failed, run 'nodetool decommission' on it");
     }
 
     /**
@@ -156,7 +171,8 @@ final class NodeDeparture {
         return error.contains(DATA_MOVING_ERROR) || error.contains(STILL_DECOMMISSIONING_ERROR);
     }
 
-    private DepartureState startDecommissionIfReady(StorageService node, boolean force, boolean retry) {
+    private DepartureState startDecommissionIfReady(
+            StorageService node, Supplier<Future<Optional<String>>> starter, boolean retry) {
         String address = node.address();
         if (isCallPending(address)) {
             return DepartureState.inProgress(address + " was asked to leave");
@@ -170,8 +186,7 @@ final class NodeDeparture {
         return findCallError(address)
                 .filter(error -> !retry && !error.contains(DATA_MOVING_ERROR))
                 .map(error -> DepartureState.failure(address + " refused to be decommissioned: " + error))
-                .orElseGet(
-                        () -> trackOperation(address, node.startDecommission(force), "its decommission was started"));
+                .orElseGet(() -> trackOperation(address, starter.get(), "its decommission was started"));
     }
 
     private DepartureState advanceRemoval(StorageService observer, String address, Ring ring) {

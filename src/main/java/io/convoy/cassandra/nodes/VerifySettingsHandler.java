@@ -2,7 +2,6 @@ package io.convoy.cassandra.nodes;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
@@ -90,7 +89,7 @@ final class VerifySettingsHandler implements StatelessHandler<VerifySettings> {
     }
 
     private static EffectiveSettings readSettings(ClusterConnections clusterConnections, String node) {
-        return EffectiveSettings.of(new NodeLocalTables(clusterConnections.cqlNode(node)).readSettings());
+        return EffectiveSettings.of(clusterConnections.capabilities(node).readSettings());
     }
 
     private static Outcome waitOrBlock(String problem, Collection<String> reasons, StepContext context) {

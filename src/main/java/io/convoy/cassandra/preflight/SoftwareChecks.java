@@ -99,8 +99,8 @@ final class SoftwareChecks {
                         .map(problem -> PreflightCheck.blocker(
                                 "version",
                                 problem,
-                                CassandraVersion.parse(version).isBefore(4, 1)
-                                        ? "Upgrade the cluster to 4.1 or later, then plan again."
-                                        : "Move it before its upgrade, with 4.1 or 5.0.")));
+                                CassandraVersion.parse(version).isBefore(3, 11)
+                                        ? "Upgrade the cluster to 3.11 or later, then plan again."
+                                        : "Move it before its upgrade, with 3.11 to 5.0.")));
     }
 }

@@ -3,7 +3,6 @@ package io.convoy.cassandra.reaper;
 import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.run.Outcome;
@@ -71,7 +70,7 @@ public final class PauseRepairsHandler implements StatelessHandler<PauseRepairs>
     private String describeRunningRepairs(ClusterConnections clusterConnections, Ring ring) {
         return NodeResponses.queryAll(
                         ring.addresses(),
-                        address -> new NodeLocalTables(clusterConnections.cqlNode(address)).listRepairingKeyspaces(),
+                        address -> clusterConnections.capabilities(address).listRepairingKeyspaces(),
                         connections.executor())
                 .results()
                 .entrySet()

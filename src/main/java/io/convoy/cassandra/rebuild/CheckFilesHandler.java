@@ -3,7 +3,6 @@ package io.convoy.cassandra.rebuild;
 import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.cassandra.ring.GossipView;
@@ -121,8 +120,8 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
                                 .computeIfAbsent(
                                         address,
                                         ignored -> new NodeFileCheck(
-                                                () -> clusterConnections.storageService(address),
-                                                () -> new NodeLocalTables(clusterConnections.cqlNode(address))
+                                                () -> clusterConnections.capabilities(address), () -> clusterConnections
+                                                        .capabilities(address)
                                                         .isVerifyingFiles()))
                                 .advance(
                                         lastCheckedByAddress.getOrDefault(address, ""),

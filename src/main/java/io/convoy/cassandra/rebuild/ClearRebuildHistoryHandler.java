@@ -3,7 +3,7 @@ package io.convoy.cassandra.rebuild;
 import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeCapabilities;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.TokenRange;
@@ -51,9 +51,7 @@ public final class ClearRebuildHistoryHandler implements StatelessHandler<Forget
             return Outcome.done("Datacenter " + step.datacenter() + " has no node in the ring");
         }
         NodeResponses<ClearResult> responses = NodeResponses.queryAll(
-                addresses,
-                address -> clearHistory(new NodeLocalTables(clusterConnections.cqlNode(address))),
-                connections.executor());
+                addresses, address -> clearHistory(clusterConnections.capabilities(address)), connections.executor());
         List<String> pendingReasons = new ArrayList<>(responses.failures().values());
         responses.results().forEach((address, result) -> {
             if (result.rebuilding()) {
@@ -74,7 +72,7 @@ public final class ClearRebuildHistoryHandler implements StatelessHandler<Forget
 
     private record ClearResult(Set<String> clearedKeyspaces, boolean rebuilding) {}
 
-    private static ClearResult clearHistory(NodeLocalTables views) {
+    private static ClearResult clearHistory(NodeCapabilities views) {
         if (views.readStreams().stream().anyMatch(stream -> stream.isRebuild() && stream.isRunning())) {
             return new ClearResult(Set.of(), true);
         }

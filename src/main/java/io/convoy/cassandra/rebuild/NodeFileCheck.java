@@ -1,6 +1,6 @@
 package io.convoy.cassandra.rebuild;
 
-import io.convoy.cassandra.link.StorageService;
+import io.convoy.cassandra.link.NodeCapabilities;
 import io.convoy.cassandra.link.UnreachableException;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -22,7 +22,7 @@ final class NodeFileCheck {
 
     private static final String CORRUPTION_EXCEPTION = "CorruptSSTableException";
 
-    private final Supplier<StorageService> storageService;
+    private final Supplier<NodeCapabilities> node;
     private final BooleanSupplier isCheckRunning;
     private @Nullable Future<Integer> pendingResult;
     private String pendingKeyspace = "";
@@ -30,12 +30,12 @@ final class NodeFileCheck {
     /**
      * Creates the check for one node.
      *
-     * @param storageService supplies the node's current connection; connections may be closed and reopened between
+     * @param node supplies the node's current connection; connections may be closed and reopened between
      *     polls
      * @param isCheckRunning whether the node is verifying files now, for any caller
      */
-    NodeFileCheck(Supplier<StorageService> storageService, BooleanSupplier isCheckRunning) {
-        this.storageService = storageService;
+    NodeFileCheck(Supplier<NodeCapabilities> node, BooleanSupplier isCheckRunning) {
+        this.node = node;
         this.isCheckRunning = isCheckRunning;
     }
 
@@ -69,7 +69,7 @@ final class NodeFileCheck {
                 if (!canStartNext || System.nanoTime() - deadlineNanos >= 0 || isCheckRunning.getAsBoolean()) {
                     return new CheckStatus(lastChecked, Optional.empty());
                 }
-                pendingResult = storageService.get().startFileVerification(keyspace);
+                pendingResult = node.get().startFileVerification(keyspace);
                 pendingKeyspace = keyspace;
             }
             Future<Integer> result = pendingResult;

@@ -1,10 +1,11 @@
 package io.convoy.cassandra.rebuild;
 
-import io.convoy.cassandra.link.NodeLocalTables;
+import io.convoy.cassandra.link.NodeCapabilities;
 import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.link.UnreachableException;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.model.TokenRange;
 import io.convoy.cassandra.streams.RebuildCall;
 import java.time.Duration;
@@ -21,7 +22,7 @@ import org.jboss.logging.Logger;
  * in sequence, because a node can run only one rebuild at a time.
  *
  * <p>Before each call, the keyspace's entry in the node's {@code system.available_ranges_v2} (its rebuild history) is
- * deleted. If that entry is not empty, Cassandra 5.0 aborts the rebuild and 4.1 skips the ranges.
+ * deleted. If that entry is not empty, Cassandra 5.0 aborts the rebuild and older versions skip the ranges.
  */
 final class NodeRebuildRunner {
 
@@ -29,8 +30,8 @@ final class NodeRebuildRunner {
     private static final Duration LONG_CALL_THRESHOLD = Duration.ofMinutes(1);
 
     private final StorageService jmx;
-    /** Reads the new node's own system tables and virtual tables over CQL. */
-    private final NodeLocalTables views;
+
+    private final NodeCapabilities node;
 
     private final String sourceDatacenter;
     private final RebuildCallTracker callTracker;
@@ -52,9 +53,9 @@ final class NodeRebuildRunner {
             Optional<String> failure) {}
 
     NodeRebuildRunner(
-            StorageService jmx, NodeLocalTables views, String sourceDatacenter, RebuildCallTracker callTracker) {
+            StorageService jmx, NodeCapabilities node, String sourceDatacenter, RebuildCallTracker callTracker) {
         this.jmx = jmx;
-        this.views = views;
+        this.node = node;
         this.sourceDatacenter = sourceDatacenter;
         this.callTracker = callTracker;
     }
@@ -92,7 +93,7 @@ final class NodeRebuildRunner {
             // that, if the call has returned, the streams already reflect its result.
             boolean unanswered = currentCall.map(callTracker::isUnanswered).orElse(false);
             List<StreamPlan> rebuildStreams =
-                    views.readStreams().stream().filter(StreamPlan::isRebuild).toList();
+                    node.readStreams().stream().filter(StreamPlan::isRebuild).toList();
             List<StreamPlan> runningStreams =
                     rebuildStreams.stream().filter(StreamPlan::isRunning).toList();
             if (currentCall.isEmpty()) {
@@ -132,11 +133,15 @@ final class NodeRebuildRunner {
                     return new NodeRebuildReport(
                             Optional.empty(), completedCalls, runningStreams, status.failureCause());
                 }
-                case LOST -> currentCall = Optional.empty();
+                case LOST -> {
+                    // The loss is persisted before another call starts. After a crash of Convoy, the ranges that the
+                    // next call has recorded could otherwise be credited to the lost call's sources.
+                    return new NodeRebuildReport(Optional.empty(), completedCalls, runningStreams, Optional.empty());
+                }
                 case RUNNING -> {
                     currentCall = Optional.of(activeCall.withProgress(
                             receivedBytes,
-                            () -> views.isBuildingIndexes(activeCall.call().keyspace()),
+                            () -> node.isBuildingIndexes(activeCall.call().keyspace()),
                             now));
                     if (isPast(deadline) || !callTracker.awaitAnswer(activeCall, deadline)) {
                         return new NodeRebuildReport(currentCall, completedCalls, runningStreams, Optional.empty());
@@ -153,11 +158,17 @@ final class NodeRebuildRunner {
      */
     private RebuildCallStatus evaluateCall(
             OpenRebuildCall openCall, List<StreamPlan> rebuildStreams, boolean unanswered) {
-        RebuildCallStatus status = RebuildCallStatus.evaluate(
-                openCall,
-                rebuildStreams,
-                () -> views.readAvailableRanges(openCall.call().keyspace()),
-                unanswered);
+        Supplier<Set<TokenRange>> recordedRanges =
+                () -> node.readAvailableRanges(openCall.call().keyspace());
+        RebuildCallStatus status = node.has(NodeFeature.STREAM_HISTORY)
+                ? RebuildCallStatus.evaluate(openCall, rebuildStreams, recordedRanges, unanswered)
+                : RebuildCallStatus.evaluateWithoutHistory(
+                        openCall,
+                        rebuildStreams,
+                        recordedRanges,
+                        unanswered,
+                        callTracker.findError(openCall),
+                        () -> Instant.ofEpochMilli(jmx.readStartMillis()));
         if (status.state() != RebuildCallStatus.State.LOST) {
             return status;
         }
@@ -168,13 +179,13 @@ final class NodeRebuildRunner {
     }
 
     private OpenRebuildCall startCall(RebuildCall call, Instant now) {
-        views.deleteAvailableRanges(call.keyspace());
-        Set<TokenRange> remainingRanges = views.readAvailableRanges(call.keyspace());
+        node.deleteAvailableRanges(call.keyspace());
+        Set<TokenRange> remainingRanges = node.readAvailableRanges(call.keyspace());
         if (!remainingRanges.isEmpty()) {
             throw new UnreachableException(jmx.address() + " still lists " + remainingRanges.size() + " ranges of "
                     + call.keyspace() + " after they were deleted");
         }
-        OpenRebuildCall openCall = new OpenRebuildCall(call, views.readClock(), 0, now);
+        OpenRebuildCall openCall = new OpenRebuildCall(call, node.readClock(), 0, now);
         LOG.debugf("%s starts to stream %s", jmx.address(), call);
         callTracker.recordStart(
                 openCall,

@@ -4,6 +4,7 @@ import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.TokenRange;
 import io.convoy.cassandra.streams.RebuildCall;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,9 @@ import java.util.function.Supplier;
  * @param completedPart the part of a failed call whose stream sessions succeeded
  */
 record RebuildCallStatus(State state, Optional<String> failureCause, Optional<RebuildCall> completedPart) {
+
+    /** The start of the error with which a node answers a call whose streams have failed. */
+    private static final String STREAM_FAILURE = "Error while rebuilding node";
 
     /** The states of a rebuild call. */
     enum State {
@@ -80,6 +84,45 @@ record RebuildCallStatus(State state, Optional<String> failureCause, Optional<Re
                                 .filter(completedCall ->
                                         !completedCall.bySource().isEmpty())))
                 .orElseGet(() -> of(State.LOST));
+    }
+
+    /**
+     * Determines the status of a call on a node that keeps no record of ended streams. The call is done if no rebuild is
+     * running and the node has recorded exactly the call's ranges: Cassandra records a range only when its stream
+     * session has succeeded. Any other outcome is unknown, so the call is repeated.
+     *
+     * @param runningStreams the node's running rebuild streams
+     * @param error the error with which the node answered the call, if this process has received one
+     * @param nodeStartedAt when the node's process started; a restart may have lost received rows that were not flushed
+     */
+    static RebuildCallStatus evaluateWithoutHistory(
+            OpenRebuildCall openCall,
+            List<StreamPlan> runningStreams,
+            Supplier<Set<TokenRange>> recordedRanges,
+            boolean unanswered,
+            Optional<String> error,
+            Supplier<Instant> nodeStartedAt) {
+        RebuildCall call = openCall.call();
+        if (error.isPresent()) {
+            // After any other error, the node never began this call, so recorded ranges are from another rebuild.
+            return new RebuildCallStatus(
+                    State.FAILED,
+                    error,
+                    error.filter(message -> message.contains(STREAM_FAILURE))
+                            .map(message -> call.restrictTo(recordedRanges.get()))
+                            .filter(completedCall -> !completedCall.bySource().isEmpty()));
+        }
+        if (unanswered) {
+            return of(State.RUNNING);
+        }
+        if (!runningStreams.isEmpty()) {
+            boolean isOwn =
+                    runningStreams.stream().allMatch(stream -> call.sources().containsAll(stream.peers()));
+            return of(isOwn ? State.RUNNING : State.LOST);
+        }
+        boolean isDone = recordedRanges.get().equals(Set.copyOf(call.ranges()))
+                && nodeStartedAt.get().isBefore(openCall.historyClearedAt());
+        return of(isDone ? State.DONE : State.LOST);
     }
 
     private static boolean hasSucceeded(StreamPlan stream, RebuildCall call) {

@@ -56,7 +56,14 @@ final class RebuildCallTracker {
     Optional<String> findFailureReason(OpenRebuildCall openCall) {
         return findTrackedCall(openCall)
                 .filter(tracked -> tracked.answer().isDone())
-                .map(RebuildCallTracker::readFailureReason);
+                .map(tracked -> readError(tracked).orElse("it ended without streaming the ranges"));
+    }
+
+    /** Returns the error with which the node has answered the call, if this process has received one. */
+    Optional<String> findError(OpenRebuildCall openCall) {
+        return findTrackedCall(openCall)
+                .filter(tracked -> tracked.answer().isDone())
+                .flatMap(RebuildCallTracker::readError);
     }
 
     /**
@@ -86,14 +93,14 @@ final class RebuildCallTracker {
                 .filter(tracked -> tracked.isFor(openCall));
     }
 
-    private static String readFailureReason(TrackedCall tracked) {
+    private static Optional<String> readError(TrackedCall tracked) {
         try {
-            return tracked.answer().get().orElse("it reported success without streaming the ranges");
+            return tracked.answer().get();
         } catch (ExecutionException e) {
-            return UnreachableException.rootCauseMessage(e);
+            return Optional.of(UnreachableException.rootCauseMessage(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return "interrupted";
+            return Optional.of("interrupted");
         }
     }
 }

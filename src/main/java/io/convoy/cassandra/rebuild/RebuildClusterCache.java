@@ -119,7 +119,7 @@ final class RebuildClusterCache {
                 .collect(Collectors.toCollection(TreeSet::new));
         if (!unknownReplicas.isEmpty()) {
             throw new UnreachableException("Ranges still belong to " + String.join(", ", unknownReplicas)
-                    + ", which system.peers_v2 does not list: not every node knows yet that the ring has changed");
+                    + ", which the ring does not list: not every node knows yet that the ring has changed");
         }
     }
 

@@ -3,11 +3,11 @@ package io.convoy.cassandra.rebuild;
 import io.convoy.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.UnreachableClusterException;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.streams.CallSchedule;
 import io.convoy.cassandra.streams.RebuildPlan;
 import io.convoy.execution.run.Outcome;
@@ -18,7 +18,9 @@ import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -90,12 +92,31 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             if (isFinal(confirmedOutcome)) {
                 streamThrottle.restoreAllSettings(context.cluster());
             }
-            return confirmedOutcome;
+            return confirmedOutcome instanceof Outcome.Done done
+                    ? qualifyEvidence(done, step, clusterConnections, cache)
+                    : confirmedOutcome;
         } catch (UnreachableException | UnreachableClusterException e) {
             return Outcome.waiting(
                     "Convoy cannot observe the cluster; its rebuilds continue meanwhile: " + e.getMessage(),
                     RETRY_INTERVAL);
         }
+    }
+
+    private static Outcome qualifyEvidence(
+            Outcome.Done done,
+            RebuildDatacenter step,
+            ClusterConnections clusterConnections,
+            RebuildClusterCache cache) {
+        if (cache.getRing(clusterConnections).peersIn(step.datacenter()).stream()
+                .allMatch(
+                        peer -> clusterConnections.capabilities(peer.address()).has(NodeFeature.STREAM_HISTORY))) {
+            return done;
+        }
+        List<String> evidence = new ArrayList<>(done.evidence());
+        evidence.add(
+                "This version of Cassandra keeps no record of ended streams. Which source sent a range follows from"
+                        + " Convoy's own request, and assumes that no other rebuild was started on the new nodes meanwhile");
+        return new Outcome.Done(evidence);
     }
 
     private static boolean isFinal(Outcome outcome) {
@@ -173,7 +194,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         RebuildCallTracker callTracker = cache.callTracker();
         return target -> new NodeRebuildRunner(
                         clusterConnections.storageService(target),
-                        new NodeLocalTables(clusterConnections.cqlNode(target)),
+                        clusterConnections.capabilities(target),
                         step.source(),
                         callTracker)
                 .advance(

@@ -1,7 +1,6 @@
 package io.convoy.cassandra.ring;
 
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.StorageService;
 import io.convoy.cassandra.link.StreamPlan;
@@ -9,7 +8,6 @@ import io.convoy.cassandra.link.UnreachableException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import javax.management.ObjectName;
 
 /**
  * The status that one node reports about itself at one moment.
@@ -30,9 +28,6 @@ public record NodeStatusSample(
         Set<String> liveNodes,
         String jmxFailure) {
 
-    private static final ObjectName STREAM_MANAGER =
-            StorageService.toObjectName("org.apache.cassandra.net:type=StreamManager");
-
     public NodeStatusSample {
         streams = List.copyOf(streams);
         nodesInTransition = Set.copyOf(nodesInTransition);
@@ -49,16 +44,15 @@ public record NodeStatusSample(
         List<StreamPlan> streams = List.of();
         Optional<String> failure = Optional.empty();
         try {
-            streams = new NodeLocalTables(clusterConnections.cqlNode(address))
-                    .readStreams().stream().filter(StreamPlan::isRunning).toList();
+            streams = clusterConnections.capabilities(address).readStreams().stream()
+                    .filter(StreamPlan::isRunning)
+                    .toList();
         } catch (UnreachableException e) {
             // The node is unreachable over CQL, so its streams cannot be read. This is expected for a new node, which
             // refuses logins until its datacenter has a replica of system_auth.
             failure = Optional.of(String.valueOf(e.getMessage()));
         } catch (NodeRefusedException e) {
-            // Cassandra before 4.1 refuses the query, because it has no system_views.streaming. That is not a failure
-            // if JMX shows that the node has no streams.
-            failure = isIdleByJmx(address, clusterConnections) ? Optional.empty() : Optional.of(e.nodeMessage());
+            failure = Optional.of(e.nodeMessage());
         }
         return new NodeStatusSample(
                 state.mode(),
@@ -79,16 +73,5 @@ public record NodeStatusSample(
      */
     public boolean isConnectionRefused() {
         return isUnreachable() && jmxFailure.contains("refused");
-    }
-
-    private static boolean isIdleByJmx(String address, ClusterConnections clusterConnections) {
-        try {
-            return clusterConnections
-                    .jmxNode(address)
-                    .call(beans -> beans.getAttribute(STREAM_MANAGER, "CurrentStreams") instanceof Set<?> streams
-                            && streams.isEmpty());
-        } catch (UnreachableException | NodeRefusedException e) {
-            return false;
-        }
     }
 }

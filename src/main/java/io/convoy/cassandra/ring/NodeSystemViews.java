@@ -1,8 +1,8 @@
 package io.convoy.cassandra.ring;
 
 import io.convoy.base.ByteSize;
-import io.convoy.cassandra.link.NodeLocalTables;
-import io.convoy.cassandra.link.NodeRefusedException;
+import io.convoy.cassandra.link.ClientRow;
+import io.convoy.cassandra.link.NodeCapabilities;
 import io.convoy.cassandra.link.StreamPlan;
 import io.convoy.cassandra.settings.EffectiveSettings;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Map;
 record NodeSystemViews(
         List<StreamPlan> runningStreams,
         List<String> keyspacesUnderRepair,
-        List<NodeLocalTables.ClientRow> clients,
+        List<ClientRow> clients,
         List<String> rebuiltKeyspaces,
         Map<String, ByteSize> sizeByKeyspace,
         EffectiveSettings settings) {
@@ -27,12 +27,10 @@ record NodeSystemViews(
      *
      * @param views the reader of one node's local tables
      */
-    static NodeSystemViews read(NodeLocalTables views) {
+    static NodeSystemViews read(NodeCapabilities views) {
         return new NodeSystemViews(
-                readIfSupported(() -> views.readStreams().stream()
-                        .filter(StreamPlan::isRunning)
-                        .toList()),
-                readIfSupported(views::listRepairingKeyspaces),
+                views.readStreams().stream().filter(StreamPlan::isRunning).toList(),
+                views.listRepairingKeyspaces(),
                 views.readClients(),
                 views.readAvailableRanges().keySet().stream().sorted().toList(),
                 views.readDiskUsage(),
@@ -50,14 +48,5 @@ record NodeSystemViews(
                 .forEach(activities::add);
         keyspacesUnderRepair.forEach(keyspace -> activities.add("repair of " + keyspace));
         return activities;
-    }
-
-    /** Returns the rows of a view, or an empty list if the view is missing, as some are before Cassandra 4.1. */
-    private static <T> List<T> readIfSupported(java.util.function.Supplier<List<T>> view) {
-        try {
-            return view.get();
-        } catch (NodeRefusedException e) {
-            return List.of();
-        }
     }
 }

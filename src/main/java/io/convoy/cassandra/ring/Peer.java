@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * A Cassandra node as {@code system.local} or {@code system.peers_v2} lists it.
+ * A Cassandra node as {@code system.local} or the table of peers lists it.
  *
  * @param address the broadcast address, by which other nodes know it
  * @param cqlEndpoint the address and port on which it serves clients
@@ -28,11 +28,9 @@ public record Peer(
                 row, readAddress(row, "broadcast_address"), new Endpoint(readAddress(row, "rpc_address"), nativePort));
     }
 
-    static Peer fromPeerRow(Row row) {
-        return of(
-                row,
-                readAddress(row, "peer"),
-                new Endpoint(readAddress(row, "native_address"), row.getInt("native_port")));
+    static Peer fromPeerRow(Row row, int defaultPort) {
+        int port = row.getColumnDefinitions().contains("native_port") ? row.getInt("native_port") : defaultPort;
+        return of(row, readAddress(row, "peer"), new Endpoint(readAddress(row, "native_address"), port));
     }
 
     private static Peer of(Row row, String address, Endpoint cqlEndpoint) {

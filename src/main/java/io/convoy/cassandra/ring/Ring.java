@@ -4,6 +4,8 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.convoy.base.Digest;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
+import io.convoy.cassandra.model.CassandraVersion;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.inventory.model.Endpoint;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +36,12 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
             FROM system.peers_v2
             """;
 
+    /** The query for Cassandra 3.11, in which all nodes use the same CQL port. */
+    private static final String SELECT_PEERS_WITHOUT_PORTS = """
+            SELECT peer, rpc_address AS native_address, host_id, data_center, rack, release_version, schema_version, tokens
+            FROM system.peers
+            """;
+
     public Ring {
         peers = peers.stream().sorted(Comparator.comparing(Peer::address)).toList();
     }
@@ -46,20 +54,22 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
     public static Ring of(ClusterConnections clusterConnections, CqlNode node) {
         Ring ring = read(node);
         clusterConnections.updateRing(ring.cqlEndpoints());
+        ring.peers().forEach(peer -> clusterConnections.recordVersion(peer.address(), peer.version()));
         return ring;
     }
 
     public static Ring read(CqlNode node) {
         Row localRow = node.queryRows(SELECT_LOCAL).get(0);
-        List<Row> peerRows =
-                node.queryRows(SELECT_PEERS).stream().filter(Ring::isComplete).toList();
+        List<Row> peerRows = readPeerRows(node, localRow);
         return new Ring(
                 Objects.requireNonNull(localRow.getString("cluster_name")),
                 Objects.requireNonNull(localRow.getString("partitioner")),
                 Stream.concat(
                                 Stream.of(Peer.fromLocalRow(
                                         localRow, node.endpoint().port())),
-                                peerRows.stream().map(Peer::fromPeerRow))
+                                peerRows.stream()
+                                        .map(row -> Peer.fromPeerRow(
+                                                row, node.endpoint().port())))
                         .toList(),
                 computeFingerprint(Stream.concat(Stream.of(localRow), peerRows.stream())));
     }
@@ -70,11 +80,19 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
         Map<String, List<Long>> tokens = new TreeMap<>();
         if (String.valueOf(localRow.getString("partitioner")).endsWith("Murmur3Partitioner")) {
             tokens.put(Peer.fromLocalRow(localRow, node.endpoint().port()).address(), parseTokens(localRow));
-            node.queryRows(SELECT_PEERS).stream()
-                    .filter(Ring::isComplete)
-                    .forEach(row -> tokens.put(Peer.fromPeerRow(row).address(), parseTokens(row)));
+            readPeerRows(node, localRow)
+                    .forEach(row -> tokens.put(
+                            Peer.fromPeerRow(row, node.endpoint().port()).address(), parseTokens(row)));
         }
         return tokens;
+    }
+
+    private static List<Row> readPeerRows(CqlNode node, Row localRow) {
+        boolean hasPorts = CassandraVersion.parse(String.valueOf(localRow.getString("release_version")))
+                .has(NodeFeature.PEER_PORTS);
+        return node.queryRows(hasPorts ? SELECT_PEERS : SELECT_PEERS_WITHOUT_PORTS).stream()
+                .filter(Ring::isComplete)
+                .toList();
     }
 
     private static List<Long> parseTokens(Row node) {

@@ -4,7 +4,6 @@ import io.convoy.base.ByteSize;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.model.ClientConnection;
@@ -58,7 +57,7 @@ public final class TopologyObserver implements TopologySource {
                 connections.executor());
         NodeResponses<NodeSystemViews> systemViews = NodeResponses.queryAll(
                 ring.addresses(),
-                address -> NodeSystemViews.read(new NodeLocalTables(clusterConnections.cqlNode(address))),
+                address -> NodeSystemViews.read(clusterConnections.capabilities(address)),
                 connections.executor());
         GossipView gossip = GossipView.readFromFirstReachable(
                 List.copyOf(jmxStatuses.results().keySet()), clusterConnections);

@@ -27,8 +27,14 @@ import java.util.stream.Collectors;
  * @param keyspaces the compared keyspaces that still exist
  * @param memory the progress of the comparison, as it is stored between polls
  * @param failures the reasons why the Merkle trees of some keyspaces could not be compared
+ * @param comparesTrees whether the nodes can compare Merkle trees; if they cannot, every row is read
  */
-record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, ComparisonMemory memory, List<String> failures) {
+record ComparisonReport(
+        VerifyDatacenter step,
+        List<String> keyspaces,
+        ComparisonMemory memory,
+        List<String> failures,
+        boolean comparesTrees) {
 
     /** The maximum number of rows, or of repair commands, that a message lists. */
     private static final int MAX_LISTED_ROWS = 5;
@@ -191,7 +197,8 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                 .map(startedAt -> startedAt.truncatedTo(ChronoUnit.SECONDS).toString())
                 .orElse("");
         if (selection.nodes().isPresent() && comparedParts == 0) {
-            return "The Merkle trees of " + keyspace + " were not compared again: since " + previousStartText
+            return (comparesTrees ? "The Merkle trees of " : "The rows of ") + keyspace
+                    + " were not compared again: since " + previousStartText
                     + " no node was restarted or has counted a lost hint. This assumes that hints were not truncated, paused or switched off in between"
                     + (rows.subranges() == 0
                             ? ""
@@ -209,7 +216,12 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                         .orElse("");
     }
 
-    private static String describeEquality(String keyspace, String scopeClause, ComparedRows rows) {
+    private String describeEquality(String keyspace, String scopeClause, ComparedRows rows) {
+        if (!comparesTrees) {
+            return rows.rows() + " rows of " + keyspace
+                    + " are equal as a quorum of each datacenter reads them, with write times and TTLs" + scopeClause
+                    + ". This version of Cassandra cannot compare Merkle trees, so single replicas and tombstones were not compared";
+        }
         String treesSentence = "All replicas of " + keyspace + " have equal Merkle trees" + scopeClause;
         return rows.subranges() == 0
                 ? treesSentence
@@ -254,7 +266,11 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
 
     private String describeProgress(double treesFraction) {
         List<String> clauses = new ArrayList<>();
-        clauses.add("Merkle trees of " + Math.round(100 * treesFraction) + " % of the data have been compared");
+        long percent = Math.round(100 * treesFraction);
+        clauses.add(
+                comparesTrees
+                        ? "Merkle trees of " + percent + " % of the data have been compared"
+                        : percent + " % of the data has been read or is being read");
         if (!memory.openParts().isEmpty()) {
             long rows = memory.openParts().values().stream()
                             .mapToLong(SubrangeProgress::rows)
@@ -262,7 +278,7 @@ record ComparisonReport(VerifyDatacenter step, List<String> keyspaces, Compariso
                     + memory.equalRows().values().stream()
                             .mapToLong(ComparedRows::rows)
                             .sum();
-            clauses.add(rows + " rows have been compared where trees differ, and "
+            clauses.add(rows + " rows have been compared" + (comparesTrees ? " where trees differ" : "") + ", and "
                     + formatRangeCount(memory.openParts().size()) + " are left");
         }
         List<String> differingRows = describeRowsByTable(SubrangeProgress::differingKeys);

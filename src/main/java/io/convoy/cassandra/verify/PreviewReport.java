@@ -23,6 +23,9 @@ record PreviewReport(boolean inSync, Map<String, List<TokenRange>> differingRang
      */
     static final String TABLES_CHANGED = "tables changed during the comparison";
 
+    /** The status text for ranges whose coordinator cannot preview a repair. All their rows are compared instead. */
+    static final String NOT_SUPPORTED = "no preview repair in this version";
+
     static final String NOTHING_TO_DO = "nothing to do";
 
     private static final Pattern TABLE_LINE = Pattern.compile("^\\w+\\.(\\w+) - (\\d{1,9}) ranges, .*");

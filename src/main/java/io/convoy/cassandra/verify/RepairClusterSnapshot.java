@@ -6,6 +6,7 @@ import io.convoy.cassandra.link.CqlNode;
 import io.convoy.cassandra.link.TokenRangeCache;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.Keyspace;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.model.OwnedRange;
 import io.convoy.cassandra.model.TokenRange;
 import io.convoy.cassandra.ring.GossipView;
@@ -49,6 +50,13 @@ record RepairClusterSnapshot(
         Map<String, Keyspace> keyspaces = SchemaReader.readKeyspaces(node).stream()
                 .collect(Collectors.toMap(Keyspace::name, Function.identity()));
         return new RepairClusterSnapshot(clusterConnections, node, ring, liveNodes, keyspaces, commandCache);
+    }
+
+    /** Returns whether all live nodes have the feature. */
+    boolean has(NodeFeature feature) {
+        return ring.addresses().stream()
+                .filter(liveNodes::contains)
+                .allMatch(address -> clusterConnections.capabilities(address).has(feature));
     }
 
     Optional<Keyspace> findKeyspace(String name) {

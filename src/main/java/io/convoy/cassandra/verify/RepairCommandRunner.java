@@ -4,6 +4,7 @@ import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.StorageService;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.ring.SchemaReader;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -171,7 +172,7 @@ final class RepairCommandRunner {
         if (node.readStartMillis() != repair.nodeStarted()) {
             return CommandStatus.LOST;
         }
-        List<String> status = node.readRepairStatus(repair.number());
+        List<String> status = clusterConnections.capabilities(node.address()).readRepairStatus(repair.number());
         if (status.isEmpty()) {
             return node.isRepairing(repair.number()) ? CommandStatus.ofRunning(repair) : CommandStatus.LOST;
         }
@@ -185,11 +186,17 @@ final class RepairCommandRunner {
     /** Starts the repair on its coordinator. Cassandra returns the command number 0 if there is nothing to repair. */
     private CommandStatus startCommand(LedgerCommand entry) {
         RepairCommand command = entry.command();
+        if (kind == RepairCommand.Kind.PREVIEW
+                && !clusterConnections.capabilities(command.coordinator()).has(NodeFeature.PREVIEW_REPAIR)) {
+            // The node would ignore the preview option and run a real repair.
+            return CommandStatus.ofCompleted(PreviewReport.NOT_SUPPORTED);
+        }
         StorageService node = clusterConnections.storageService(command.coordinator());
         long nodeStartedAt = node.readStartMillis();
         try {
-            int repairNumber =
-                    node.startRepair(command.keyspace(), command.toRepairOptions(kind, datacenters, tableFilter));
+            int repairNumber = clusterConnections
+                    .capabilities(node.address())
+                    .startRepair(command.keyspace(), command.toRepairOptions(kind, datacenters, tableFilter));
             return repairNumber == 0
                     ? CommandStatus.ofCompleted(PreviewReport.NOTHING_TO_DO)
                     : CommandStatus.ofRunning(new RunningRepair(repairNumber, nodeStartedAt));

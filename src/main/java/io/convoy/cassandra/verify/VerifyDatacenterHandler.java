@@ -6,6 +6,7 @@ import io.convoy.cassandra.marks.HintLossSnapshot;
 import io.convoy.cassandra.marks.NodeHintCounts;
 import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.cassandra.model.Keyspace;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.run.Outcome;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
  * equal trees need no further check.
  * <li>In every other part, the rows that a quorum of each datacenter returns are compared one by one. Trees can differ
  * merely because writes were in flight or single replicas were stale before the migration. Trees cannot be compared at
- * all if applications keep creating and dropping tables.
+ * all if applications keep creating and dropping tables, or on Cassandra 3.11.
  * </ol>
  *
  * <p>A part is <em>open</em> until its rows prove equal. A step with {@code again} set repeats an earlier comparison.
@@ -88,7 +89,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 step,
                 comparison.existingKeyspaces().stream().map(Keyspace::name).toList(),
                 comparison.toMemory(),
-                comparison.failures());
+                comparison.failures(),
+                snapshot.has(NodeFeature.PREVIEW_REPAIR));
         Outcome outcome = report.decideOutcome(
                 comparison.isComplete(),
                 canContinueAtOnce(comparison, deadline, concurrencyLimit),

@@ -3,7 +3,6 @@ package io.convoy.cassandra.watch;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.planning.PlanFacts;
 import io.convoy.cassandra.preflight.DatacenterMigration;
@@ -69,7 +68,7 @@ final class CassandraChangeProbe implements DriftProbe {
         }
         return ExternalRepairs.toDifferences(NodeResponses.queryAll(
                         ring.addresses(),
-                        address -> new NodeLocalTables(clusterConnections.cqlNode(address)).listRepairingKeyspaces(),
+                        address -> clusterConnections.capabilities(address).listRepairingKeyspaces(),
                         connections.executor())
                 .results());
     }

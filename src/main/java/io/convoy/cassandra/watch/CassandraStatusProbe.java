@@ -2,7 +2,6 @@ package io.convoy.cassandra.watch;
 
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.NodeStatusSample;
@@ -58,7 +57,7 @@ public final class CassandraStatusProbe implements StatusProbe {
                 .toList();
         Set<String> nodesServingCql = NodeResponses.queryAll(
                         addressesToCheckByCql,
-                        address -> new NodeLocalTables(clusterConnections.cqlNode(address)).readClock(),
+                        address -> clusterConnections.capabilities(address).readClock(),
                         connections.executor())
                 .results()
                 .keySet();

@@ -8,8 +8,9 @@ import java.util.Optional;
 public record RebuildStreams(CassandraRig rig, String address) {
 
     public List<StreamPlan> listAll() {
-        return new NodeLocalTables(rig.clusterConnections().cqlNode(address))
-                .readStreams().stream().filter(StreamPlan::isRebuild).toList();
+        return rig.clusterConnections().capabilities(address).readStreams().stream()
+                .filter(StreamPlan::isRebuild)
+                .toList();
     }
 
     public Optional<StreamPlan> findRunning() {

@@ -85,7 +85,7 @@ public final class RequestCountScenario {
                 address,
                 RequestMetrics.readCounts(
                         rig.clusterConnections().jmxNode(address),
-                        new NodeLocalTables(rig.clusterConnections().cqlNode(address))));
+                        rig.clusterConnections().capabilities(address)));
     }
 
     private void execute(String query, ConsistencyLevel level, ConsistencyLevel serial) {

@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.cassandra.access.NodeListener;
 import io.convoy.cassandra.access.NodeSockets;
+import io.convoy.cassandra.model.CassandraVersion;
 import io.convoy.cassandra.model.Login;
 import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.keys.TlsContexts;
@@ -25,16 +26,22 @@ public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, E
 
     private static final Endpoint ENDPOINT = new Endpoint("10.0.0.7", 9042);
 
-    public NodeLocalTables localTables() {
+    public NodeCapabilities localTables() {
         CqlSession session = createStub(CqlSession.class, statement -> queryRows((SimpleStatement) statement));
         Function<Login, CqlNode> failingLogin = login -> {
             throw new UnreachableException("no other login is possible");
         };
-        return new NodeLocalTables(
-                new CqlNode(ENDPOINT, Login.parse("ann:word"), session, Timeouts.DEFAULT, failingLogin));
+        CqlNode cql = new CqlNode(
+                ENDPOINT, new RecordingAuthProvider(Login.parse("ann:word")), session, Timeouts.DEFAULT, failingLogin);
+        return new NodeAccess(new CassandraVersion(5, 0), () -> cql, createJmxNode(), new NodeAccess.Memory())
+                .toCapabilities();
     }
 
     public StorageService jmx() {
+        return new StorageService(createJmxNode());
+    }
+
+    private JmxNode createJmxNode() {
         HostSockets failingSockets = port -> {
             throw new IOException("no JMX");
         };
@@ -42,7 +49,7 @@ public record ScriptedNode(Function<String, List<Map<String, Object>>> tables, E
         NodeSockets sockets =
                 new NodeSockets(NodeListener.forJmx(ENDPOINT, Optional.empty()), failingSockets, contexts);
         JmxNode.JmxTarget target = new JmxNode.JmxTarget(ENDPOINT.host(), sockets, Optional::empty);
-        return new StorageService(new JmxNode(target, threads, Timeouts.DEFAULT));
+        return new JmxNode(target, threads, Timeouts.DEFAULT);
     }
 
     private ResultSet queryRows(SimpleStatement statement) {

@@ -18,7 +18,7 @@ class SoftwareTest {
         "db.internal, 3.0.8, orders, key, scylla_local, orders, ScyllaDB",
         "acme.cassandra.cosmos.azure.com, 3.11.0, orders, key, local, orders, Azure Cosmos DB",
         "cassandra.us-east-1.amazonaws.com, 3.11.2, orders, key, local, system_schema_mcs, Amazon Keyspaces",
-        "db.internal, 3.11.19, orders, key, local, orders, Cassandra 3.11.19 does not report its streams"
+        "db.internal, 3.0.30, orders, key, local, orders, Cassandra 3.0.30 is older than 3.11"
     })
     void whatIsNoCassandraThatConvoyMovesIsNamed(
             String host, String release, String name, String column, String table, String keyspace, String words) {
@@ -30,7 +30,7 @@ class SoftwareTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"4.0.13", "4.1.10", "5.0.9", "5.0-beta1", "5.0.9-acme"})
+    @ValueSource(strings = {"3.11.19", "4.0.13", "4.1.10", "5.0.9", "5.0-beta1", "5.0.9-acme"})
     void everyCassandraIsLookedAt(String release) {
         assertThat(new DatabaseIdentity("10.0.0.1", release, "orders", Set.of("key"), Set.of("local"), Set.of("orders"))
                         .findUnsupportedReason())

@@ -17,7 +17,6 @@ import io.convoy.cassandra.leases.InMemoryLeases;
 import io.convoy.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.cassandra.leases.StreamLimitProbe;
 import io.convoy.cassandra.link.DamagedFile;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.PlainRebuild;
 import io.convoy.cassandra.link.RebuildStreams;
 import io.convoy.cassandra.link.RebuildTableFixture;
@@ -705,7 +704,7 @@ class DatacenterMoveIT {
     void theDatacenterLeavesAgain() {
         rig.completeStep(new ClearRebuildHistoryHandler(rig.connections()), new ForgetRebuild(NEW));
         target.addresses().forEach(address -> assertThat(
-                        new NodeLocalTables(rig.clusterConnections().cqlNode(address)).readAvailableRanges())
+                        rig.clusterConnections().capabilities(address).readAvailableRanges())
                 .isEmpty());
         RebuildTableFixture.KEYSPACES.forEach(keyspace -> replicate(keyspace, Map.of(OLD, 3)));
         replicate("system_auth", Map.of(OLD, 3, NEW, 1));

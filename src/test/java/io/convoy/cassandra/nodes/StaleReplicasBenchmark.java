@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import io.convoy.cassandra.leases.InMemoryLeases;
 import io.convoy.cassandra.leases.RebuildStreamThrottle;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.PlainRebuild;
 import io.convoy.cassandra.link.RebuildTableFixture;
 import io.convoy.cassandra.link.StorageService;
@@ -90,7 +89,8 @@ class StaleReplicasBenchmark {
                     .toList();
             for (int position = 0; position < targetReplicas.size(); position++) {
                 // Cassandra 5.0 aborts the next call unless the rebuild history is cleared.
-                new NodeLocalTables(rig.clusterConnections().cqlNode(targetReplicas.get(position)))
+                rig.clusterConnections()
+                        .capabilities(targetReplicas.get(position))
                         .deleteAvailableRanges(keyspace);
                 assertThat(storageService(targetReplicas.get(position))
                                 .startRebuild(

@@ -153,21 +153,12 @@ class PreflightChecksTest {
                         "The cluster runs 5.0.2, the inventory says 5.0.9.",
                         "the new nodes get 5.0.2"),
                 spoiled(
-                        "the version is before 4.0",
-                        allRun("3.11.19"),
+                        "the version is before 3.11",
+                        allRun("3.0.30"),
                         Severity.BLOCKER,
                         "version",
-                        "Cassandra 3.11.19 does not report its streams (system_views.streaming came with 4.1), so Convoy"
-                                + " could not tell when a node has all its data.",
-                        "Upgrade the cluster to 4.1 or later"),
-                spoiled(
-                        "the version is before 4.1",
-                        allRun("4.0.13"),
-                        Severity.BLOCKER,
-                        "version",
-                        "Cassandra 4.0.13 does not report its streams (system_views.streaming came with 4.1), so Convoy"
-                                + " could not tell when a node has all its data.",
-                        "Upgrade the cluster to 4.1 or later"),
+                        "Cassandra 3.0.30 is older than 3.11, the first version that can rebuild a node from chosen replicas.",
+                        "Upgrade the cluster to 3.11 or later"),
                 spoiled(
                         "the version is one that Convoy does not know yet",
                         allRun("6.0.1"),
@@ -407,7 +398,7 @@ class PreflightChecksTest {
 
     @Test
     void aVersionThatConvoyDoesNotMoveIsTheFirstThingThatAPlanSays() {
-        SampleTopologyBuilder sick = allRun("4.0.13").changeMember("127.0.1.3", member -> member.withVersion("4.0.13")
+        SampleTopologyBuilder sick = allRun("3.0.30").changeMember("127.0.1.3", member -> member.withVersion("3.0.30")
                 .markDown());
 
         assertThat(found(sick, TestClusters.orders()).get(0).subject()).isEqualTo("version");

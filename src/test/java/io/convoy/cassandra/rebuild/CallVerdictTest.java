@@ -117,6 +117,52 @@ class CallVerdictTest {
         assertThat(verdict.completedPart()).contains(new RebuildCall("t1", "orders", Map.of("s1", List.of(ONE))));
     }
 
+    @Test
+    void withoutAStreamHistoryACallIsDoneOnlyIfExactlyItsRangesAreRecorded() {
+        assertThat(withoutHistory(List.of(), Set.of(ONE, TWO), Optional.empty(), -60)
+                        .state())
+                .isEqualTo(State.DONE);
+        assertThat(withoutHistory(List.of(), Set.of(ONE), Optional.empty(), -60).state())
+                .isEqualTo(State.LOST);
+        assertThat(withoutHistory(List.of(), Set.of(ONE, TWO, new TokenRange("7", "8")), Optional.empty(), -60)
+                        .state())
+                .as("another rebuild has recorded the ranges")
+                .isEqualTo(State.LOST);
+        assertThat(withoutHistory(List.of(), Set.of(ONE, TWO), Optional.empty(), 60)
+                        .state())
+                .as("the node has restarted")
+                .isEqualTo(State.LOST);
+    }
+
+    @Test
+    void withoutAStreamHistoryOnlyAStreamFromTheCallsSourcesIsFollowed() {
+        assertThat(withoutHistory(List.of(stream("s2", Status.START, 1)), Set.of(ONE, TWO), Optional.empty(), -60)
+                        .state())
+                .isEqualTo(State.RUNNING);
+        assertThat(withoutHistory(List.of(stream("s3", Status.START, 1)), Set.of(), Optional.empty(), -60)
+                        .state())
+                .isEqualTo(State.LOST);
+    }
+
+    @Test
+    void withoutAStreamHistoryARefusedCallGetsNoCreditForRecordedRanges() {
+        RebuildCallStatus refused =
+                withoutHistory(List.of(), Set.of(ONE, TWO), Optional.of("Node is still rebuilding."), -60);
+        RebuildCallStatus broken =
+                withoutHistory(List.of(), Set.of(ONE), Optional.of("Error while rebuilding node: Stream failed"), -60);
+
+        assertThat(refused.state()).isEqualTo(State.FAILED);
+        assertThat(refused.completedPart()).isEmpty();
+        assertThat(broken.state()).isEqualTo(State.FAILED);
+        assertThat(broken.completedPart()).contains(new RebuildCall("t1", "orders", Map.of("s1", List.of(ONE))));
+    }
+
+    private static RebuildCallStatus withoutHistory(
+            List<StreamPlan> running, Set<TokenRange> recorded, Optional<String> error, long nodeStartSeconds) {
+        return RebuildCallStatus.evaluateWithoutHistory(
+                FROM_TWO, running, () -> recorded, false, error, () -> CLEARED.plusSeconds(nodeStartSeconds));
+    }
+
     private static State state(OpenRebuildCall call, List<StreamPlan> streams, Set<TokenRange> recorded) {
         return RebuildCallStatus.evaluate(call, streams, () -> recorded, false).state();
     }

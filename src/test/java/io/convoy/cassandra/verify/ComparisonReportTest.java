@@ -100,6 +100,6 @@ class ComparisonReportTest {
 
     private static ComparisonReport report(ComparisonMemory memory) {
         return new ComparisonReport(
-                new VerifyDatacenter("new", "old", List.of("shop")), List.of("shop"), memory, List.of());
+                new VerifyDatacenter("new", "old", List.of("shop")), List.of("shop"), memory, List.of(), true);
     }
 }

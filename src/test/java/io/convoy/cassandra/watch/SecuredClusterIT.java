@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.access.JumpCommand;
-import io.convoy.cassandra.link.NodeLocalTables;
 import io.convoy.cassandra.link.RequestCountScenario;
 import io.convoy.cassandra.model.KnownTools;
 import io.convoy.cassandra.model.RingMember;
@@ -177,7 +176,7 @@ class SecuredClusterIT {
             assertThat(SuperuserAndClientSteps.proveNoClients(
                             rig, "dc_old", new KnownTools(List.of("cassandra"), List.of())))
                     .anyMatch(line -> line.contains("counted no request"));
-            assertThat(new NodeLocalTables(rig.clusterConnections().cqlNode(door.host())).listRepairingKeyspaces())
+            assertThat(rig.clusterConnections().capabilities(door.host()).listRepairingKeyspaces())
                     .isEmpty();
             new RequestCountScenario(rig, door.host()).run(topology.members().size());
         }
