@@ -32,7 +32,8 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
         files.forEach((name, text) ->
                 LabFiles.writeAtomically(directory.configuration().resolve(name), text));
         Optional<String> formatArguments = Optional.ofNullable(files.get("storage-format.args"));
-        LabFiles.writeAtomically(javaArguments(), formatJvmArguments(archiveOptions));
+        LabFiles.writeAtomically(
+                javaArguments(), formatJvmArguments(archiveOptions, LabKafkaConfig.loginOptions(files)));
         if (ReleaseNumber.of(node.version()).isBefore(3, 9) && Files.notExists(formatMarkerFile())) {
             formatArguments.ifPresent(this::formatInSeparateProcess);
         }
@@ -90,7 +91,7 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
         return directory.configuration().resolve("java.args");
     }
 
-    private String formatJvmArguments(List<String> archiveOptions) {
+    private String formatJvmArguments(List<String> archiveOptions, List<String> loginOptions) {
         List<String> arguments = new ArrayList<>(archiveOptions);
         arguments.addAll(LowMemoryJvm.jvmOptions(directory, HEAP_MEBIBYTES));
         node.settings().forEach((key, value) -> {
@@ -101,6 +102,7 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
         new KafkaNodeSettings(node.settings())
                 .find(KafkaNodeSettings.JMX_PORT)
                 .ifPresent(port -> arguments.add("-Dconvoy.jmx=" + node.address() + ":" + port));
+        arguments.addAll(loginOptions);
         arguments.add("-cp");
         arguments.add(software.jars().classPath());
         return ArgumentFile.format(arguments);

@@ -8,10 +8,10 @@ import io.convoy.lab.files.NodeDescription;
 import io.convoy.provision.files.NodeFiles;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Renders the configuration files of a Kafka node in a local test cluster. They are the files that Convoy would
@@ -28,6 +28,7 @@ final class LabKafkaConfig {
             "num.io.threads", "4",
             "num.network.threads", "2");
 
+    private static final String KERBEROS_CONFIGURATION = "java.security.krb5.conf";
     private static final Pattern WILDCARD_HOST = Pattern.compile("://(0\\.0\\.0\\.0|\\[::])?:");
 
     private static final Pattern BIND_ADDRESS = Pattern.compile("^(listeners|host\\.name)=", Pattern.MULTILINE);
@@ -47,12 +48,20 @@ final class LabKafkaConfig {
     }
 
     /**
-     * Returns the content of {@code mm2.properties}. References to secrets are left in it, because MirrorMaker resolves
+     * Returns the contents of MirrorMaker's files by file name. References to secrets are left in them, because MirrorMaker resolves
      * them itself.
      */
-    static String mirrorMakerFile(NodeDescription node) {
-        return Objects.requireNonNull(
-                renderFiles(node, new TreeMap<>(node.settings())).get("mm2.properties"));
+    static Map<String, String> mirrorMakerFiles(NodeDescription node) {
+        return renderFiles(node, new TreeMap<>(node.settings()));
+    }
+
+    /** Returns the JVM options that logins need: those of the node's {@code kafka-opts}, and this process's Kerberos configuration in place of the machine's. */
+    static List<String> loginOptions(Map<String, String> files) {
+        return Stream.concat(
+                        files.getOrDefault("kafka-opts", "").lines(),
+                        Stream.ofNullable(System.getProperty(KERBEROS_CONFIGURATION))
+                                .map(file -> "-D" + KERBEROS_CONFIGURATION + "=" + file))
+                .toList();
     }
 
     static String logDirectories(NodeDescription node, LabNodeDirectory directory) {

@@ -9,6 +9,7 @@ import io.convoy.lab.software.ServerSoftware;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Writes the configuration and builds the command line of one MirrorMaker process in the lab. */
 record MirrorMakerCommandLine(NodeDescription node, LabNodeDirectory directory, ServerSoftware software) {
@@ -18,8 +19,10 @@ record MirrorMakerCommandLine(NodeDescription node, LabNodeDirectory directory, 
     ServerCommand prepare() {
         Path propertiesFile = directory.configuration().resolve("mm2.properties");
         Path argumentFile = directory.configuration().resolve("java.args");
-        LabFiles.writeAtomically(propertiesFile, LabKafkaConfig.mirrorMakerFile(node));
-        LabFiles.writeAtomically(argumentFile, formatJvmArguments());
+        Map<String, String> files = LabKafkaConfig.mirrorMakerFiles(node);
+        files.forEach((name, text) ->
+                LabFiles.writeAtomically(directory.configuration().resolve(name), text));
+        LabFiles.writeAtomically(argumentFile, formatJvmArguments(LabKafkaConfig.loginOptions(files)));
         return new ServerCommand(
                 List.of(software.java().toString()),
                 List.of(
@@ -30,8 +33,9 @@ record MirrorMakerCommandLine(NodeDescription node, LabNodeDirectory directory, 
                 LowMemoryJvm.ENVIRONMENT);
     }
 
-    private String formatJvmArguments() {
+    private String formatJvmArguments(List<String> loginOptions) {
         List<String> arguments = new ArrayList<>(LowMemoryJvm.jvmOptions(directory, HEAP_MEBIBYTES));
+        arguments.addAll(loginOptions);
         arguments.add("-cp");
         arguments.add(software.jars().classPath());
         return ArgumentFile.format(arguments);

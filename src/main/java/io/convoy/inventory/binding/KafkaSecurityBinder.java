@@ -2,10 +2,14 @@ package io.convoy.inventory.binding;
 
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KafkaSecurity.Mechanism;
 import io.convoy.inventory.model.KafkaSecurity.Protocol;
 import io.convoy.inventory.model.KafkaSecurity.Store;
+import io.convoy.inventory.model.KerberosLogin;
+import io.convoy.inventory.model.OAuthLogin;
+import io.convoy.inventory.model.ValueSyntax;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,12 +19,17 @@ final class KafkaSecurityBinder {
 
     private static final String PROTOCOL = "securityProtocol";
     private static final String MECHANISM = "saslMechanism";
+    private static final String OAUTH = "oauth";
+    private static final String KERBEROS = "kerberos";
+    private static final String CREDENTIALS = "credentials";
+    private static final List<String> OAUTH_KEYS = List.of("tokenUrl", "scope", "trustStore", "trustStorePassword");
+    private static final List<String> KERBEROS_KEYS = List.of("principal", "keytab", "serviceName");
     private static final String PASSWORD_SUFFIX = "Password";
     private static final List<String> STORE_KEYS =
             List.of("trustStore", "trustStorePassword", "keyStore", "keyStorePassword");
 
-    static final List<String> KEYS =
-            Stream.concat(Stream.of(PROTOCOL, MECHANISM), STORE_KEYS.stream()).toList();
+    static final List<String> KEYS = Stream.concat(Stream.of(PROTOCOL, MECHANISM, OAUTH, KERBEROS), STORE_KEYS.stream())
+            .toList();
 
     private final ProblemCollector problems;
 
@@ -48,9 +57,51 @@ final class KafkaSecurityBinder {
         }
         Optional<Store> trustStore = bindStore("trustStore", access);
         Optional<Store> keyStore = bindStore("keyStore", access);
+        Optional<OAuthLogin> oauth =
+                findSection(access, OAUTH, Mechanism.OAUTHBEARER, mechanism).flatMap(this::bindOAuth);
+        Optional<KerberosLogin> kerberos =
+                findSection(access, KERBEROS, Mechanism.GSSAPI, mechanism).flatMap(this::bindKerberos);
         return access.hasNoProblems()
-                ? Optional.of(new KafkaSecurity(protocol, mechanism, trustStore, keyStore))
+                ? Optional.of(new KafkaSecurity(protocol, mechanism, trustStore, keyStore, oauth, kerberos))
                 : Optional.empty();
+    }
+
+    /** Returns the section with one mechanism's settings. Records a problem unless it is present exactly if that mechanism is chosen. */
+    private Optional<SourceItem> findSection(
+            FieldReader access, String key, Mechanism owner, Optional<Mechanism> chosen) {
+        Optional<SourceItem> section = access.findItem(key);
+        if (!chosen.equals(Optional.of(owner))) {
+            section.ifPresent(item -> problems.add(
+                    item.place(),
+                    "'" + key + "' is for " + MECHANISM + " " + owner + ": remove it, or correct the mechanism"));
+            return Optional.empty();
+        }
+        if (section.isEmpty()) {
+            problems.add(
+                    access.place(),
+                    "'" + key + "' is missing: " + owner + " needs "
+                            + (owner == Mechanism.GSSAPI ? "its principal and keytab" : "its tokenUrl"));
+        }
+        return section;
+    }
+
+    private Optional<OAuthLogin> bindOAuth(SourceItem item) {
+        return FieldReader.of(item, problems, OAUTH_KEYS).flatMap(oauth -> {
+            Optional<String> scope = oauth.readOptional("scope", OAuthLogin::requireScope);
+            Optional<Store> trustStore = bindStore("trustStore", oauth);
+            return oauth.readRequired("tokenUrl", url -> new OAuthLogin(url, scope, trustStore));
+        });
+    }
+
+    private Optional<KerberosLogin> bindKerberos(SourceItem item) {
+        return FieldReader.of(item, problems, KERBEROS_KEYS).flatMap(kerberos -> {
+            Optional<String> principal = kerberos.readRequired("principal", KerberosLogin::requirePrincipal);
+            Optional<SecretReference> keytab =
+                    kerberos.readRequired("keytab", text -> KerberosLogin.requireKeytab(new SecretReference(text)));
+            String serviceName = kerberos.readOptional("serviceName", ValueSyntax::requireIdentifier)
+                    .orElse(KerberosLogin.DEFAULT_SERVICE_NAME);
+            return principal.flatMap(name -> keytab.map(file -> new KerberosLogin(name, file, serviceName)));
+        });
     }
 
     private Optional<Mechanism> bindMechanism(Protocol protocol, FieldReader access) {
@@ -58,8 +109,18 @@ final class KafkaSecurityBinder {
             reportIfPresent(MECHANISM, access, "SASL_PLAINTEXT and SASL_SSL");
             return Optional.empty();
         }
-        if (!access.has("credentials")) {
-            problems.add(access.place(), "'credentials' is missing: a SASL login needs a user and a password");
+        String mechanism = access.findRawText(MECHANISM).orElse("");
+        if (mechanism.equalsIgnoreCase(Mechanism.GSSAPI.name())) {
+            access.findItem(CREDENTIALS)
+                    .ifPresent(item ->
+                            problems.add(item.place(), "GSSAPI logs in with kerberos.keytab: remove 'credentials'"));
+        } else if (!access.has(CREDENTIALS)) {
+            problems.add(
+                    access.place(),
+                    "'credentials' is missing: "
+                            + (mechanism.equalsIgnoreCase(Mechanism.OAUTHBEARER.name())
+                                    ? "an OAuth login needs a client id and its secret"
+                                    : "a SASL login needs a user and a password"));
         }
         return access.readRequired(MECHANISM, Mechanism::parse);
     }

@@ -160,6 +160,20 @@ final class ClusterSerializer {
         security.mechanism().ifPresent(mechanism -> tree.put("saslMechanism", mechanism.toString()));
         security.trustStore().ifPresent(store -> putStore(tree, "trustStore", store));
         security.keyStore().ifPresent(store -> putStore(tree, "keyStore", store));
+        security.oauth().ifPresent(oauth -> {
+            Map<String, Object> oauthTree = new LinkedHashMap<>();
+            oauthTree.put("tokenUrl", oauth.tokenUrl());
+            oauth.scope().ifPresent(scope -> oauthTree.put("scope", scope));
+            oauth.trustStore().ifPresent(store -> putStore(oauthTree, "trustStore", store));
+            tree.put("oauth", oauthTree);
+        });
+        security.kerberos().ifPresent(kerberos -> {
+            Map<String, Object> kerberosTree = new LinkedHashMap<>();
+            kerberosTree.put("principal", kerberos.principal());
+            kerberosTree.put("keytab", kerberos.keytab().value());
+            kerberosTree.put("serviceName", kerberos.serviceName());
+            tree.put("kerberos", kerberosTree);
+        });
     }
 
     private static void putTls(Map<String, Object> tree, NodeRoute.Tls tls) {

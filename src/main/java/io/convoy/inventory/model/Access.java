@@ -68,7 +68,11 @@ public record Access(
 
     /** Returns the references to all credentials that are sent to the cluster, including those for JMX. */
     public Stream<SecretReference> logins() {
-        return Stream.concat(credentials.stream(), jmx.flatMap(Jmx::credentials).stream());
+        return Stream.of(
+                        credentials,
+                        jmx.flatMap(Jmx::credentials),
+                        security.flatMap(KafkaSecurity::kerberos).map(KerberosLogin::keytab))
+                .flatMap(Optional::stream);
     }
 
     /**

@@ -11,9 +11,16 @@ import java.util.stream.Collectors;
  * @param mechanism the SASL mechanism; present if and only if the protocol uses SASL
  * @param trustStore the certificates for verifying brokers; if empty, Java's default trust store is used
  * @param keyStore the client certificate, for brokers that require one
+ * @param oauth the token endpoint; present if and only if the mechanism is OAUTHBEARER
+ * @param kerberos the principal and its keytab; present if and only if the mechanism is GSSAPI
  */
 public record KafkaSecurity(
-        Protocol protocol, Optional<Mechanism> mechanism, Optional<Store> trustStore, Optional<Store> keyStore) {
+        Protocol protocol,
+        Optional<Mechanism> mechanism,
+        Optional<Store> trustStore,
+        Optional<Store> keyStore,
+        Optional<OAuthLogin> oauth,
+        Optional<KerberosLogin> kerberos) {
 
     /** The default settings: plaintext without authentication. */
     public static final KafkaSecurity NONE =
@@ -24,6 +31,17 @@ public record KafkaSecurity(
             throw new IllegalArgumentException(
                     protocol + ": only SASL protocols have a SASL mechanism, and they need one");
         }
+        if (oauth.isPresent() != mechanism.equals(Optional.of(Mechanism.OAUTHBEARER))
+                || kerberos.isPresent() != mechanism.equals(Optional.of(Mechanism.GSSAPI))) {
+            throw new IllegalArgumentException(
+                    "OAuth settings belong to OAUTHBEARER and Kerberos settings to GSSAPI, and each mechanism needs them");
+        }
+    }
+
+    /** Creates the settings for a cluster that uses neither OAuth nor Kerberos. */
+    public KafkaSecurity(
+            Protocol protocol, Optional<Mechanism> mechanism, Optional<Store> trustStore, Optional<Store> keyStore) {
+        this(protocol, mechanism, trustStore, keyStore, Optional.empty(), Optional.empty());
     }
 
     /** The values of Kafka's {@code security.protocol}. */
@@ -50,11 +68,13 @@ public record KafkaSecurity(
         }
     }
 
-    /** The supported SASL mechanisms, all of which use a user name and a password. */
+    /** The supported SASL mechanisms. */
     public enum Mechanism {
         PLAIN,
         SCRAM_SHA_256,
-        SCRAM_SHA_512;
+        SCRAM_SHA_512,
+        OAUTHBEARER,
+        GSSAPI;
 
         public static Mechanism parse(String text) {
             return Arrays.stream(values())
@@ -62,7 +82,7 @@ public record KafkaSecurity(
                     .findFirst()
                     .orElseThrow(() -> new IllegalArgumentException(Quoted.of(text)
                             + " is not a SASL mechanism that Convoy knows: write one of " + joinNames(values())
-                            + ". Where brokers only know others (Kerberos, OAuth), give them a listener for Convoy with one"
+                            + ". Where brokers only know others, give them a listener for Convoy with one"
                             + " of these, or with SSL and certificates"));
         }
 

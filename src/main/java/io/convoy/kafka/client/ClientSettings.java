@@ -5,12 +5,18 @@ import io.convoy.inventory.discovery.CredentialsPolicy;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KafkaSecurity.Mechanism;
+import io.convoy.inventory.model.KerberosLogin;
+import io.convoy.inventory.model.OAuthLogin;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import javax.security.auth.kerberos.KerberosPrincipal;
+import javax.security.auth.kerberos.KeyTab;
 import org.apache.kafka.clients.CommonClientConfigs;
-import org.apache.kafka.common.config.SaslConfigs;
 import org.apache.kafka.common.config.SslConfigs;
 
 /**
@@ -18,8 +24,6 @@ import org.apache.kafka.common.config.SslConfigs;
  * cached.
  */
 public final class ClientSettings {
-
-    private static final String SECURITY_PACKAGE = "org.apache.kafka.common.security.";
 
     private final Map<String, String> environment;
 
@@ -45,12 +49,11 @@ public final class ClientSettings {
         settings.put(
                 CommonClientConfigs.SECURITY_PROTOCOL_CONFIG,
                 security.protocol().name());
-        security.mechanism().ifPresent(mechanism -> {
-            settings.put(SaslConfigs.SASL_MECHANISM, mechanism.toString());
-            settings.put(SaslConfigs.SASL_JAAS_CONFIG, buildJaasConfig(connection, mechanism));
-        });
+
         KeyStoreChecker storeChecker =
                 new KeyStoreChecker(connection, (key, reference) -> readSecret(connection, key, reference));
+        security.mechanism()
+                .ifPresent(mechanism -> settings.putAll(buildSaslProperties(connection, mechanism, storeChecker)));
         security.trustStore().ifPresent(store -> {
             KeyStoreChecker.CheckedStore trustStore = storeChecker.checkStore("trustStore", store);
             settings.put(SslConfigs.SSL_TRUSTSTORE_LOCATION_CONFIG, store.path());
@@ -83,13 +86,12 @@ public final class ClientSettings {
     }
 
     /**
-     * Builds {@code sasl.jaas.config} from the connection's {@code user:password} secret.
+     * Builds the SASL properties from the connection's secrets.
      *
-     * @throws KafkaAccessException if the secret is missing or malformed, or if Convoy's credentials policy does not
-     *     allow sending it to one of the bootstrap hosts
+     * @throws KafkaAccessException if a secret is missing or malformed, or if Convoy may not send it to a bootstrap host or to the token endpoint
      */
-    private String buildJaasConfig(KafkaConnection connection, Mechanism mechanism) {
-        SecretReference reference = connection.credentials().orElseThrow(() -> missingCredentials(connection));
+    private Map<String, String> buildSaslProperties(
+            KafkaConnection connection, Mechanism mechanism, KeyStoreChecker storeChecker) {
         CredentialsPolicy policy = CredentialsPolicy.fromConfig();
         Arrays.stream(connection.bootstrap().split(","))
                 .flatMap(address -> policy.findObjection(Endpoint.parse(address).host()).stream())
@@ -97,28 +99,60 @@ public final class ClientSettings {
                 .ifPresent(objection -> {
                     throw new KafkaAccessException(objection);
                 });
+        Optional<KerberosLogin> kerberos = connection.security().kerberos();
+        if (kerberos.isPresent()) {
+            checkKeytab(connection, kerberos.get());
+            return SaslProperties.forKerberos(kerberos.get());
+        }
+        SecretReference reference = connection.credentials().orElseThrow(() -> missingCredentials(connection));
         String login = readSecret(connection, "credentials", reference);
         int colon = login.indexOf(':');
         if (colon < 1) {
-            throw new KafkaAccessException(connection.describeSetting("credentials", Optional.of(reference))
-                    + " is not of the form user:password");
+            throw new KafkaAccessException(
+                    connection.describeSetting("credentials", Optional.of(reference)) + " is not of the form "
+                            + (mechanism == Mechanism.OAUTHBEARER ? "client-id:secret" : "user:password"));
         }
-        return formatJaasConfig(mechanism, escape(login.substring(0, colon)), escape(login.substring(colon + 1)));
+        String user = login.substring(0, colon);
+        String password = login.substring(colon + 1);
+        return connection
+                .security()
+                .oauth()
+                .map(oauth -> SaslProperties.forOAuth(
+                        admitTokenEndpoint(connection, oauth),
+                        user,
+                        password,
+                        oauth.trustStore().flatMap(store -> storeChecker
+                                .checkStore("oauth.trustStore", store)
+                                .password())))
+                .orElseGet(() -> SaslProperties.forPassword(mechanism, user, password));
+    }
+
+    private static OAuthLogin admitTokenEndpoint(KafkaConnection connection, OAuthLogin oauth) {
+        if (!TokenEndpoints.admit(oauth.tokenUrl())) {
+            throw new KafkaAccessException("The client secret is not sent to " + connection.section()
+                    + ".oauth.tokenUrl (" + oauth.tokenUrl() + ") until an administrator adds that URL to "
+                    + TokenEndpoints.SETTING + " in the server's configuration");
+        }
+        return oauth;
+    }
+
+    /** Checks the keytab before Java's login module does, which would only report that it cannot ask for a password. */
+    private static void checkKeytab(KafkaConnection connection, KerberosLogin kerberos) {
+        String setting = connection.describeSetting("kerberos.keytab", Optional.of(kerberos.keytab()));
+        if (!kerberos.keytab().isAllowed() || !Files.isReadable(Path.of(kerberos.keytabPath()))) {
+            throw new KafkaAccessException(
+                    setting
+                            + " cannot be used: it does not exist, Convoy may not read it, or the server's convoy.secrets does not allow it");
+        }
+        KeyTab keytab = KeyTab.getUnboundInstance(new File(kerberos.keytabPath()));
+        if (keytab.getKeys(new KerberosPrincipal(kerberos.principal())).length == 0) {
+            throw new KafkaAccessException(setting + " has no key for " + kerberos.principal());
+        }
     }
 
     private static KafkaAccessException missingCredentials(KafkaConnection connection) {
         return new KafkaAccessException(connection.section() + ".securityProtocol needs a login, but "
                 + connection.section() + ".credentials is not set");
-    }
-
-    /** Formats a login as the value of Kafka's {@code sasl.jaas.config}. */
-    public static String formatJaasConfig(Mechanism mechanism, String user, String password) {
-        String module = mechanism == Mechanism.PLAIN ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
-        return SECURITY_PACKAGE + module + " required username=\"" + user + "\" password=\"" + password + "\";";
-    }
-
-    private static String escape(String text) {
-        return text.replace("\\", "\\\\").replace("\"", "\\\"");
     }
 
     private String readSecret(KafkaConnection connection, String key, SecretReference reference) {

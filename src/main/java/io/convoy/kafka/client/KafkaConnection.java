@@ -115,6 +115,14 @@ public record KafkaConnection(
                 .orElse("no " + section + "." + key);
     }
 
+    /** Describes the settings that identify Convoy to the cluster, for use in a message. */
+    String describeLogin() {
+        return security.kerberos()
+                .map(kerberos -> kerberos.principal() + " with "
+                        + describeSetting("kerberos.keytab", Optional.of(kerberos.keytab())))
+                .orElseGet(() -> describeSetting("credentials", credentials));
+    }
+
     /** Describes the bootstrap servers and the security protocol, for use in a message. */
     String describeEndpoint() {
         return bootstrap + " in " + security.protocol();

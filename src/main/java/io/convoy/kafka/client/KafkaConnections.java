@@ -151,9 +151,7 @@ public final class KafkaConnections {
         try {
             return factory.get();
         } catch (KafkaException e) {
-            // The cause is dropped, because its message might quote a secret from the client's configuration.
-            throw new KafkaAccessException("Convoy cannot create a Kafka client from the inventory's '"
-                    + connection.section() + "' for " + connection.describeEndpoint());
+            throw KafkaErrorTranslator.translateCreationFailure(connection, e);
         }
     }
 

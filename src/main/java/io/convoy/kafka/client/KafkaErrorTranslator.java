@@ -1,6 +1,10 @@
 package io.convoy.kafka.client;
 
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import javax.security.auth.login.LoginException;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
@@ -10,6 +14,8 @@ import org.apache.kafka.common.errors.SslAuthenticationException;
  * a secret.
  */
 final class KafkaErrorTranslator {
+
+    private static final int MAX_REASON_LENGTH = 300;
 
     private final KafkaConnection connection;
     private final Runnable evictConnection;
@@ -35,6 +41,32 @@ final class KafkaErrorTranslator {
                 : new UnreachableKafkaException("Kafka reported an error while " + action, cause);
     }
 
+    /**
+     * Explains why a client could not be created. With OAuth and Kerberos the client logs in at this point, so the cause is the answer of the token endpoint or the KDC.
+     * Other causes are dropped, because their messages might quote a secret from the client's configuration.
+     */
+    static KafkaAccessException translateCreationFailure(KafkaConnection connection, KafkaException failure) {
+        boolean isLoginFailure = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(LoginException.class::isInstance);
+        if (!isLoginFailure) {
+            return new KafkaAccessException("Convoy cannot create a Kafka client from the inventory's '"
+                    + connection.section() + "' for " + connection.describeEndpoint());
+        }
+        String issuer = connection
+                .security()
+                .oauth()
+                .map(oauth -> "token from " + oauth.tokenUrl())
+                .orElse("Kerberos ticket");
+        // Java reports a login module's unchecked exception as a message that holds the whole stack trace.
+        String reason = rootCauseMessage(failure)
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceAll("([a-z]\\w*\\.)+[A-Z]\\w*Exception: ", "");
+        return new KafkaAccessException("Convoy got no " + issuer + " for " + connection.describeLogin() + ": "
+                + reason.substring(0, Math.min(reason.length(), MAX_REASON_LENGTH)));
+    }
+
     String describeEndpoint() {
         return "asked at " + connection.describeEndpoint();
     }
@@ -48,7 +80,7 @@ final class KafkaErrorTranslator {
                         + connection.describeSetting(
                                 "keyStore", connection.security().keyStore().map(store -> store.file()))
                         + "; correct them, or the names in the brokers' certificates"
-                : "Kafka refused the login of " + connection.describeSetting("credentials", connection.credentials())
+                : "Kafka refused the login of " + connection.describeLogin()
                         + " by "
                         + connection.describeEndpoint()
                         + connection
@@ -61,7 +93,7 @@ final class KafkaErrorTranslator {
 
     private String describeAuthorizationFailure(String action, Throwable cause) {
         return "Kafka does not allow " + action + " to the user of "
-                + connection.describeSetting("credentials", connection.credentials()) + ": " + cause.getMessage()
+                + connection.describeLogin() + ": " + cause.getMessage()
                 + " Add an ACL that allows it";
     }
 

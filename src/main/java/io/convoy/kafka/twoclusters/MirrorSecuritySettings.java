@@ -4,9 +4,11 @@ import io.convoy.base.KubernetesSecretName;
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KafkaSecurity.Store;
-import io.convoy.kafka.client.ClientSettings;
+import io.convoy.inventory.model.OAuthLogin;
 import io.convoy.kafka.client.KafkaConnection;
 import io.convoy.kafka.client.KeyStoreChecker;
+import io.convoy.kafka.client.SaslProperties;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -75,13 +77,7 @@ record MirrorSecuritySettings(KafkaConnection connection) {
             return properties;
         }
         properties.put("security.protocol", security.protocol().name());
-        security.mechanism().ifPresent(mechanism -> {
-            properties.put("sasl.mechanism", mechanism.toString());
-            properties.put(
-                    "sasl.jaas.config",
-                    ClientSettings.formatJaasConfig(
-                            mechanism, credentialVariable("_user"), credentialVariable("_password")));
-        });
+        security.mechanism().ifPresent(mechanism -> properties.putAll(buildSaslProperties(mechanism)));
         security.trustStore().ifPresent(store -> putStore(properties, "ssl.truststore", store));
         security.keyStore().ifPresent(store -> {
             putStore(properties, "ssl.keystore", store);
@@ -90,6 +86,23 @@ record MirrorSecuritySettings(KafkaConnection connection) {
         Map<String, String> prefixed = new TreeMap<>();
         properties.forEach((key, value) -> prefixed.put(clusterAlias + "." + key, value));
         return prefixed;
+    }
+
+    private Map<String, String> buildSaslProperties(KafkaSecurity.Mechanism mechanism) {
+        String user = credentialVariable("_user");
+        String password = credentialVariable("_password");
+        return connection
+                .security()
+                .oauth()
+                .map(oauth -> SaslProperties.forOAuth(
+                        oauth,
+                        user,
+                        password,
+                        oauth.trustStore()
+                                .flatMap(MirrorSecuritySettings::findPasswordVariable)
+                                .map(ConfigVariable::text)))
+                .or(() -> connection.security().kerberos().map(SaslProperties::forKerberos))
+                .orElseGet(() -> SaslProperties.forPassword(mechanism, user, password));
     }
 
     private String credentialVariable(String suffix) {
@@ -146,7 +159,15 @@ record MirrorSecuritySettings(KafkaConnection connection) {
                 .ifPresent(reference -> Stream.of("_user", "_password")
                         .forEach(suffix -> requirements.add(
                                 ConfigVariable.of(reference, suffix).source())));
-        Stream.of(connection.security().trustStore(), connection.security().keyStore())
+        connection
+                .security()
+                .kerberos()
+                .ifPresent(kerberos ->
+                        requirements.addAll(List.of("the file " + kerberos.keytabPath(), "the realm's krb5.conf")));
+        Stream.of(
+                        connection.security().trustStore(),
+                        connection.security().keyStore(),
+                        connection.security().oauth().flatMap(OAuthLogin::trustStore))
                 .flatMap(Optional::stream)
                 .forEach(store -> {
                     requirements.add("the file " + store.path());

@@ -4,6 +4,8 @@ import io.convoy.provision.NodeOrder;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Renders the configuration files of a Kafka broker, a controller or a MirrorMaker worker from the node's description
@@ -21,14 +23,33 @@ final class KafkaFiles {
      */
     private static final String INITIAL_CONTROLLERS = "initial.controllers";
 
+    /** Matches the keys whose URLs Kafka 4 contacts only if a system property lists them. */
+    private static final Pattern OAUTH_URL_KEY =
+            Pattern.compile("(.*\\.)?sasl\\.oauthbearer\\.(token|jwks)\\.endpoint\\.url");
+
     private KafkaFiles() {}
 
     /**
      * Returns the contents of a node's files by name: {@code mm2.properties} for MirrorMaker, and otherwise {@code
      * server.properties}. A KRaft node also gets {@code storage-format.args}, which holds the arguments that follow
-     * {@code kafka-storage.sh format --config server.properties}.
+     * {@code kafka-storage.sh format --config server.properties}. A node that contacts an OAuth provider also gets {@code kafka-opts}, which holds options for its JVM.
      */
     static Map<String, String> render(NodeOrder order) {
+        Map<String, String> files = new TreeMap<>(renderConfiguration(order));
+        String oauthUrls = order.settings().entrySet().stream()
+                .filter(setting -> OAUTH_URL_KEY.matcher(setting.getKey()).matches()
+                        && !setting.getValue().isBlank())
+                .map(Map.Entry::getValue)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(","));
+        if (!oauthUrls.isEmpty()) {
+            files.put("kafka-opts", "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=" + oauthUrls + "\n");
+        }
+        return files;
+    }
+
+    private static Map<String, String> renderConfiguration(NodeOrder order) {
         if (!order.software().equals("kafka")) {
             return Map.of("mm2.properties", PropertiesText.format(order.settings()));
         }

@@ -167,8 +167,18 @@ class RoundTripTest {
                                                 Protocol.SASL_SSL,
                                                 Optional.of(Mechanism.SCRAM_SHA_512),
                                                 maybe(random, store(random)),
-                                                maybe(random, store(random))))
-                                .get(random.nextInt(4))));
+                                                maybe(random, store(random))),
+                                        new KafkaSecurity(
+                                                Protocol.SASL_PLAINTEXT,
+                                                Optional.of(Mechanism.OAUTHBEARER),
+                                                Optional.empty(),
+                                                Optional.empty(),
+                                                Optional.of(new OAuthLogin(
+                                                        "https://login.example.com/token",
+                                                        maybe(random, "kafka read"),
+                                                        maybe(random, store(random)))),
+                                                Optional.empty()))
+                                .get(random.nextInt(5))));
     }
 
     private static KafkaSecurity.Store store(Random random) {

@@ -3,15 +3,22 @@ package io.convoy.kafka.twoclusters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.convoy.base.ClusterName;
 import io.convoy.base.SecretReference;
+import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KafkaSecurity.Mechanism;
 import io.convoy.inventory.model.KafkaSecurity.Protocol;
 import io.convoy.inventory.model.KafkaSecurity.Store;
+import io.convoy.inventory.model.KerberosLogin;
+import io.convoy.inventory.model.OAuthLogin;
 import io.convoy.kafka.client.ClientSettings;
 import io.convoy.kafka.client.KafkaAccessException;
 import io.convoy.kafka.client.KafkaConnection;
 import io.convoy.kafka.model.BrokerConfiguration;
+import io.convoy.provision.NodeOrder;
+import io.convoy.provision.files.NodeFiles;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -84,6 +91,60 @@ class SecurityTest {
                 .contains(
                         "${directory:/etc/convoy/clicks/scram:username}",
                         "${directory:/etc/convoy/clicks/scram:password}");
+    }
+
+    @Test
+    void aMirrorMakerWithOAuthGetsVariablesAndTheJvmOptionForItsTokenEndpoint() {
+        OAuthLogin oauth = new OAuthLogin("https://login.example.com/token", Optional.empty(), SCRAM.trustStore());
+        MirrorSecuritySettings settings = new MirrorSecuritySettings(way(new KafkaSecurity(
+                Protocol.SASL_SSL,
+                Optional.of(Mechanism.OAUTHBEARER),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(oauth),
+                Optional.empty())));
+
+        Map<String, String> files = NodeFiles.render(new NodeOrder(
+                new ClusterName("clicks"),
+                "mirror",
+                new NodeOrder.Placement("new", "a", Optional.empty()),
+                Optional.empty(),
+                MirrorSettings.SOFTWARE,
+                MirrorSettings.VERSION,
+                settings.buildProperties("old")));
+
+        assertThat(files.get("mm2.properties"))
+                .contains(
+                        "client.id=${env:CLICKS_USER}",
+                        "client.secret=${env:CLICKS_PASSWORD}",
+                        "ssl.truststore.password=\"${directory:/etc:trust}\"");
+        assertThat(files)
+                .containsEntry(
+                        "kafka-opts",
+                        "-Dorg.apache.kafka.sasl.oauthbearer.allowed.urls=https://login.example.com/token\n");
+        assertThat(settings.listRequiredSecrets())
+                .contains("the file /etc/trust.p12", "the environment variable CLICKS_PASSWORD");
+    }
+
+    @Test
+    void aKeytabIsALoginAndMustBeReadable() {
+        KerberosLogin kerberos =
+                new KerberosLogin("convoy@EXAMPLE.COM", new SecretReference("file:/etc/convoy/none.keytab"), "kafka");
+        KafkaSecurity security = new KafkaSecurity(
+                Protocol.SASL_PLAINTEXT,
+                Optional.of(Mechanism.GSSAPI),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(kerberos));
+        KafkaConnection connection = new KafkaConnection("access", "10.0.0.1:9094", Optional.empty(), security);
+
+        assertThat(new Access(List.of(), Optional.empty(), Optional.empty(), Optional.of(security)).logins())
+                .containsExactly(kerberos.keytab());
+        assertThat(new MirrorSecuritySettings(connection).listRequiredSecrets())
+                .contains("the file /etc/convoy/none.keytab");
+        assertThatThrownBy(() -> new ClientSettings(Map.of()).buildProperties(connection))
+                .hasMessageStartingWith("access.kerberos.keytab (file:/etc/convoy/none.keytab) cannot be used");
     }
 
     @Test
