@@ -30,6 +30,7 @@
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <fastcsv.version>3.7.0</fastcsv.version>
+    <scim2-sdk.version>5.0.0</scim2-sdk.version>
     <biweekly.version>0.6.8</biweekly.version>
     <java-diff-utils.version>4.16</java-diff-utils.version>
     <lib-recur.version>0.17.1</lib-recur.version>
@@ -262,6 +263,11 @@
       <groupId>io.cloudevents</groupId>
       <artifactId>cloudevents-json-jackson</artifactId>
       <version>${cloudevents.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.unboundid.product.scim2</groupId>
+      <artifactId>scim2-sdk-common</artifactId>
+      <version>${scim2-sdk.version}</version>
     </dependency>
     <dependency>
       <!-- Convoy uses the following transitive dependencies directly. -->

@@ -223,6 +223,7 @@ class ArchitectureTest {
             Map.entry("io.micrometer..", Set.of("api")),
             Map.entry("io.zonky..", Set.of("cli")),
             Map.entry("org.quartz..", Set.of("execution")),
+            Map.entry("com.unboundid..", Set.of("identity")),
             Map.entry("biweekly..", Set.of("program", "wave")),
             Map.entry("com.github.difflib..", Set.of("program")),
             Map.entry("org.snakeyaml..", Set.of("inventory")),

@@ -45,6 +45,7 @@ final class PackageRules {
             execution.steps           run guard store lease
             identity.roles
             identity.directory
+            identity.scim             directory
             identity.tokens           roles directory
             program.selection
             program.times             selection
@@ -138,6 +139,7 @@ final class PackageRules {
             api.notifications         http
             api.cost                  http inventory
             api.readiness             http
+            api.scim                  http
             api.customer              http
             api.description
             api.metrics               inventory

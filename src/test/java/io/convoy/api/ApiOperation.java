@@ -75,6 +75,6 @@ record ApiOperation(
     /** Returns the operation in the form used in {@code docs/security.md}. */
     @Override
     public String toString() {
-        return verb + " " + path.substring(BASE_PATH.length());
+        return verb + " " + (path.startsWith(BASE_PATH) ? path.substring(BASE_PATH.length()) : path);
     }
 }

@@ -86,10 +86,15 @@ class RoleMatrixTest {
                     .isNotIn(401, 403)
                     .isLessThan(500);
         } else {
-            assertThat(answer)
-                    .as("%s", operation)
-                    .returns(403, Answer::status)
-                    .returns(operation.permission().word(), Answer::missing);
+            assertThat(answer.status()).as("%s", operation).isEqualTo(403);
+            if (operation.path().startsWith("/scim/")) {
+                // A SCIM error has no field for the missing permission.
+                assertThat(answer.detail()).endsWith(operation.permission().word());
+            } else {
+                assertThat(answer.missing())
+                        .as("%s", operation)
+                        .isEqualTo(operation.permission().word());
+            }
         }
     }
 
@@ -139,7 +144,10 @@ class RoleMatrixTest {
         assertThat(RestAssured.get("/q/openapi?format=json").jsonPath().getMap("paths").keySet().stream()
                         .map(String::valueOf)
                         .filter(path -> path.startsWith("/api/")))
-                .containsExactlyInAnyOrderElementsOf(
-                        OPERATIONS.stream().map(ApiOperation::path).distinct().toList());
+                .containsExactlyInAnyOrderElementsOf(OPERATIONS.stream()
+                        .map(ApiOperation::path)
+                        .filter(path -> path.startsWith("/api/"))
+                        .distinct()
+                        .toList());
     }
 }

@@ -22,6 +22,7 @@ final class BodyLimit {
             "/api/v1/costs/prices",
             "/ui/costs/prices",
             "/api/v1/controls",
+            "/scim/v2",
             "/ui/controls",
             "/api/v1/people",
             "/ui/people/import",

@@ -34,7 +34,8 @@ class UnknownQueryParameterFilter {
     @Nullable
     Response checkQueryParameters(ContainerRequestContext request, ResourceInfo resource) {
         Set<String> sentNames = request.getUriInfo().getQueryParameters().keySet();
-        if (sentNames.isEmpty()) {
+        // RFC 7644 tells SCIM services to ignore parameters that they do not know.
+        if (sentNames.isEmpty() || request.getUriInfo().getPath().startsWith("/scim/")) {
             return null;
         }
         Set<String> declaredNames = namesByMethod.computeIfAbsent(

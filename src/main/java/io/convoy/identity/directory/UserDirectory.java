@@ -41,4 +41,11 @@ public class UserDirectory {
                         Sql.readInstant(row, "locked_at")),
                 EntryContent.toNameKey(userName));
     }
+
+    /** Returns whether a group with this display name is provisioned, ignoring case. */
+    public boolean hasGroup(String displayName) {
+        return sql.isTrue(
+                "select true from directory_entry where kind = 'GROUP' and name_key = ?",
+                EntryContent.toNameKey(displayName));
+    }
 }
