@@ -168,6 +168,11 @@ final class CassandraDemoWorkload implements DemoWorkload {
         return witness;
     }
 
+    /** Runs the action while the job that creates and drops tables is idle. The application goes on. */
+    void pauseSchemaChangesDuring(Runnable action) {
+        dropper.pauseDuring(action);
+    }
+
     DropReport dropReport() {
         return dropper.report();
     }

@@ -124,7 +124,7 @@ public final class K8ssandraDemoCluster implements DemoCluster {
     }
 
     @Override
-    public DemoWorkload startWorkload(ConvoyClient client) {
+    public CassandraDemoWorkload startWorkload(ConvoyClient client) {
         return CassandraDemoWorkload.start(
                 client,
                 CLUSTER,

@@ -1,7 +1,10 @@
 package io.convoy.lab.cassandraclients;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
 import com.datastax.oss.driver.api.core.type.codec.TypeCodecs;
 import java.util.Map;
 import java.util.TreeMap;
@@ -71,5 +74,15 @@ public final class ClusterAdministrator implements AutoCloseable {
     @Override
     public void close() {
         session.close();
+    }
+
+    /** Fails unless every node of the local datacenter reaches a quorum of {@code system_auth} in each datacenter. */
+    public void requireAuthQuorumInEachDatacenter() {
+        SimpleStatement read = SimpleStatement.newInstance(
+                        "SELECT role FROM system_auth.roles WHERE role = 'cassandra'")
+                .setConsistencyLevel(DefaultConsistencyLevel.EACH_QUORUM);
+        session.getMetadata().getNodes().values().stream()
+                .filter(node -> node.getDistance() == NodeDistance.LOCAL)
+                .forEach(node -> session.execute(read.setNode(node)));
     }
 }

@@ -15,7 +15,9 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /**
  * Simulates a nightly batch job. With an unprivileged role, it repeatedly creates a table {@code scratch_<n>}, inserts
@@ -26,6 +28,7 @@ public final class TableDropper implements AutoCloseable {
 
     public static final String KEYSPACE = "scratch";
 
+    private static final Logger LOG = Logger.getLogger(TableDropper.class);
     private static final int ROWS_PER_TABLE = 20;
     private static final int MAX_TABLES = 3;
     private static final Duration AGREEMENT_TIMEOUT = Duration.ofSeconds(30);
@@ -44,6 +47,7 @@ public final class TableDropper implements AutoCloseable {
 
     private final ErrorTally errors = new ErrorTally();
     private final CountDownLatch stopSignal = new CountDownLatch(1);
+    private final ReentrantLock roundLock = new ReentrantLock(true);
     private int nextTableNumber;
 
     private final Thread worker = new Thread(this::runUntilStopped, "table-dropper");
@@ -75,6 +79,16 @@ public final class TableDropper implements AutoCloseable {
         client.cutOver(clientConfig);
     }
 
+    /** Waits for the job's requests in flight, and keeps the job idle while the action runs. */
+    public void pauseDuring(Runnable action) {
+        roundLock.lock();
+        try {
+            action.run();
+        } finally {
+            roundLock.unlock();
+        }
+    }
+
     public DropReport report() {
         return new DropReport(
                 created.get(),
@@ -88,11 +102,15 @@ public final class TableDropper implements AutoCloseable {
 
     private void runUntilStopped() {
         while (stopSignal.getCount() > 0) {
+            roundLock.lock();
             try {
                 createTable();
                 dropOldestTable();
             } catch (DriverException e) {
+                LOG.warnf("A schema change of the job failed: %s", e.getMessage());
                 errors.add(e);
+            } finally {
+                roundLock.unlock();
             }
             pauseUnlessStopped();
         }

@@ -98,7 +98,11 @@ class K8ssandraMoveIT {
                 .containsKeys("old-west/shop-dc-old-reaper", "old-east/shop-dc-east-reaper")
                 .allSatisfy((name, replicas) ->
                         assertThat(replicas).as(name).isEqualTo(name.equals("old/k8ssandra-operator") ? 0 : 1));
-        deletePodAndAwaitReturn(kubernetes.oldSide().apiOf("east"), "shop-dc-east-r2-sts-0");
+        // CREATE TABLE grants permissions at EACH_QUORUM, so it fails while one of a datacenter's two nodes is down.
+        rig.workload().pauseSchemaChangesDuring(() -> {
+            deletePodAndAwaitReturn(kubernetes.oldSide().apiOf("east"), "shop-dc-east-r2-sts-0");
+            awaitAuthQuorum();
+        });
         // No client uses dc-east, whose cutover comes first.
         convoy.confirmCurrentStep(run, convoy.awaitStep(run, "gate", step -> true));
         convoy.awaitBegun(run, "cutover-2");
@@ -125,6 +129,15 @@ class K8ssandraMoveIT {
                 .map(KubernetesObject::new)
                 .filter(pod -> !pod.uid().equals(lost.uid()) && pod.hasCondition("Ready"))
                 .isPresent());
+    }
+
+    private static void awaitAuthQuorum() {
+        try (ClusterAdministrator operator =
+                ClusterAdministrator.login(rig.shop().operatorClientConfig())) {
+            await().atMost(ShopRig.RUN_TIMEOUT)
+                    .ignoreExceptions()
+                    .untilAsserted(operator::requireAuthQuorumInEachDatacenter);
+        }
     }
 
     private static void assertNewOperatorHasTakenOver(K8ssandraLab kubernetes, String reaperPassword) {

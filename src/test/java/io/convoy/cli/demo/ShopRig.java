@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
  * Runs the K8ssandra cluster of {@code inventory/demo-k8ssandra.yaml} on real API servers and nodes, with its clients
  * and a Convoy server.
  */
-record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, DemoWorkload workload) implements AutoCloseable {
+record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, CassandraDemoWorkload workload) implements AutoCloseable {
 
     static final DemoDirectory DEMO_DIRECTORY = new DemoDirectory(TestLab.DIRECTORY);
     static final String OPERATOR_PATH =
