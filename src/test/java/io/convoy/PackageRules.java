@@ -89,6 +89,7 @@ final class PackageRules {
             cassandra.rows            model link
             cassandra.marks           model link
             cassandra.verify          model link ring rows marks
+            cassandra.repair          model link ring reaper verify
             cassandra.clients         model link ring
             cassandra.nodes           model link ring settings marks
             cassandra.guards          model link ring planning marks verify
@@ -140,6 +141,7 @@ final class PackageRules {
             api.cost                  http inventory
             api.readiness             http
             api.scim                  http
+            api.aftercare             http inventory
             api.customer              http
             api.description
             api.metrics               inventory
@@ -160,6 +162,7 @@ final class PackageRules {
             ui.proof                  page
             ui.cost                   page
             ui.readiness              page
+            ui.aftercare              page
             ui.calendar               page
             ui.settings               page
             ui.imports                page
@@ -173,8 +176,9 @@ final class PackageRules {
             cli.provisioning          client output
             cli.cost                  client output
             cli.readiness             client output
+            cli.aftercare             client output
             cli.backup                server
-            cli.commands              client output server demo steering provisioning backup cost readiness
+            cli.commands              client output server demo steering provisioning backup cost readiness aftercare
             """;
 
     static final Map<String, Set<String>> ALLOWED_IMPORTS = IMPORT_TABLE

@@ -26,6 +26,8 @@ public interface AftercareCheck {
     /**
      * Stops work that would continue without polls, after an operator has paused, confirmed or waived the item. The
      * call is repeated until it returns normally.
+     *
+     * @param isFinal false for a pause, after which the work may be resumed
      */
-    default void stop(ItemContext context) {}
+    default void stop(ItemContext context, boolean isFinal) {}
 }

@@ -15,10 +15,14 @@ class AftercareChecks {
 
     AftercareChecks(@All List<AftercareCheck> checks) {
         this.checks = checks.stream()
-                .sorted(Comparator.comparing((AftercareCheck check) ->
-                                FIRST.contains(check.name()) ? FIRST.indexOf(check.name()) : FIRST.size())
+                .sorted(Comparator.comparing((AftercareCheck check) -> rank(check.name()))
                         .thenComparing(AftercareCheck::name))
                 .toList();
+    }
+
+    private static int rank(String name) {
+        return (int)
+                FIRST.stream().takeWhile(prefix -> !name.startsWith(prefix)).count();
     }
 
     List<AftercareCheck> listAll() {

@@ -40,6 +40,26 @@ public record AftercareItem(
         evidence = List.copyOf(evidence);
     }
 
+    public AftercareItem withDetail(String newDetail) {
+        return new AftercareItem(
+                id,
+                check,
+                title,
+                instructions,
+                manual,
+                owner,
+                due,
+                overdue,
+                state,
+                newDetail,
+                evidence,
+                percent,
+                expectedEnd,
+                checkedAt,
+                decidedBy,
+                decidedAt);
+    }
+
     public boolean needsAttention() {
         return overdue || state == AftercareState.FAILED;
     }

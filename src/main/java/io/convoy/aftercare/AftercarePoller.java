@@ -112,7 +112,7 @@ class AftercarePoller {
         evidence.removeIf(line -> line.startsWith(STOP_FAILURE));
         Optional<Duration> retryAfter = Optional.empty();
         try {
-            checks.require(item.check()).stop(new Context(item));
+            checks.require(item.check()).stop(new Context(item), item.state().isSettled());
         } catch (RuntimeException e) {
             evidence.add(STOP_FAILURE + describeError(item, e).replace('\n', ' '));
             retryAfter = Optional.of(STOP_RETRY);

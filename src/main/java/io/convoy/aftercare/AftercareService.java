@@ -7,6 +7,10 @@ import io.convoy.base.RunId;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Quoted;
 import io.convoy.inventory.store.InventoryStore;
+import io.convoy.people.People;
+import io.convoy.people.PeopleService;
+import io.convoy.people.ProgramRole;
+import io.convoy.program.selection.ClusterTraits;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
@@ -31,6 +35,7 @@ public class AftercareService {
     private final AftercareLedger ledger;
     private final MovedClusters movedClusters;
     private final InventoryStore inventory;
+    private final PeopleService people;
     private final Clock clock;
 
     AftercareService(
@@ -38,7 +43,9 @@ public class AftercareService {
             AftercareLedger ledger,
             MovedClusters movedClusters,
             InventoryStore inventory,
+            PeopleService people,
             Clock clock) {
+        this.people = people;
         this.store = store;
         this.ledger = ledger;
         this.movedClusters = movedClusters;
@@ -53,21 +60,29 @@ public class AftercareService {
         if (items.isEmpty()) {
             return List.of();
         }
+        People everyone = people.load();
         return inventory.listClusters().stream()
                 .filter(cluster -> items.containsKey(cluster.name()))
-                .map(cluster -> describe(cluster, items.getOrDefault(cluster.name(), List.of())))
+                .map(cluster -> describe(cluster, items.getOrDefault(cluster.name(), List.of()), everyone))
                 .toList();
     }
 
     /** Returns the cluster's aftercare, or empty if it has none, or none yet. */
     public Optional<ClusterAftercare> find(ClusterName name) {
         List<StoredItem> items = store.listItems(name);
-        return items.isEmpty() ? Optional.empty() : inventory.find(name).map(cluster -> describe(cluster, items));
+        return items.isEmpty()
+                ? Optional.empty()
+                : inventory.find(name).map(cluster -> describe(cluster, items, people.load()));
     }
 
     /** Returns the cluster's aftercare, or throws a {@code Refusal} if the cluster has not moved. */
     public ClusterAftercare get(ClusterName name) {
-        return describe(inventory.get(name).cluster(), requireItems(name));
+        return describe(inventory.get(name).cluster(), requireItems(name), people.load());
+    }
+
+    /** Returns a number that changes with any item's state or percentage, which the audit record does not show. */
+    public long hashProgress() {
+        return store.hashProgress();
     }
 
     /** Starts, resumes or repeats the item's check. Starting a running item changes nothing. */
@@ -223,8 +238,11 @@ public class AftercareService {
         return "the item " + item.key().id() + " of " + item.cluster();
     }
 
-    private ClusterAftercare describe(Cluster cluster, List<StoredItem> items) {
-        Optional<String> defaultOwner = cluster.owner().team();
+    private ClusterAftercare describe(Cluster cluster, List<StoredItem> items, People everyone) {
+        Optional<String> defaultOwner = Optional.of(People.joinNames(
+                        everyone.findResponsible(ProgramRole.TECHNICAL_LEAD, ClusterTraits.of(cluster))))
+                .filter(names -> !names.isEmpty())
+                .or(cluster.owner()::team);
         return new ClusterAftercare(
                 cluster.name(),
                 items.get(0).key().run(),

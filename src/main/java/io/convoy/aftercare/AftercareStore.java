@@ -98,6 +98,14 @@ class AftercareStore {
         return sql.query(CURRENT_ITEMS + "and" + IS_DUE + " order by next_poll", AftercareStore::toItem);
     }
 
+    /** Returns a number that changes with any item's state or percentage. */
+    long hashProgress() {
+        return sql.findFirst(
+                        "select coalesce(sum(hashtext(concat(run_id, id, state, floor(fraction * 100)))), 0) from aftercare_item",
+                        row -> row.getLong(1))
+                .orElseThrow();
+    }
+
     /** Serialises the changes to a cluster's items, so that exactly one transaction sees the last item settle. */
     void lockCluster(ClusterName cluster) {
         sql.execute("select from aftercare where cluster = ? order by run_id for update", cluster.value());

@@ -1,19 +1,32 @@
 package io.convoy.cassandra.reaper;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.cassandra.link.CassandraLogins;
+import io.convoy.cassandra.link.UnreachableException;
+import io.convoy.inventory.discovery.CredentialsPolicy;
+import io.convoy.inventory.model.Access;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/** The operations of Cassandra Reaper's REST API that a migration needs. */
+/** The operations of Cassandra Reaper's REST API that a migration and its aftercare need. */
 final class ReaperClient {
 
     private final ReaperHttpClient http;
 
     ReaperClient(ReaperHttpClient http) {
         this.http = http;
+    }
+
+    static ReaperClient connect(Access.Reaper access, CassandraLogins logins) {
+        CredentialsPolicy.fromConfig().findObjection(access.host()).ifPresent(problem -> {
+            throw new UnreachableException(problem);
+        });
+        return new ReaperClient(
+                new ReaperHttpClient(access.url(), access.credentials().map(reference -> logins.credentials()
+                        .resolveLogin(reference))));
     }
 
     /** The kinds of job that Reaper runs for a cluster. */
@@ -73,6 +86,51 @@ final class ReaperClient {
             }
         }
         return activeJobs;
+    }
+
+    /**
+     * A repair run as Reaper reports it.
+     *
+     * @param skippedTables the tables that Reaper leaves out, for example because they use time-window compaction
+     */
+    record RepairRun(
+            ReaperJob job, String state, int segments, int segmentsDone, String lastEvent, List<String> skippedTables) {
+
+        static RepairRun parse(JsonNode run) {
+            return new RepairRun(
+                    new ReaperJob(JobKind.REPAIR, run.path("id").asText()),
+                    run.path("state").asText(),
+                    run.path("total_segments").asInt(),
+                    run.path("segments_repaired").asInt(),
+                    run.path("last_event").asText(),
+                    toStrings(run.path("blacklisted_tables")));
+        }
+    }
+
+    /** Creates a full repair of a keyspace with Reaper's own defaults, and does not start it. */
+    RepairRun createRepair(String cluster, String keyspace, String cause) {
+        return RepairRun.parse(http.post("/repair_run?clusterName=" + ReaperHttpClient.urlEncode(cluster) + "&keyspace="
+                + ReaperHttpClient.urlEncode(keyspace) + "&owner=convoy&incrementalRepair=false&cause="
+                + ReaperHttpClient.urlEncode(cause)));
+    }
+
+    Optional<RepairRun> findRepair(String id) {
+        return http.findJson(JobKind.REPAIR.path + ReaperHttpClient.urlEncode(id))
+                .map(RepairRun::parse);
+    }
+
+    Optional<RepairRun> findRepairByCause(String cluster, String cause) {
+        return StreamSupport.stream(
+                        http.getJson(JobKind.REPAIR.path + "cluster/" + ReaperHttpClient.urlEncode(cluster))
+                                .spliterator(),
+                        false)
+                .filter(run -> run.path("cause").asText().equals(cause))
+                .findFirst()
+                .map(RepairRun::parse);
+    }
+
+    void abortRepair(ReaperJob job) {
+        setJobState(job, "ABORTED");
     }
 
     void pauseJob(ReaperJob job) {

@@ -89,6 +89,20 @@ final class ReaperHttpClient {
         return parseJson(get(path).text());
     }
 
+    /** Returns empty if Reaper answers 404. */
+    Optional<JsonNode> findJson(String path) {
+        ReaperResponse response = send(newRequest(path).GET());
+        return response.status() == 404
+                ? Optional.empty()
+                : Optional.of(parseJson(response.requireSuccess(this).text()));
+    }
+
+    JsonNode post(String path) {
+        return parseJson(send(newRequest(path).POST(BodyPublishers.noBody()))
+                .requireSuccess(this)
+                .text());
+    }
+
     void put(String path) {
         send(newRequest(path).PUT(BodyPublishers.noBody())).requireSuccess(this);
     }

@@ -6,7 +6,6 @@ import io.convoy.cassandra.leases.LeaseRestorer;
 import io.convoy.cassandra.leases.Leases;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.UnreachableException;
-import io.convoy.inventory.discovery.CredentialsPolicy;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
@@ -66,14 +65,7 @@ class ReaperPauseLeases extends LeaseRestorer {
     }
 
     private ReaperClient connect(Access.Reaper reaperAccess) {
-        CredentialsPolicy.fromConfig().findObjection(reaperAccess.host()).ifPresent(problem -> {
-            throw new UnreachableException(problem);
-        });
-        return new ReaperClient(new ReaperHttpClient(
-                reaperAccess.url(),
-                reaperAccess
-                        .credentials()
-                        .map(reference -> connections.logins().credentials().resolveLogin(reference))));
+        return ReaperClient.connect(reaperAccess, connections.logins());
     }
 
     /**

@@ -159,7 +159,7 @@ record RepairClusterSnapshot(
         return new RepairLedger(fingerprint, size, commands, previousRepair);
     }
 
-    private TokenRangeCache.CachedRanges readRanges(Keyspace keyspace, String queriedNode) {
+    TokenRangeCache.CachedRanges readRanges(Keyspace keyspace, String queriedNode) {
         return clusterConnections
                 .rangeCache()
                 .getOrLoad(
@@ -181,7 +181,7 @@ record RepairClusterSnapshot(
         return unknownReplicas;
     }
 
-    private static RepairSize estimateRepairSize(
+    static RepairSize estimateRepairSize(
             Keyspace keyspace, TokenRangeCache.CachedRanges cachedRanges, String queriedNode) {
         List<TokenRange> localRanges = cachedRanges.ranges().stream()
                 .filter(range -> range.replicas().contains(queriedNode))

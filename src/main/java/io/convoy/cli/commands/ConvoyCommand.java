@@ -3,6 +3,8 @@ package io.convoy.cli.commands;
 import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
 
 import io.convoy.base.Refusal;
+import io.convoy.cli.aftercare.AftercareCommand;
+import io.convoy.cli.aftercare.RepairCommand;
 import io.convoy.cli.backup.BackupCommand;
 import io.convoy.cli.backup.RestoreCommand;
 import io.convoy.cli.cost.CostCommand;
@@ -46,6 +48,8 @@ import picocli.CommandLine.Model.CommandSpec;
             SizeCommand.class,
             CostCommand.class,
             PricesCommand.class,
+            AftercareCommand.class,
+            RepairCommand.class,
             ProgramCommand.class,
             GetCommand.class,
             StatusCommand.class,

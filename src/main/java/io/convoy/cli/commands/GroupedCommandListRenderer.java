@@ -23,6 +23,7 @@ final class GroupedCommandListRenderer implements IHelpSectionRenderer {
             Map.entry("Schema changes", List.of("freeze", "unfreeze")),
             Map.entry("New nodes", List.of("orders", "provisioner")),
             Map.entry("Before the move", List.of("controls", "size", "cost", "prices")),
+            Map.entry("After the move", List.of("aftercare", "repair")),
             Map.entry("The program", List.of("program", "schedule", "wave", "calendar", "hold", "release", "skip")),
             Map.entry(
                     "Runs",

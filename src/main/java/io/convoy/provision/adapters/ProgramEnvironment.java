@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The environment variables that a provisioning program gets. */
-final class ProgramEnvironment {
+/** The environment variables that an external program, such as a provisioner, gets. */
+public final class ProgramEnvironment {
 
     private static final Pattern SECRET_NAME = Pattern.compile("(?i).*(PASS|SECRET|TOKEN|KEY|CREDENTIAL).*");
 
@@ -43,7 +43,7 @@ final class ProgramEnvironment {
      * Creates an environment with only the listed entries. {@code NAME} passes on the server's variable if it is set,
      * and {@code NAME=value} sets one.
      */
-    static ProgramEnvironment fromEntries(List<String> entries, Map<String, String> serverEnvironment) {
+    public static ProgramEnvironment fromEntries(List<String> entries, Map<String, String> serverEnvironment) {
         Map<String, String> variables = new HashMap<>();
         for (String entry : entries) {
             String[] parts = entry.strip().split("=", 2);
@@ -74,7 +74,7 @@ final class ProgramEnvironment {
         return new ProgramEnvironment(variables);
     }
 
-    Map<String, String> variables() {
+    public Map<String, String> variables() {
         return variables;
     }
 
@@ -82,7 +82,7 @@ final class ProgramEnvironment {
      * Replaces secrets in a provisioning program's output with {@code ***}. Secrets are the values of the environment
      * variables that {@code references} lists as {@code env:NAME}, or whose names suggest a secret.
      */
-    String maskSecrets(String text, List<String> references) {
+    public String maskSecrets(String text, List<String> references) {
         List<String> secrets = variables.entrySet().stream()
                 .filter(variable -> references.contains("env:" + variable.getKey())
                         || SECRET_NAME.matcher(variable.getKey()).matches()

@@ -11,9 +11,6 @@ import io.convoy.provision.ProvisionState;
 import io.convoy.provision.Provisioner;
 import io.convoy.provision.files.OrderDocument;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.SeekableByteChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,9 +34,6 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
 
     static final ObjectMapper JSON =
             JsonMapper.builder().addModule(new Jdk8Module()).build();
-
-    private static final int MAX_BYTES_READ = 65_536;
-    private static final int MAX_CHARACTERS_SHOWN = 2000;
 
     @Override
     public ProvisionState readState(NodeOrder order) {
@@ -100,7 +94,7 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
             process.destroyForcibly();
             children.forEach(ProcessHandle::destroyForcibly);
         }
-        String diagnostics = sanitizeForDisplay(readTail(error), order);
+        String diagnostics = sanitizeForDisplay(ProgramOutput.readTail(error), order);
         if (!exited) {
             return toFailure(
                     describeCall(verb, order) + " did not answer within " + DurationText.format(timeout)
@@ -108,7 +102,7 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
                     diagnostics);
         }
         return process.exitValue() == 0
-                ? parseResponse(readTail(output), describeCall(verb, order), order, diagnostics)
+                ? parseResponse(ProgramOutput.readTail(output), describeCall(verb, order), order, diagnostics)
                 : toFailure(describeCall(verb, order) + " ended with exit code " + process.exitValue(), diagnostics);
     }
 
@@ -147,24 +141,7 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
         return "'" + verb + "' for " + order.node();
     }
 
-    /**
-     * Prepares the provisioning program's output for display by masking secrets, removing control characters and
-     * truncating it. Masking comes first, because a secret that truncation cuts in half would no longer be recognised.
-     */
     private String sanitizeForDisplay(String text, OrderDocument order) {
-        String plain = environment
-                .maskSecrets(text, order.secrets())
-                .replaceAll("\\e\\[[0-9;]*[A-Za-z]|[\\p{Cntrl}&&[^\\n\\t]]", "")
-                .strip();
-        return plain.length() <= MAX_CHARACTERS_SHOWN
-                ? plain
-                : "…" + plain.substring(plain.length() - MAX_CHARACTERS_SHOWN);
-    }
-
-    private static String readTail(Path file) throws IOException {
-        try (SeekableByteChannel channel = Files.newByteChannel(file)) {
-            channel.position(Math.max(0, channel.size() - MAX_BYTES_READ));
-            return new String(Channels.newInputStream(channel).readNBytes(MAX_BYTES_READ), StandardCharsets.UTF_8);
-        }
+        return ProgramOutput.sanitize(environment.maskSecrets(text, order.secrets()));
     }
 }

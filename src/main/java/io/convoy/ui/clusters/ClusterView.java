@@ -2,6 +2,7 @@ package io.convoy.ui.clusters;
 
 import io.convoy.api.inventory.ClusterSummary;
 import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
 import io.convoy.hooks.permits.OperatorFreeze;
 import io.convoy.hooks.permits.Permit;
 import io.convoy.inventory.model.ClusterKind;
@@ -57,6 +58,10 @@ record ClusterView(
 
     public StateStyle style() {
         return StateStyle.of(cluster.migrationState());
+    }
+
+    public boolean hasMoved() {
+        return runs.stream().anyMatch(run -> run.state() instanceof RunState.Succeeded);
     }
 
     public StateStyle planStyle() {

@@ -1,25 +1,28 @@
 package io.convoy.ui.page;
 
+import io.convoy.aftercare.AftercareService;
 import io.convoy.audit.AuditLog;
 import io.convoy.execution.engine.RunService;
 import jakarta.enterprise.context.ApplicationScoped;
 
 /**
- * Provides a token that changes whenever displayed state changes, that is, with every audit entry and every write to a
- * run.
+ * Provides a token that changes whenever displayed state changes, that is, with every audit entry, every write to a
+ * run, and the progress of aftercare.
  */
 @ApplicationScoped
 public class ChangeToken {
 
     private final AuditLog audit;
     private final RunService runs;
+    private final AftercareService aftercare;
 
-    ChangeToken(AuditLog audit, RunService runs) {
+    ChangeToken(AuditLog audit, RunService runs, AftercareService aftercare) {
+        this.aftercare = aftercare;
         this.audit = audit;
         this.runs = runs;
     }
 
     public String current() {
-        return audit.lastSequence() + "-" + runs.changeCounter();
+        return audit.lastSequence() + "-" + runs.changeCounter() + "-" + Long.toHexString(aftercare.hashProgress());
     }
 }

@@ -10,6 +10,7 @@ public enum Section {
     CALENDAR("Calendar", "/ui/calendar", "calendar", "c", Permission.FLEET_READ),
     PLANS("Plans", "/ui/plans", "plans", "l", Permission.FLEET_READ),
     RUNS("Runs", "/ui/runs", "runs", "r", Permission.FLEET_READ),
+    AFTERCARE("Aftercare", "/ui/aftercare", "done", "d", Permission.FLEET_READ),
     CONTROLS("Controls", "/ui/controls", "locked", "t", Permission.FLEET_READ),
     COSTS("Costs", "/ui/costs", "costs", "o", Permission.FLEET_READ),
     PEOPLE("People", "/ui/people", "people", "w", Permission.FLEET_READ),

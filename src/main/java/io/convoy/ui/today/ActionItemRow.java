@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** One action item on the console's start page, with the link and the buttons that resolve it. */
 record ActionItemRow(AgendaBody.Item item) {
 
-    private static final Set<Remedy> ROUTINE_REMEDIES =
-            Set.of(Remedy.CREATE_PLAN, Remedy.UNBLOCK_PLAN, Remedy.REVIEW_PLAN, Remedy.START_WAVE);
+    private static final Set<Remedy> ROUTINE_REMEDIES = Set.of(
+            Remedy.CREATE_PLAN, Remedy.UNBLOCK_PLAN, Remedy.REVIEW_PLAN, Remedy.START_WAVE, Remedy.FINISH_AFTERCARE);
 
     /**
      * Returns the action item's sort rank, lowest first: 0 for failures and holds, 2 for routine work on plans and
@@ -60,6 +60,8 @@ record ActionItemRow(AgendaBody.Item item) {
             case REVIEW_PLAN -> StateStyle.of(PlanState.IN_REVIEW);
             case CREATE_PLAN -> StateStyle.of(PlanState.NONE);
             case START_WAVE -> new StateStyle("program", "moving", "Wave");
+            case REPAIR_AFTERCARE -> new StateStyle("attention", "bad", "Aftercare");
+            case FINISH_AFTERCARE -> new StateStyle("calendar", "warn", "Overdue");
             case AGREE_CUTOVER -> new StateStyle("calendar", "warn", "Late");
             case SYNCHRONISE_CLOCKS, REPAIR_RECEIVER, REPAIR_NOTIFICATION_ROUTE ->
                 new StateStyle("attention", "warn", "Server");
@@ -68,6 +70,9 @@ record ActionItemRow(AgendaBody.Item item) {
 
     /** Returns the URL of the page on which the operator can handle the item. */
     public String address() {
+        if (item.remedy() == Remedy.REPAIR_AFTERCARE || item.remedy() == Remedy.FINISH_AFTERCARE) {
+            return "/ui/clusters/" + firstCluster() + "/aftercare";
+        }
         if (item.run().isPresent()) {
             return "/ui/runs/" + item.run().get();
         }

@@ -38,9 +38,9 @@ public record ActionItem(
     public enum Kind {
         /** A run waits for an operator to answer a step's question. */
         ANSWER,
-        /** A run waits for the operator to start, stop, reconfigure or delete nodes. */
+        /** A run waits for the operator to start, stop, reconfigure or delete nodes, or aftercare is overdue. */
         ACT,
-        /** A run has failed, is blocked, or has ended without moving its cluster. */
+        /** A run has failed, is blocked, or has ended without moving its cluster; or aftercare has failed. */
         REPAIR,
         /** An operator has paused a run. */
         RESUME,

@@ -30,6 +30,10 @@ public enum Remedy {
     /** The schedule does not meet a cluster's agreed cutover date. */
     AGREE_CUTOVER(Kind.PROGRAM),
     MEET_CONTROL(Kind.PROGRAM),
+    /** A check of a moved cluster's aftercare has failed. */
+    REPAIR_AFTERCARE(Kind.REPAIR),
+    /** A moved cluster's aftercare is overdue. */
+    FINISH_AFTERCARE(Kind.ACT),
     SYNCHRONISE_CLOCKS(Kind.PROGRAM),
     REPAIR_RECEIVER(Kind.WEBHOOK),
     REPAIR_NOTIFICATION_ROUTE(Kind.WEBHOOK);

@@ -1,0 +1,42 @@
+package io.convoy.api.aftercare;
+
+import io.convoy.aftercare.AftercareService;
+import io.convoy.aftercare.AftercareState;
+import io.convoy.aftercare.ClusterAftercare;
+import io.convoy.api.http.CallerPermissions;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.List;
+
+/** Limits the aftercare to what the caller may see, for the API and the console. */
+@ApplicationScoped
+public class VisibleAftercare {
+
+    private final AftercareService aftercare;
+    private final CallerPermissions permissions;
+
+    VisibleAftercare(AftercareService aftercare, CallerPermissions permissions) {
+        this.aftercare = aftercare;
+        this.permissions = permissions;
+    }
+
+    public List<ClusterAftercare> listClusters() {
+        return aftercare.listClusters().stream()
+                .filter(cluster -> permissions.canSeeCluster(cluster.cluster()))
+                .map(this::redact)
+                .toList();
+    }
+
+    /** Hides the reasons for waiting that would reveal other clusters. */
+    public ClusterAftercare redact(ClusterAftercare cluster) {
+        return new ClusterAftercare(
+                cluster.cluster(),
+                cluster.run(),
+                cluster.movedAt(),
+                cluster.closed(),
+                cluster.items().stream()
+                        .map(item -> item.state() == AftercareState.WAITING
+                                ? item.withDetail(permissions.redactReason(item.detail()))
+                                : item)
+                        .toList());
+    }
+}

@@ -1,0 +1,39 @@
+package io.convoy.cassandra.repair;
+
+import io.convoy.cassandra.model.AdaptiveConcurrencyLimit;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Decides how much a repair may do, given the clients' latency. After a sample in which clients were slow, the repair
+ * rests. It still finishes under constant load: after ten rest periods without progress, one command may run.
+ *
+ * @param slowAt when clients were last slow
+ * @param progressAt when the repair last made progress
+ */
+record RepairPace(Optional<Instant> slowAt, Instant progressAt) {
+
+    private static final int RESTS_BEFORE_FORCED_PROGRESS = 10;
+
+    RepairPace withSample(AdaptiveConcurrencyLimit limit, Instant now) {
+        return limit.isLatencyHigh() ? new RepairPace(Optional.of(now), progressAt) : this;
+    }
+
+    RepairPace withProgress(Instant now) {
+        return new RepairPace(slowAt, now);
+    }
+
+    /** Returns how many commands may run at once. Large commands never share a node, whatever this returns. */
+    int limitCommands(AdaptiveConcurrencyLimit limit, Duration rest, Instant now) {
+        if (rest.isZero()) {
+            return Integer.MAX_VALUE;
+        }
+        if (slowAt.filter(time -> now.isBefore(time.plus(rest))).isPresent()) {
+            return now.isBefore(progressAt.plus(rest.multipliedBy(RESTS_BEFORE_FORCED_PROGRESS))) ? 0 : 1;
+        }
+        return limit.concurrency() < AdaptiveConcurrencyLimit.INITIAL.concurrency()
+                ? limit.concurrency()
+                : Integer.MAX_VALUE;
+    }
+}
