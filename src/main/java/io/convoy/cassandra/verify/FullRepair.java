@@ -59,6 +59,9 @@ public final class FullRepair {
 
     /** Returns why the keyspace needs no repair, if that is so. */
     public Optional<String> findReasonToSkip(String name) {
+        if (name.equals("system_distributed")) {
+            return Optional.of("every repair writes its history there");
+        }
         Optional<Keyspace> keyspace = snapshot.findKeyspace(name);
         if (keyspace.isEmpty() || keyspace.get().tables().isEmpty()) {
             if (!snapshot.hasSchemaAgreement()) {
