@@ -75,8 +75,8 @@ record Throttle(
         Map<ThrottleSetting, Optional<String>> externalSettings = new TreeMap<>(actualSettings.values());
         entries.forEach((listSetting, ownEntries) -> externalSettings.computeIfPresent(
                 listSetting, (ignored, value) -> removeEntries(ownEntries, actualSettings.entriesOf(listSetting))));
-        originalRates.forEach(
-                (rateSetting, value) -> externalSettings.computeIfPresent(rateSetting, (ignored, current) -> value));
+        originalRates.forEach((rateSetting, value) -> externalSettings.computeIfPresent(
+                rateSetting, (ignored, current) -> isKept(rateSetting) ? current : value));
         return new ThrottleSettings(externalSettings);
     }
 
@@ -94,8 +94,20 @@ record Throttle(
         Map<ThrottleSetting, Optional<String>> merged = new TreeMap<>(externalSettings.values());
         entries.forEach((listSetting, ownEntries) ->
                 merged.put(listSetting, addEntries(ownEntries, externalSettings.entriesOf(listSetting))));
-        originalRates.keySet().forEach(setting -> merged.put(setting, Optional.of(Long.toString(bytesPerSecond))));
+        originalRates.keySet().stream()
+                .filter(setting -> !isKept(setting))
+                .forEach(setting -> merged.put(setting, Optional.of(Long.toString(bytesPerSecond))));
         return new ThrottleSettings(merged);
+    }
+
+    /** Returns whether a broker keeps the rate that it had before, because Convoy could neither read nor restore it. */
+    private boolean isKept(ThrottleSetting rateSetting) {
+        return ThrottleSettings.HIDDEN_RATE.equals(originalRates.get(rateSetting));
+    }
+
+    /** Returns the ids of the brokers that keep a rate of their own instead of this throttle's. */
+    List<String> listBrokersWithOwnRate() {
+        return filter(this::isKept).brokerIds();
     }
 
     private static Optional<String> addEntries(List<String> ownEntries, List<String> entries) {

@@ -74,7 +74,8 @@ final class ThrottleConfigAdmin {
     private static Optional<String> findOwnValue(Config config, ThrottleSetting setting) {
         return Optional.ofNullable(config.get(setting.key()))
                 .filter(entry -> RESOURCE_LEVEL_SOURCES.contains(entry.source()))
-                .map(ConfigEntry::value);
+                .flatMap(entry ->
+                        entry.isSensitive() ? ThrottleSettings.HIDDEN_RATE : Optional.ofNullable(entry.value()));
     }
 
     /** Sets each setting that has a value and deletes the others. Deleted topics are ignored. */

@@ -3,6 +3,7 @@ package io.convoy.kafka.throttle;
 import io.convoy.base.ByteSize;
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
+import io.convoy.kafka.model.MigrationBlocker;
 import jakarta.inject.Singleton;
 import java.time.Instant;
 import java.util.List;
@@ -145,7 +146,7 @@ public class ThrottleManager {
                             .filter(baseline -> !baseline.isNextSampleDue(now))
                             .isPresent()
                     && recorded.covers(copy.toLists())) {
-                return toStatus(currentRate, previousSample.get());
+                return toStatus(recorded, currentRate, previousSample.get());
             }
             ReplicaLagSample lagSample = new ReplicaLagSample(
                     now,
@@ -159,6 +160,7 @@ public class ThrottleManager {
                     ? currentRate.adaptTo(baseline.assess(lagSample, copy.hasOtherLaggingReplicas()))
                     : currentRate;
             return toStatus(
+                    recorded,
                     applyThrottle(
                             throttleContext,
                             recorded.run(),
@@ -174,12 +176,16 @@ public class ThrottleManager {
                 .toLists();
     }
 
-    private static ThrottleStatus toStatus(ThrottleRate rate, ReplicaLagSample lagSample) {
+    private static ThrottleStatus toStatus(Throttle throttle, ThrottleRate rate, ReplicaLagSample lagSample) {
         String text = "throttled to " + new ByteSize(rate.current()) + " a second per broker";
         if (rate.current() < rate.planned()) {
             text += ", lowered from " + new ByteSize(rate.planned()) + " because other partitions lag";
         } else if (rate.current() > rate.planned()) {
             text += ", raised from " + new ByteSize(rate.planned()) + " because clients write that fast";
+        }
+        if (!throttle.listBrokersWithOwnRate().isEmpty()) {
+            text += ", except that broker " + MigrationBlocker.abbreviateList(throttle.listBrokersWithOwnRate())
+                    + " keeps an earlier rate that it does not reveal";
         }
         return new ThrottleStatus(text, Optional.of(lagSample));
     }

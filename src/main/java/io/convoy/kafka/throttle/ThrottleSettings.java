@@ -18,6 +18,9 @@ import java.util.TreeMap;
  */
 record ThrottleSettings(Map<ThrottleSetting, Optional<String>> values) {
 
+    /** Stands for a rate that is set on a broker that hides its value, as Kafka 2.4 does. It is never written. */
+    static final Optional<String> HIDDEN_RATE = Optional.of("hidden");
+
     ThrottleSettings {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
     }

@@ -50,6 +50,23 @@ class ThrottleTest {
     }
 
     @Test
+    void aHiddenRateOfTheOperatorIsKeptAndConvoysOwnIsRemoved() {
+        String hidden = ThrottleSettings.HIDDEN_RATE.orElseThrow();
+        ThrottleSettings before = seen(Map.of(ONE, hidden));
+        Throttle throttle = Throttle.of(RUN, 500, LISTS, before);
+        ThrottleSettings reported = seen(Map.of(ONE, hidden, FOUR, hidden));
+
+        assertThat(before.changesTo(throttle.applyTo(before)))
+                .containsEntry(FOUR, Optional.of("500"))
+                .doesNotContainKey(ONE);
+        assertThat(reported.changesTo(throttle.subtractFrom(reported))).isEqualTo(Map.of(FOUR, Optional.empty()));
+        assertThat(throttle.subtractFrom(seen(Map.of())).valueOf(ONE))
+                .as("after the operator has deleted it")
+                .isEmpty();
+        assertThat(throttle.listBrokersWithOwnRate()).containsExactly("1");
+    }
+
+    @Test
     void whatSomebodyAddsMeanwhileStays() {
         Throttle throttle = Throttle.of(RUN, 500, LISTS, seen(Map.of()));
 
