@@ -205,6 +205,12 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- ZooKeeper's TLS client loads these classes. Without the native library, epoll stays unavailable. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>io.fabric8</groupId>
       <artifactId>kubernetes-client</artifactId>

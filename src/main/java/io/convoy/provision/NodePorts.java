@@ -96,6 +96,7 @@ public final class NodePorts {
                 putIfValid(ports, STORAGE, settings.get("storage_port"));
             }
             case "zookeeper" -> {
+                putIfValid(ports, CLIENT, settings.get("secureClientPort"));
                 putIfValid(ports, CLIENT, settings.get("clientPort"));
                 Matcher serverLine = ZOOKEEPER_SERVER.matcher(
                         settings.getOrDefault("server." + settings.get(NodeOrder.NODE_ID_KEY), ""));

@@ -59,18 +59,23 @@ public record ZooKeeperLayout(
 
     public List<Endpoint> endpoints() {
         return serverIds()
-                .mapToObj(serverId -> new Endpoint(addressOf(serverId), ZooKeeperServerKind.CLIENT_PORT))
+                .mapToObj(
+                        serverId -> new Endpoint(addressOf(serverId), ZooKeeperServerKind.clientPortOf(extraSettings)))
                 .toList();
     }
 
     private NodeOrder buildOrder(int serverId) {
         Map<String, String> settings = new TreeMap<>(extraSettings);
+        boolean isZooKeeper34 = ReleaseNumber.of(version).isBefore(3, 5);
         // Disable ZooKeeper's AdminServer, because it would listen on every network interface.
         settings.putIfAbsent("admin.enableServer", "false");
         serverIds()
                 .forEach(peerId -> settings.put(
-                        "server." + peerId, ZooKeeperServerKind.participantSpec(addressOf(peerId), version)));
-        if (ReleaseNumber.of(version).isBefore(3, 5)) {
+                        "server." + peerId,
+                        ZooKeeperServerKind.participantSpec(
+                                addressOf(peerId),
+                                !isZooKeeper34 && !settings.containsKey(ZooKeeperServerKind.SECURE_PORT_KEY))));
+        if (isZooKeeper34) {
             settings.put("clientPort", Integer.toString(ZooKeeperServerKind.CLIENT_PORT));
         }
         settings.put(NodeOrder.NODE_ID_KEY, Integer.toString(serverId));

@@ -32,8 +32,7 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
         files.forEach((name, text) ->
                 LabFiles.writeAtomically(directory.configuration().resolve(name), text));
         Optional<String> formatArguments = Optional.ofNullable(files.get("storage-format.args"));
-        LabFiles.writeAtomically(
-                javaArguments(), formatJvmArguments(archiveOptions, LabKafkaConfig.loginOptions(files)));
+        LabFiles.writeAtomically(javaArguments(), formatJvmArguments(archiveOptions, files));
         if (ReleaseNumber.of(node.version()).isBefore(3, 9) && Files.notExists(formatMarkerFile())) {
             formatArguments.ifPresent(this::formatInSeparateProcess);
         }
@@ -91,7 +90,7 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
         return directory.configuration().resolve("java.args");
     }
 
-    private String formatJvmArguments(List<String> archiveOptions, List<String> loginOptions) {
+    private String formatJvmArguments(List<String> archiveOptions, Map<String, String> files) {
         List<String> arguments = new ArrayList<>(archiveOptions);
         arguments.addAll(LowMemoryJvm.jvmOptions(directory, HEAP_MEBIBYTES));
         node.settings().forEach((key, value) -> {
@@ -102,7 +101,8 @@ record KafkaCommandLine(NodeDescription node, LabNodeDirectory directory, Server
         new KafkaNodeSettings(node.settings())
                 .find(KafkaNodeSettings.JMX_PORT)
                 .ifPresent(port -> arguments.add("-Dconvoy.jmx=" + node.address() + ":" + port));
-        arguments.addAll(loginOptions);
+        arguments.addAll(LabKafkaConfig.loginOptions(files));
+        arguments.addAll(LabKafkaConfig.jaasOptions(files, directory));
         arguments.add("-cp");
         arguments.add(software.jars().classPath());
         return ArgumentFile.format(arguments);

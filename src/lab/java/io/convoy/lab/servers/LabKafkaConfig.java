@@ -64,6 +64,14 @@ final class LabKafkaConfig {
                 .toList();
     }
 
+    /** Returns the JVM option that names the node's JAAS file, if its files include one. */
+    static List<String> jaasOptions(Map<String, String> files, LabNodeDirectory directory) {
+        return files.containsKey("jaas.conf")
+                ? List.of("-Djava.security.auth.login.config="
+                        + directory.configuration().resolve("jaas.conf"))
+                : List.of();
+    }
+
     static String logDirectories(NodeDescription node, LabNodeDirectory directory) {
         return node.settings()
                 .getOrDefault("log.dirs", directory.data().resolve("log").toString());

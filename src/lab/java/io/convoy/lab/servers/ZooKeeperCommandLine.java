@@ -29,13 +29,14 @@ record ZooKeeperCommandLine(NodeDescription node, LabNodeDirectory directory, Se
 
     ServerCommand prepare() {
         deleteDynamicConfigFiles();
-        NodeFiles.render(orderWithLocalDataDir())
-                .forEach((name, text) -> LabFiles.writeAtomically(
-                        name.equals("myid")
-                                ? directory.data().resolve(name)
-                                : directory.configuration().resolve(name),
-                        text));
+        Map<String, String> files = NodeFiles.render(orderWithLocalDataDir());
+        files.forEach((name, text) -> LabFiles.writeAtomically(
+                name.equals("myid")
+                        ? directory.data().resolve(name)
+                        : directory.configuration().resolve(name),
+                text));
         List<String> arguments = new ArrayList<>(LowMemoryJvm.jvmOptions(directory, HEAP_MEBIBYTES));
+        arguments.addAll(LabKafkaConfig.jaasOptions(files, directory));
         arguments.add("-cp");
         arguments.add(software.jars().classPath());
         Path javaArguments = directory.configuration().resolve("java.args");

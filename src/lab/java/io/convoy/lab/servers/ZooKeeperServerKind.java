@@ -3,7 +3,6 @@ package io.convoy.lab.servers;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.lab.files.LabNodeDirectory;
 import io.convoy.lab.files.NodeDescription;
-import io.convoy.lab.software.ReleaseNumber;
 import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerSoftware;
 import java.util.List;
@@ -19,6 +18,7 @@ public record ZooKeeperServerKind() implements ServerKind {
     public static final String VERSION = "3.8.4";
 
     public static final int CLIENT_PORT = 2181;
+    public static final String SECURE_PORT_KEY = "secureClientPort";
     static final int QUORUM_PORT = 2888;
     static final int ELECTION_PORT = 3888;
 
@@ -70,9 +70,14 @@ public record ZooKeeperServerKind() implements ServerKind {
         return Optional.empty();
     }
 
+    /** Returns the port for TLS if the settings have one, and otherwise the usual client port. */
+    public static int clientPortOf(Map<String, String> settings) {
+        return Integer.parseInt(settings.getOrDefault(SECURE_PORT_KEY, Integer.toString(CLIENT_PORT)));
+    }
+
     /** Returns the value of the {@code server.N} setting for a voter. */
-    public static String participantSpec(String address, String version) {
-        if (ReleaseNumber.of(version).isBefore(3, 5)) {
+    public static String participantSpec(String address, boolean hasClientPort) {
+        if (!hasClientPort) {
             return "%s:%d:%d".formatted(address, QUORUM_PORT, ELECTION_PORT);
         }
         return "%s:%d:%d:participant;%s"
@@ -87,7 +92,7 @@ public record ZooKeeperServerKind() implements ServerKind {
 
     @Override
     public ServerProbe createProbe(NodeDescription node) {
-        return new LabZooKeeperProbe(new Endpoint(node.address(), CLIENT_PORT));
+        return LabZooKeeperProbe.of(node);
     }
 
     /**

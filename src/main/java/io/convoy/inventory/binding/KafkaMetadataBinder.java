@@ -8,16 +8,21 @@ import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.KafkaMetadata.Mode;
+import io.convoy.inventory.model.NodeRoute;
 import io.convoy.inventory.model.ValueSyntax;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Binds the {@code metadata} section of a Kafka cluster, which selects ZooKeeper or KRaft. */
 final class KafkaMetadataBinder {
 
-    private static final List<String> KEYS = List.of("mode", "servers", "chroot", "sharedWith", "credentials");
-    private static final List<String> ZOOKEEPER_KEYS = List.of("servers", "chroot", "sharedWith", "credentials");
+    private static final List<String> ZOOKEEPER_KEYS = Stream.concat(
+                    Stream.of("servers", "chroot", "sharedWith", "credentials"), RouteBinder.TLS_KEYS.stream())
+            .toList();
+    private static final List<String> KEYS =
+            Stream.concat(Stream.of("mode"), ZOOKEEPER_KEYS.stream()).toList();
 
     private final ProblemCollector problems;
     private final SharedZooKeeperCheck zooKeeperSharing;
@@ -42,10 +47,12 @@ final class KafkaMetadataBinder {
             Optional<String> chroot = fields.readOptional("chroot", KafkaMetadata::requireValidChroot);
             List<ClusterName> sharedWith = bindSharedWith(fields, cluster);
             Optional<SecretReference> credentials = fields.readOptional("credentials", SecretReference::new);
+            Optional<NodeRoute.Tls> tls =
+                    mode.filter(Mode.ZOOKEEPER::equals).flatMap(zooKeeper -> new RouteBinder(problems).bindTls(fields));
             cluster.ifPresent(name -> chroot.ifPresent(path -> zooKeeperSharing.recordChroot(name, path)));
             return fields.hasNoProblems()
-                    ? mode.map(
-                            metadataMode -> new KafkaMetadata(metadataMode, servers, chroot, sharedWith, credentials))
+                    ? mode.map(metadataMode ->
+                            new KafkaMetadata(metadataMode, servers, chroot, sharedWith, credentials, tls))
                     : Optional.empty();
         });
     }

@@ -283,6 +283,7 @@ final class ClusterSerializer {
             tree.put("sharedWith", toStrings(metadata.sharedWith()));
         }
         putCredentials(tree, metadata.credentials());
+        metadata.tls().ifPresent(tls -> putTls(tree, tls));
         return tree;
     }
 

@@ -12,14 +12,16 @@ import java.util.Optional;
  * @param chroot the cluster's path in ZooKeeper, for example {@code /clicks}
  * @param sharedWith the other clusters that use the same ZooKeeper ensemble
  * @param credentials the reference to the {@code user:password} of ZooKeeper's superuser; if present, Convoy may
- *     reconfigure the ensemble's voters
+ *     reconfigure the ensemble's voters and override ACLs
+ * @param tls the settings with which Convoy connects to the old and the new ZooKeeper servers; empty for plain text
  */
 public record KafkaMetadata(
         Mode mode,
         List<Endpoint> servers,
         Optional<String> chroot,
         List<ClusterName> sharedWith,
-        Optional<SecretReference> credentials) {
+        Optional<SecretReference> credentials,
+        Optional<NodeRoute.Tls> tls) {
 
     /** The system that stores the cluster's metadata. */
     public enum Mode {
@@ -43,6 +45,19 @@ public record KafkaMetadata(
         if (!usesZooKeeper && (chroot.isPresent() || !sharedWith.isEmpty() || credentials.isPresent())) {
             throw new IllegalArgumentException("chroot, credentials and sharedWith apply only to the mode zookeeper");
         }
+        if (!usesZooKeeper && tls.isPresent()) {
+            throw new IllegalArgumentException("TLS settings apply only to the mode zookeeper");
+        }
+    }
+
+    /** Creates the metadata settings without TLS. */
+    public KafkaMetadata(
+            Mode mode,
+            List<Endpoint> servers,
+            Optional<String> chroot,
+            List<ClusterName> sharedWith,
+            Optional<SecretReference> credentials) {
+        this(mode, servers, chroot, sharedWith, credentials, Optional.empty());
     }
 
     /** Creates the metadata settings without ZooKeeper superuser credentials. */

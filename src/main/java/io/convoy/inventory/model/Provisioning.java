@@ -25,6 +25,9 @@ public record Provisioning(Optional<String> provisioner, Optional<String> versio
      */
     public static final String ZOOKEEPER_PREFIX = "zoo.cfg/";
 
+    /** The key prefix that marks a setting as a section of a node's JAAS file, as in {@code jaas.conf/Client}. */
+    public static final String JAAS_PREFIX = "jaas.conf/";
+
     /**
      * Matches a secret reference such as {@code ${env:NAME}} in a setting's value. Convoy passes it on unresolved; the
      * tool or operator that creates the node resolves it there.
@@ -34,7 +37,7 @@ public record Provisioning(Optional<String> provisioner, Optional<String> versio
 
     private static final Pattern SECRET_KEY = Pattern.compile(
             "(?i)(.*[._/])?(.*password|.*secret|passphrase|jaas\\.config|keystore\\.key|private_key|secret\\.key|master\\.key"
-                    + "|superDigest)");
+                    + "|superDigest|jaas\\.conf/\\w+)");
 
     public Provisioning {
         provisioner.ifPresent(ValueSyntax::requireIdentifier);

@@ -187,7 +187,8 @@ record CompletedMigration(Cluster before, String strategy) {
                                 target.zookeeperServers(),
                                 oldMetadata.chroot(),
                                 List.of(),
-                                oldMetadata.credentials()));
+                                oldMetadata.credentials(),
+                                oldMetadata.tls()));
     }
 
     private static List<TargetDatacenter> listTargetDatacenters(Cluster cluster) {

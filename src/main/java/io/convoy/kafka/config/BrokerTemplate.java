@@ -1,5 +1,6 @@
 package io.convoy.kafka.config;
 
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.Listener;
 import io.convoy.plan.model.GeneralStep.ProvisionNodes;
@@ -104,6 +105,8 @@ public record BrokerTemplate(
                 .entrySet()
                 .removeIf(setting -> !targetSettings.containsKey(setting.getKey()) && isInherited(setting));
         targetSettings.forEach(differences::putIfAbsent);
+        // A broker does not report its JAAS file.
+        differences.keySet().removeIf(key -> key.startsWith(Provisioning.JAAS_PREFIX));
         return differences;
     }
 

@@ -7,6 +7,7 @@ import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Position;
 import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.kafka.zookeeper.ExternalZnodes;
 import io.convoy.plan.model.KafkaStep.CleanMetadata;
 import io.convoy.plan.model.Step;
@@ -17,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Guards the step that deletes other applications' znodes from a new ZooKeeper ensemble. The new ensemble holds these
@@ -33,14 +34,14 @@ public final class ExternalZnodesGuard implements DeletionGuard {
      * Finds the paths that other applications own in the new ZooKeeper ensemble. Each path maps to true if the old
      * ensemble has it too.
      */
-    private final Function<CleanMetadata, Map<String, Boolean>> findOriginals;
+    private final BiFunction<Cluster, CleanMetadata, Map<String, Boolean>> findOriginals;
 
     @Inject
     public ExternalZnodesGuard() {
         this(ExternalZnodes::findOriginals);
     }
 
-    ExternalZnodesGuard(Function<CleanMetadata, Map<String, Boolean>> findOriginals) {
+    ExternalZnodesGuard(BiFunction<Cluster, CleanMetadata, Map<String, Boolean>> findOriginals) {
         this.findOriginals = findOriginals;
     }
 
@@ -66,7 +67,8 @@ public final class ExternalZnodesGuard implements DeletionGuard {
      */
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
-        Map<String, Boolean> existsInOldEnsemble = new TreeMap<>(findOriginals.apply((CleanMetadata) step));
+        Map<String, Boolean> existsInOldEnsemble =
+                new TreeMap<>(findOriginals.apply(context.cluster(), (CleanMetadata) step));
         if (!existsInOldEnsemble.isEmpty()) {
             context.notes()
                     .putMeasurement(

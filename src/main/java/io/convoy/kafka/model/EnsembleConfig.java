@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -50,6 +51,28 @@ public record EnsembleConfig(SortedMap<Integer, String> servers, long version, b
                 .findFirst()
                 .orElse(-1);
         return new EnsembleConfig(servers, version, WEIGHTED.matcher(text).find());
+    }
+
+    /**
+     * Assembles the membership of a ZooKeeper 3.4 ensemble, whose servers report only their own id and ports.
+     *
+     * @param settingsByServer each server's response to {@code conf}; a server that reports no quorum ports is left out
+     */
+    public static EnsembleConfig assemble(Map<Endpoint, Map<String, String>> settingsByServer) {
+        SortedMap<Integer, String> servers = new TreeMap<>();
+        settingsByServer.forEach((server, settings) -> {
+            if (settings.keySet().containsAll(Set.of("serverId", "quorumPort", "electionPort"))) {
+                servers.put(
+                        Integer.valueOf(settings.getOrDefault("serverId", "")),
+                        "%s:%s:%s:%s"
+                                .formatted(
+                                        bracketIfIpv6(server.host()),
+                                        settings.get("quorumPort"),
+                                        settings.get("electionPort"),
+                                        "1".equals(settings.get("peerType")) ? "observer" : "participant"));
+            }
+        });
+        return new EnsembleConfig(servers, -1, false);
     }
 
     /** Returns the ids of the servers that are not observers. */

@@ -62,6 +62,13 @@ public record ZooKeeperServerState(Endpoint endpoint, ServerMode mode, Optional<
         return mode == expected;
     }
 
+    /** Returns whether the server is known to run ZooKeeper 3.4, which does not report the ensemble's members. */
+    public boolean hasStaticMembership() {
+        return version.flatMap(ZooKeeperVersion::parse)
+                .filter(ZooKeeperVersion::hasStaticMembership)
+                .isPresent();
+    }
+
     public boolean isVoting() {
         return hasMode(ServerMode.LEADER) || hasMode(ServerMode.FOLLOWER);
     }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ final class EnsembleFindings {
                         checkSameEnsemble(migration, zooKeeper).stream(),
                         checkMemberAddresses(zooKeeper).stream(),
                         checkSharedHosts(zooKeeper).stream(),
+                        checkClientPorts(zooKeeper).stream(),
                         zooKeeper.settings().findBlockers().stream()
                                 .map(blocker -> toBlocker(blocker.reason(), blocker.remedy())),
                         reportAssumedLimits(zooKeeper).stream())
@@ -125,6 +127,18 @@ final class EnsembleFindings {
                         "New ZooKeeper servers that would share an address, and so the quorum ports, with another server: "
                                 + MigrationBlocker.abbreviateList(collidingServers) + ".",
                         "Give each server in target.zookeeperServers an address of its own."));
+    }
+
+    private static Optional<Finding> checkClientPorts(ZooKeeperMigration zooKeeper) {
+        Set<Integer> ports =
+                zooKeeper.targets().stream().map(Endpoint::port).collect(Collectors.toCollection(TreeSet::new));
+        return zooKeeper
+                .findClientPortKey()
+                .filter(key -> ports.size() > 1)
+                .map(key -> toBlocker(
+                        "The new ZooKeeper servers all get the same " + key
+                                + ", but target.zookeeperServers names the ports " + ports + ".",
+                        "Use one port for all of them."));
     }
 
     private static Optional<Finding> reportAssumedLimits(ZooKeeperMigration zooKeeper) {

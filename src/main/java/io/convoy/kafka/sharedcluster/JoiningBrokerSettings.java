@@ -70,6 +70,7 @@ final class JoiningBrokerSettings {
         settings.putAll(new LinkThroughput(migration).brokerSettings());
         migration.zookeeper().ifPresent(zooKeeper -> {
             settings.put("zookeeper.connect", zooKeeper.connectString());
+            settings.putAll(zooKeeper.security().brokerSettings());
             settings.put(SESSION_TIMEOUT_KEY, chooseSessionTimeout(migration.sourceConfiguration()));
         });
         List<Listener> quorumListeners = migration

@@ -44,7 +44,12 @@ final class MetadataFindings {
                 .map(zooKeeper -> Stream.of(
                                 checkZooKeeper(zooKeeper),
                                 EnsembleFindings.of(migration, zooKeeper),
-                                ZooKeeperSecurityFindings.of(migration.sourceConfiguration(), zooKeeper))
+                                StaticEnsembleFindings.of(zooKeeper),
+                                ZooKeeperSecurityFindings.of(
+                                        JoiningBrokerSettings.buildTemplate(migration)
+                                                .brokerConfiguration()
+                                                .settings(),
+                                        zooKeeper))
                         .flatMap(List::stream)
                         .toList())
                 .orElseGet(
@@ -148,7 +153,8 @@ final class MetadataFindings {
                     Severity.BLOCKER,
                     SUBJECT,
                     "The ZooKeeper server runs standalone, so no server can join it.",
-                    "Set server.1=… and standaloneEnabled=false and restart it as a quorum of one. This takes two"
+                    (zooKeeper.ensemble().hasStaticMembership() ? "Upgrade it to ZooKeeper 3.5 or later. " : "")
+                            + "Set server.1=… and standaloneEnabled=false and restart it as a quorum of one. This takes two"
                             + " seconds, which brokers tolerate."));
         } else if (!zooKeeper.ensemble().nonVotingServers().isEmpty()) {
             findings.add(new Finding(
@@ -158,7 +164,7 @@ final class MetadataFindings {
                             + MigrationBlocker.abbreviateList(zooKeeper.ensemble().nonVotingServers().stream()
                                     .map(state -> state.endpoint() + " " + state.mode())
                                     .toList()),
-                    "Start them again, or correct metadata.servers. Observers may join only when all servers of the"
+                    "Start them again, or correct metadata.servers; for a TLS port, add securityProtocol: SSL there. Observers may join only when all servers of the"
                             + " ensemble vote."));
         }
         int highestId = zooKeeper.newServers().stream()

@@ -33,21 +33,22 @@ class CleanMetadataHandler implements StatelessHandler<CleanMetadata> {
         List<Endpoint> newServers =
                 step.servers().stream().map(PlannedServer::parsedEndpoint).toList();
         List<Endpoint> oldServers = step.others().stream().map(Endpoint::parse).toList();
-        List<String> problems = new SeparationProbe(step.servers(), oldServers, context.run())
-                .collectEvidence()
-                .findProblems();
+        ZooKeeperAccess access = ZooKeeperAccess.of(context.cluster());
+        SeparationEvidence separation =
+                new SeparationProbe(access, step.servers(), oldServers, context.run()).collectEvidence();
+        List<String> problems = separation.findProblems();
         if (!problems.isEmpty()) {
             return new Outcome.Failed(
                     "Nothing was deleted, because Convoy could not prove that the two ensembles are separate: "
                             + String.join("; ", problems),
                     false);
         }
-        try (ZnodeClient znodes = ZnodeClient.connect(newServers)) {
-            return deleteExternalZnodes(znodes, step.chroot());
+        try (ZnodeClient znodes = ZnodeClient.connect(access, newServers)) {
+            return deleteExternalZnodes(znodes, step.chroot(), separation);
         }
     }
 
-    private static Outcome deleteExternalZnodes(ZnodeClient znodes, String chroot) {
+    private static Outcome deleteExternalZnodes(ZnodeClient znodes, String chroot, SeparationEvidence separation) {
         List<String> externalPaths = ExternalZnodes.findPaths(znodes, chroot);
         int znodeCount = externalPaths.stream().mapToInt(znodes::countZnodes).sum();
         List<String> remainingPaths = externalPaths.stream()
@@ -55,8 +56,7 @@ class CleanMetadataHandler implements StatelessHandler<CleanMetadata> {
                 .toList();
         return remainingPaths.isEmpty()
                 ? Outcome.done(
-                        "The two ensembles are separate: no write in one reaches the other, each reports that it"
-                                + " consists of its own servers only, and no other server follows its leader",
+                        separation.describeProof(),
                         externalPaths.isEmpty()
                                 ? "No data of other clusters was left to delete"
                                 : znodeCount + " znodes of other clusters deleted, under " + externalPaths,

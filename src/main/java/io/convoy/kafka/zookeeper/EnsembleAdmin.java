@@ -1,12 +1,10 @@
 package io.convoy.kafka.zookeeper;
 
-import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.kafka.client.KafkaAccessException;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.zookeeper.VotePromotion.PromotionAction.Change;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.apache.zookeeper.KeeperException;
@@ -47,24 +45,15 @@ final class EnsembleAdmin implements AutoCloseable {
      *
      * @throws KafkaAccessException if the secret cannot be read; the message names only the reference
      */
-    static EnsembleAdmin connect(List<Endpoint> servers, SecretReference credentials) {
-        String credentialsName = "metadata.credentials (" + credentials + ")";
-        byte[] secret = readSecret(credentials, credentialsName).getBytes(StandardCharsets.UTF_8);
-        ZooKeeperAdmin client = ZooKeeperSession.connect(servers, ZooKeeperAdmin::new);
-        client.addAuthInfo("digest", secret);
-        return new EnsembleAdmin(client, credentialsName);
-    }
-
-    private static String readSecret(SecretReference credentials, String credentialsName) {
+    static EnsembleAdmin connect(ZooKeeperAccess access, List<Endpoint> servers) {
+        ZooKeeperAdmin client = ZooKeeperSession.connect(access, servers, ZooKeeperAdmin::new);
         try {
-            String secret = credentials.read(System.getenv());
-            if (secret.indexOf(':') < 1) {
-                throw new KafkaAccessException(credentialsName + " is not of the form user:password");
-            }
-            return secret;
-        } catch (IllegalStateException e) {
-            throw new KafkaAccessException(credentialsName + " cannot be used: " + e.getMessage());
+            access.logIn(client, servers);
+        } catch (KafkaAccessException e) {
+            ZooKeeperSession.close(client);
+            throw e;
         }
+        return new EnsembleAdmin(client, access.describeCredentials());
     }
 
     /**

@@ -5,10 +5,11 @@ import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.Provisioning;
-import io.convoy.kafka.client.UnreachableKafkaException;
+import io.convoy.kafka.client.KafkaAccessException;
 import io.convoy.kafka.model.EnsembleConfig;
 import io.convoy.kafka.model.EnsembleView;
 import io.convoy.kafka.model.ZooKeeperServerState;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,13 @@ public final class EnsembleReader {
 
     private static final Pattern CLUSTER_ID = Pattern.compile("\"id\"\\s*:\\s*\"([^\"]+)\"");
 
-    private EnsembleReader() {}
+    private final ZooKeeperAccess access;
+    private final FourLetterCommands commands;
+
+    private EnsembleReader(ZooKeeperAccess access) {
+        this.access = access;
+        this.commands = access.commands();
+    }
 
     /**
      * Reads the ensemble and combines it with the inventory's new servers; empty if the inventory names no ZooKeeper.
@@ -43,62 +50,74 @@ public final class EnsembleReader {
 
     private static ZooKeeperMigration buildMigration(
             KafkaCluster cluster, KafkaMetadata metadata, List<Endpoint> targets) {
-        EnsembleView ensemble =
-                readEnsemble(metadata.servers(), metadata.chroot().orElse(""));
-        PromotionAssessment promotion = PromotionAssessor.assess(metadata, ensemble);
+        ZooKeeperAccess access = ZooKeeperAccess.of(metadata);
+        EnsembleView ensemble = new EnsembleReader(access)
+                .readEnsemble(metadata.servers(), metadata.chroot().orElse(""));
+        List<Endpoint> servingServers = listServing(ensemble.states());
         return new ZooKeeperMigration(
                 cluster.name(),
                 metadata,
                 targets,
                 ensemble,
-                promotion,
-                promotion.isPossible() ? List.of() : findProtectedPaths(metadata.servers(), metadata.chroot()),
+                PromotionAssessor.assess(metadata, ensemble),
+                servingServers.isEmpty()
+                        ? EnsembleAcls.NONE
+                        : EnsembleAcls.read(
+                                access, servingServers, metadata.chroot().orElse("/")),
                 Provisioning.of(cluster).zooKeeperSettings());
     }
 
-    /**
-     * Finds the znodes of other applications that ACLs protect from deletion. Only the top two levels of each
-     * application's tree are checked, because an application that uses ACLs protects those levels too.
-     */
-    private static List<String> findProtectedPaths(List<Endpoint> servers, Optional<String> chroot) {
-        try (ZnodeClient znodes = ZnodeClient.connect(servers)) {
-            return ExternalZnodes.findPaths(znodes, chroot.orElse("/")).stream()
-                    .filter(path -> znodes.isDeleteProtected(path)
-                            || znodes.listChildren(path).stream()
-                                    .anyMatch(child -> znodes.isDeleteProtected(path + "/" + child)))
-                    .toList();
-        } catch (UnreachableKafkaException e) {
-            // A separate planning check reports an unreachable ensemble, so the error is ignored here.
-            return List.of();
-        }
-    }
-
-    private static EnsembleView readEnsemble(List<Endpoint> servers, String chroot) {
-        List<ZooKeeperServerState> states =
-                servers.stream().map(FourLetterCommands::readState).toList();
-        List<Endpoint> servingServers = states.stream()
+    private static List<Endpoint> listServing(List<ZooKeeperServerState> states) {
+        return states.stream()
                 .filter(state -> state.version().isPresent())
                 .map(ZooKeeperServerState::endpoint)
                 .toList();
+    }
+
+    private EnsembleView readEnsemble(List<Endpoint> servers, String chroot) {
+        List<ZooKeeperServerState> states =
+                servers.stream().map(commands::readState).toList();
+        states.stream()
+                .filter(state -> state.hasMode(ZooKeeperServerState.ServerMode.SILENT)
+                        && access.tls().isPresent())
+                .flatMap(state -> commands.findTlsFailure(state.endpoint()).stream())
+                .findFirst()
+                .ifPresent(failure -> {
+                    throw new KafkaAccessException(
+                            failure
+                                    + ". Check that metadata.servers names its secureClientPort, and the trustStore and keyStore of 'metadata'");
+                });
+        List<Endpoint> servingServers = listServing(states);
         if (servingServers.isEmpty()) {
             return new EnsembleView(EnsembleConfig.parse(""), states);
         }
+        Map<Endpoint, Map<String, String>> settings = new LinkedHashMap<>();
+        servingServers.forEach(server -> settings.put(server, commands.readSettings(server)));
+        boolean isStatic = states.stream().anyMatch(ZooKeeperServerState::hasStaticMembership);
         return new EnsembleView(
-                readMembership(servingServers),
+                isStatic ? EnsembleConfig.assemble(settings) : readMembership(servingServers),
                 states,
-                servingServers.stream()
-                        .map(FourLetterCommands::readSettings)
-                        .filter(settings -> !settings.isEmpty())
+                settings.values().stream()
+                        .filter(reported -> !reported.isEmpty())
                         .findFirst()
                         .orElse(Map.of()),
                 servingServers.stream()
                         .map(server -> readRegistration(server, chroot))
-                        .toList());
+                        .toList(),
+                isStatic ? countActiveVoters(states) : Optional.empty());
     }
 
-    private static EnsembleConfig readMembership(List<Endpoint> servers) {
+    private Optional<Integer> countActiveVoters(List<ZooKeeperServerState> states) {
+        return states.stream()
+                .filter(state -> state.hasMode(ZooKeeperServerState.ServerMode.LEADER))
+                .findFirst()
+                .map(leader -> commands.readCounters(leader.endpoint()).get("zk_synced_followers"))
+                .map(followers -> Integer.parseInt(followers) + 1);
+    }
+
+    private EnsembleConfig readMembership(List<Endpoint> servers) {
         return servers.stream()
-                .map(server -> FourLetterCommands.readMembership(server).withAddressOf(server))
+                .map(server -> commands.readMembership(server).withAddressOf(server))
                 .filter(config -> !config.servers().isEmpty())
                 .findFirst()
                 .orElseGet(() -> readStoredMembership(servers.get(0)));
@@ -109,15 +128,15 @@ public final class EnsembleReader {
      * needs no entry in {@code 4lw.commands.whitelist}. The znode holds the addresses from this server's own
      * configuration, so a wildcard address is replaced with this server's real one.
      */
-    private static EnsembleConfig readStoredMembership(Endpoint server) {
-        try (ZnodeClient znodes = ZnodeClient.connect(server)) {
-            return znodes.readConfig().withAddressOf(server);
+    private EnsembleConfig readStoredMembership(Endpoint server) {
+        try (ZnodeClient znodes = ZnodeClient.connect(access, server)) {
+            return znodes.readConfig().orElse(EnsembleConfig.parse("")).withAddressOf(server);
         }
     }
 
     /** Reads the Kafka cluster id and the ids of the registered brokers, as one ZooKeeper server sees them. */
-    private static EnsembleView.Registration readRegistration(Endpoint server, String chroot) {
-        try (ZnodeClient znodes = ZnodeClient.connect(server)) {
+    private EnsembleView.Registration readRegistration(Endpoint server, String chroot) {
+        try (ZnodeClient znodes = ZnodeClient.connect(access, server)) {
             znodes.sync();
             return new EnsembleView.Registration(
                     server,

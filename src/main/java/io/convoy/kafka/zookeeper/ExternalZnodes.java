@@ -1,5 +1,6 @@
 package io.convoy.kafka.zookeeper;
 
+import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.plan.model.KafkaStep.CleanMetadata;
 import io.convoy.plan.model.PlannedServer;
@@ -41,16 +42,18 @@ public final class ExternalZnodes {
      * ensemble ({@code step.others()}), from which the new one was copied. Convoy's own temporary test znodes are
      * skipped.
      */
-    public static Map<String, Boolean> findOriginals(CleanMetadata step) {
+    public static Map<String, Boolean> findOriginals(Cluster cluster, CleanMetadata step) {
+        ZooKeeperAccess access = ZooKeeperAccess.of(cluster);
         List<String> externalPaths;
         try (ZnodeClient newEnsemble = ZnodeClient.connect(
+                access,
                 step.servers().stream().map(PlannedServer::parsedEndpoint).toList())) {
             externalPaths = findPaths(newEnsemble, step.chroot());
         }
         Map<String, Boolean> existsInOldEnsemble = new TreeMap<>();
         if (!externalPaths.isEmpty()) {
             try (ZnodeClient oldEnsemble = ZnodeClient.connect(
-                    step.others().stream().map(Endpoint::parse).toList())) {
+                    access, step.others().stream().map(Endpoint::parse).toList())) {
                 oldEnsemble.sync();
                 externalPaths.stream()
                         .filter(path -> !path.startsWith(SeparationProbe.PROBE_PREFIX))

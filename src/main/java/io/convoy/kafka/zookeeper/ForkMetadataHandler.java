@@ -99,12 +99,14 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
     public Outcome advance(ForkMetadata step, StepContext context, StepMemory<ForkProgress> memory) {
         Provisioner provisioner = provisioners.apply(context.cluster());
         ForkProgress progress = memory.get().orElse(ForkProgress.NONE);
+        FourLetterCommands commands = ZooKeeperAccess.of(context.cluster()).commands();
         List<ForkServer> members = new ArrayList<>();
         for (PlannedServer server : step.servers()) {
             ProvisionState state = provisioner.readState(ForkOrders.buildOrder(context.cluster(), step, server));
             ForkServer member = new ForkServer(
                     server,
-                    readForkState(step, server, state, progress.servers().contains(server.id())));
+                    readForkState(
+                            commands, step, server, state, progress.servers().contains(server.id())));
             members.add(member);
             if (progress.restarting().equals(Optional.of(server.id())) && !member.hasState(ForkState.OBSERVES)) {
                 progress = progress.withRestarted(server);
@@ -146,7 +148,8 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
                     : toOutcome("Stopping", stop.server(), state);
         }
         if (nextAction instanceof ForkAction.StopAnchor stop) {
-            ZnodeClient.catchUp(stop.server().parsedEndpoint());
+            ZnodeClient.catchUp(
+                    ZooKeeperAccess.of(context.cluster()), stop.server().parsedEndpoint());
             ProvisionState state = provisioner.stop(ForkOrders.buildOrder(context.cluster(), step, stop.server()));
             if (state instanceof ProvisionState.ActionRequired) {
                 memory.set(new ForkProgress(
@@ -206,13 +209,18 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
      * quorum with it.
      */
     private static ForkState readForkState(
-            ForkMetadata step, PlannedServer server, ProvisionState state, boolean isRestarted) {
+            FourLetterCommands commands,
+            ForkMetadata step,
+            PlannedServer server,
+            ProvisionState state,
+            boolean isRestarted) {
         if (state instanceof ProvisionState.Stopped || state instanceof ProvisionState.Absent) {
             return ForkState.STOPPED;
         }
-        return switch (FourLetterCommands.readState(server.parsedEndpoint()).mode()) {
+        return switch (commands.readState(server.parsedEndpoint()).mode()) {
             case OBSERVER -> ForkState.OBSERVES;
-            case LEADER, FOLLOWER -> hasOtherMembers(step, server) ? ForkState.MISCONFIGURED : ForkState.VOTES;
+            case LEADER, FOLLOWER ->
+                hasOtherMembers(commands, step, server) ? ForkState.MISCONFIGURED : ForkState.VOTES;
             case STANDALONE -> ForkState.MISCONFIGURED;
             case SILENT -> isRestarted ? ForkState.STOPPED : ForkState.LOOKS;
             case LOOKING -> ForkState.LOOKS;
@@ -221,13 +229,11 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
 
     /**
      * Returns whether the server reports an ensemble whose members are not exactly the new servers. The result is false
-     * if the server does not answer the {@code conf} command. Missing a wrong membership here is safe, because {@link
-     * CleanMetadataHandler} checks it again, and requires an answer, before it deletes any znodes.
+     * if the server does not report its members. Missing a wrong membership here is safe, because {@link CleanMetadataHandler} proves the separation before it deletes any znodes.
      */
-    private static boolean hasOtherMembers(ForkMetadata step, PlannedServer server) {
-        Set<Integer> members = FourLetterCommands.readMembership(server.parsedEndpoint())
-                .servers()
-                .keySet();
+    private static boolean hasOtherMembers(FourLetterCommands commands, ForkMetadata step, PlannedServer server) {
+        Set<Integer> members =
+                commands.readMembership(server.parsedEndpoint()).servers().keySet();
         return !members.isEmpty()
                 && !members.equals(
                         step.servers().stream().map(PlannedServer::id).collect(Collectors.toSet()));

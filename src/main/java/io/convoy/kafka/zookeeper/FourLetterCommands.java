@@ -5,9 +5,9 @@ import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.EnsembleConfig;
 import io.convoy.kafka.model.ZooKeeperServerState;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,14 +16,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
 
 /**
  * Queries a ZooKeeper server with its four-letter commands. Every server answers {@code srvr}; {@code conf}, {@code
  * cons} and {@code mntr} must be in its whitelist.
  */
-final class FourLetterCommands {
+record FourLetterCommands(ZooKeeperAccess access) {
 
-    private static final int TIMEOUT_MILLIS = 3_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /**
      * Matches a line of {@code cons} that has a session. Lines without one are connections that send four-letter
@@ -31,9 +32,7 @@ final class FourLetterCommands {
      */
     private static final Pattern SESSION_LINE = Pattern.compile("(?m)^ /(\\S+):\\d+\\[\\d+]\\(.*sid=0x");
 
-    private FourLetterCommands() {}
-
-    static ZooKeeperServerState readState(Endpoint server) {
+    ZooKeeperServerState readState(Endpoint server) {
         try {
             return ZooKeeperServerState.parse(server, sendCommand(server, "srvr"));
         } catch (IOException e) {
@@ -42,10 +41,8 @@ final class FourLetterCommands {
     }
 
     /**
-     * Reads the ensemble membership with which the server runs. The result lists no members if the server does not
-     * answer the {@code conf} command.
-     */
-    static EnsembleConfig readMembership(Endpoint server) {
+     * Reads the ensemble membership with which the server runs. The result lists no members if the server does not answer the {@code conf} command, or runs ZooKeeper 3.4. */
+    EnsembleConfig readMembership(Endpoint server) {
         try {
             return EnsembleConfig.parse(sendCommand(server, "conf"));
         } catch (IOException e) {
@@ -56,7 +53,7 @@ final class FourLetterCommands {
     /**
      * Reads the server's counters, for example {@code zk_synced_observers}; empty if it does not answer {@code mntr}.
      */
-    static Map<String, String> readCounters(Endpoint server) {
+    Map<String, String> readCounters(Endpoint server) {
         try {
             return ZooKeeperServerState.parseKeyValues(sendCommand(server, "mntr"), "\t");
         } catch (IOException e) {
@@ -67,7 +64,7 @@ final class FourLetterCommands {
     /**
      * Reads the server's effective settings, for example {@code tickTime}; empty if it does not answer {@code conf}.
      */
-    static Map<String, String> readSettings(Endpoint server) {
+    Map<String, String> readSettings(Endpoint server) {
         try {
             return ZooKeeperServerState.parseKeyValues(sendCommand(server, "conf"), "=");
         } catch (IOException e) {
@@ -76,7 +73,7 @@ final class FourLetterCommands {
     }
 
     /** Reads the server's id; empty if it does not answer {@code conf}. */
-    static OptionalInt readServerId(Endpoint server) {
+    OptionalInt readServerId(Endpoint server) {
         String id = readSettings(server).get("serverId");
         return id == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(id));
     }
@@ -85,7 +82,7 @@ final class FourLetterCommands {
      * Reads the addresses of the clients that have a session on the server. Returns empty, meaning unknown, if it does
      * not answer {@code cons}.
      */
-    static Optional<Set<String>> readClientAddresses(Endpoint server) {
+    Optional<Set<String>> readClientAddresses(Endpoint server) {
         try {
             return parseClients(sendCommand(server, "cons"));
         } catch (IOException e) {
@@ -108,12 +105,24 @@ final class FourLetterCommands {
                 : Optional.empty();
     }
 
+    /** Describes why TLS fails with a server that accepts connections; empty if it works or is not used. */
+    Optional<String> findTlsFailure(Endpoint server) {
+        try {
+            sendCommand(server, "srvr");
+            return Optional.empty();
+        } catch (SSLException e) {
+            return Optional.of("TLS with ZooKeeper at " + server + " fails: " + e.getMessage());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Returns those of the given commands that the server's whitelist allows. */
-    static List<String> listAllowedCommands(Endpoint server, List<String> commands) {
+    List<String> listAllowedCommands(Endpoint server, List<String> commands) {
         return commands.stream().filter(command -> isAllowed(server, command)).toList();
     }
 
-    private static boolean isAllowed(Endpoint server, String command) {
+    private boolean isAllowed(Endpoint server, String command) {
         try {
             return !sendCommand(server, command).contains("not in the whitelist");
         } catch (IOException e) {
@@ -122,10 +131,8 @@ final class FourLetterCommands {
         }
     }
 
-    private static String sendCommand(Endpoint server, String command) throws IOException {
-        try (Socket socket = new Socket()) {
-            socket.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MILLIS);
-            socket.setSoTimeout(TIMEOUT_MILLIS);
+    private String sendCommand(Endpoint server, String command) throws IOException {
+        try (Socket socket = access.openSocket(server, TIMEOUT)) {
             socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
         }

@@ -28,16 +28,17 @@ class LeaveServersHandler implements StatelessHandler<LeaveServers> {
 
     @Override
     public Outcome advance(LeaveServers step, StepContext context) {
+        FourLetterCommands commands = ZooKeeperAccess.of(context.cluster()).commands();
         List<Endpoint> runningServers = step.leaving().stream()
                 .map(PlannedServer::parsedEndpoint)
-                .filter(server -> !FourLetterCommands.readState(server).hasMode(ServerMode.SILENT))
+                .filter(server -> !commands.readState(server).hasMode(ServerMode.SILENT))
                 .toList();
         if (!runningServers.isEmpty()) {
             return Outcome.waiting(
                     "ZooKeeper servers " + runningServers + " are still running: stop them", POLL_INTERVAL);
         }
-        List<String> problems =
-                SeparationProbe.readEnsembleState(step.servers(), List.of()).findProblems();
+        List<String> problems = SeparationProbe.readEnsembleState(commands, step.servers(), List.of())
+                .findProblems();
         return problems.isEmpty()
                 ? Outcome.done("The ZooKeeper servers " + listEndpoints(step.leaving()) + " no longer answer; only "
                         + listEndpoints(step.servers()) + " follow the ensemble's leader")

@@ -40,7 +40,9 @@ record ObserverCheck(
         // A new server may report itself as a follower and still have no vote. This happens in an ensemble that was
         // dynamically reconfigured before, if the leader does not list the server.
         boolean isNonVoting = serverMode == ServerMode.OBSERVER
-                || (serverMode == ServerMode.FOLLOWER && !members.voters().contains(server.id()));
+                || (serverMode == ServerMode.FOLLOWER
+                        && !members.servers().isEmpty()
+                        && !members.voters().contains(server.id()));
         String mode = isNonVoting ? "observer" : serverMode.name().toLowerCase(Locale.ROOT);
         comparison.compareSetting(node, "mode", Optional.of("observer"), Optional.of(mode), true);
         if (settings.isEmpty()) {
@@ -50,7 +52,9 @@ record ObserverCheck(
         comparison.compareSetting(
                 node, "myid", Optional.of(Integer.toString(server.id())), findActualValue("serverId"), true);
         SortedSet<Integer> voters = parseMembers(expectedSettings).voters();
-        if (!voters.isEmpty()) {
+        if (members.servers().isEmpty() && serverMode == ServerMode.OBSERVER) {
+            comparison.recordNotChecked(node, "the list of voters, which ZooKeeper 3.4 does not report");
+        } else if (!voters.isEmpty()) {
             // The server must list every voter, because it would lose its connection to the ensemble if a voter that it
             // does not know became the leader.
             comparison.compareSetting(

@@ -1,13 +1,10 @@
 package io.convoy.kafka.zookeeper;
 
-import io.convoy.base.SecretReference;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.KafkaCluster;
-import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.kafka.client.KafkaAccessException;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.UnreachableKafkaException;
@@ -43,7 +40,7 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
 
     /** Submits one membership change to these servers as the superuser. */
     interface Reconfigurer {
-        void applyChange(PromotionAction.Change change, List<Endpoint> servers, SecretReference credentials);
+        void applyChange(PromotionAction.Change change, List<Endpoint> servers, ZooKeeperAccess access);
     }
 
     @Inject
@@ -56,9 +53,8 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
         this.reconfigurer = reconfigurer;
     }
 
-    static void reconfigureAsSuperuser(
-            PromotionAction.Change change, List<Endpoint> servers, SecretReference credentials) {
-        try (EnsembleAdmin admin = EnsembleAdmin.connect(servers, credentials)) {
+    static void reconfigureAsSuperuser(PromotionAction.Change change, List<Endpoint> servers, ZooKeeperAccess access) {
+        try (EnsembleAdmin admin = EnsembleAdmin.connect(access, servers)) {
             admin.reconfigure(change);
         }
     }
@@ -70,8 +66,9 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
 
     @Override
     public Outcome advance(PromoteMetadata step, StepContext context) {
-        VotePromotion promotion =
-                new VotePromotion(readMembers(step.servers()), step.settings(), readMembers(step.leaving()));
+        FourLetterCommands commands = ZooKeeperAccess.of(context.cluster()).commands();
+        VotePromotion promotion = new VotePromotion(
+                readMembers(commands, step.servers()), step.settings(), readMembers(commands, step.leaving()));
         PromotionAction action = promotion.nextAction();
         if (action instanceof PromotionAction.Change change) {
             return applyChangeIfSafe(change, promotion, step, context.cluster());
@@ -81,7 +78,7 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
         }
         return action instanceof PromotionAction.Wait wait
                 ? Outcome.waiting(wait.reason(), POLL_INTERVAL)
-                : completeIfNoClients(step);
+                : checkRemainingClients(step, server -> commands.readClientAddresses(server.parsedEndpoint()));
     }
 
     private Outcome applyChangeIfSafe(
@@ -91,14 +88,14 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
         if (blocker.isPresent()) {
             return new Outcome.Blocked(blocker.get(), BLOCKED_POLL_INTERVAL);
         }
-        Optional<SecretReference> credentials = findCredentials(cluster);
-        if (credentials.isEmpty()) {
+        ZooKeeperAccess access = ZooKeeperAccess.of(cluster);
+        if (access.credentials().isEmpty()) {
             return new Outcome.Blocked(
                     "metadata.credentials in the inventory no longer names a superuser of ZooKeeper: set it again",
                     BLOCKED_POLL_INTERVAL);
         }
         try {
-            reconfigurer.applyChange(change, chooseContactServers(promotion), credentials.get());
+            reconfigurer.applyChange(change, chooseContactServers(promotion), access);
         } catch (KafkaAccessException e) {
             return new Outcome.Blocked(String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
         } catch (UnreachableKafkaException e) {
@@ -129,22 +126,13 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
                 .toList();
     }
 
-    private static Optional<SecretReference> findCredentials(Cluster cluster) {
-        return cluster.match(cassandra -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata)
-                .flatMap(KafkaMetadata::credentials);
-    }
-
-    private static List<ObservedServer> readMembers(List<PlannedServer> servers) {
+    private static List<ObservedServer> readMembers(FourLetterCommands commands, List<PlannedServer> servers) {
         return servers.stream()
                 .map(server -> new ObservedServer(
                         server,
-                        FourLetterCommands.readState(server.parsedEndpoint()).mode(),
-                        FourLetterCommands.readMembership(server.parsedEndpoint())))
+                        commands.readState(server.parsedEndpoint()).mode(),
+                        commands.readMembership(server.parsedEndpoint())))
                 .toList();
-    }
-
-    private static Outcome completeIfNoClients(PromoteMetadata step) {
-        return checkRemainingClients(step, server -> FourLetterCommands.readClientAddresses(server.parsedEndpoint()));
     }
 
     /**

@@ -72,7 +72,11 @@ public record PromotionAssessment(List<PlannedServer> oldVoters, List<MigrationB
                     "Other clusters still use the ensemble: " + MigrationBlocker.abbreviateList(source.sharedWith()),
                     "Move the last cluster that uses it on its own, with metadata.sharedWith empty."));
         }
-        if (source.credentials().isEmpty()) {
+        if (source.tls().isPresent()) {
+            blockers.add(new MigrationBlocker(
+                    "ZooKeeper gives a vote only to a server with a port for plain text, and the new servers serve only TLS",
+                    "A separate ensemble needs no such port."));
+        } else if (source.credentials().isEmpty()) {
             blockers.add(new MigrationBlocker(
                     "metadata.credentials names no superuser of ZooKeeper",
                     "Set it to a reference to the superuser's user:password, and give the servers"

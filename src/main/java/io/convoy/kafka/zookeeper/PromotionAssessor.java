@@ -1,6 +1,5 @@
 package io.convoy.kafka.zookeeper;
 
-import io.convoy.base.SecretReference;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.kafka.client.KafkaAccessException;
@@ -25,6 +24,13 @@ final class PromotionAssessor {
      * because that blocks the plan anyway.
      */
     static PromotionAssessment assess(KafkaMetadata source, EnsembleView view) {
+        if (view.hasStaticMembership()) {
+            return new PromotionAssessment(
+                    List.of(),
+                    List.of(new MigrationBlocker(
+                            "ZooKeeper 3.4 cannot change its voters while it runs",
+                            "A separate ensemble needs no upgrade.")));
+        }
         PromotionAssessment inventoryAssessment = PromotionAssessment.fromInventory(source);
         if (!inventoryAssessment.isPossible()) {
             return inventoryAssessment;
@@ -34,22 +40,19 @@ final class PromotionAssessor {
                     List.of(new MigrationBlocker("Not all of its servers vote", "Start them again.")));
         }
         PromotionAssessment promotion = PromotionAssessment.fromMembership(readMembership(source));
-        return promotion.isPossible()
-                ? promotion.withBlockers(
-                        checkSuperuserAccess(source, source.credentials().orElseThrow()))
-                : promotion;
+        return promotion.isPossible() ? promotion.withBlockers(checkSuperuserAccess(source)) : promotion;
     }
 
     private static EnsembleMembership readMembership(KafkaMetadata source) {
+        FourLetterCommands commands = ZooKeeperAccess.of(source).commands();
         List<Endpoint> unresponsiveServers = new ArrayList<>();
         SortedMap<Integer, Endpoint> servers = new TreeMap<>();
         List<EnsembleConfig> configs = new ArrayList<>();
         for (Endpoint server : source.servers()) {
-            OptionalInt serverId = FourLetterCommands.readServerId(server);
-            if (serverId.isPresent()
-                    && FourLetterCommands.readClientAddresses(server).isPresent()) {
+            OptionalInt serverId = commands.readServerId(server);
+            if (serverId.isPresent() && commands.readClientAddresses(server).isPresent()) {
                 servers.put(serverId.getAsInt(), server);
-                configs.add(FourLetterCommands.readMembership(server));
+                configs.add(commands.readMembership(server));
             } else {
                 unresponsiveServers.add(server);
             }
@@ -58,7 +61,7 @@ final class PromotionAssessor {
     }
 
     private static List<String> findExternalPaths(KafkaMetadata source) {
-        try (ZnodeClient znodes = ZnodeClient.connect(source.servers())) {
+        try (ZnodeClient znodes = ZnodeClient.connect(ZooKeeperAccess.of(source), source.servers())) {
             return ExternalZnodes.findPaths(znodes, source.chroot().orElse("/"));
         }
     }
@@ -67,10 +70,10 @@ final class PromotionAssessor {
      * Checks on every server that the superuser may reconfigure the ensemble, because the actual reconfiguration
      * request may later be sent to any of them.
      */
-    private static List<MigrationBlocker> checkSuperuserAccess(KafkaMetadata source, SecretReference credentials) {
+    private static List<MigrationBlocker> checkSuperuserAccess(KafkaMetadata source) {
         List<MigrationBlocker> blockers = new ArrayList<>();
         for (Endpoint server : source.servers()) {
-            try (EnsembleAdmin admin = EnsembleAdmin.connect(List.of(server), credentials)) {
+            try (EnsembleAdmin admin = EnsembleAdmin.connect(ZooKeeperAccess.of(source), List.of(server))) {
                 admin.checkReconfigurationAllowed()
                         .filter(blocker -> !blockers.contains(blocker))
                         .ifPresent(blockers::add);

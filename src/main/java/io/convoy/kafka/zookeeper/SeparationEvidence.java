@@ -61,6 +61,7 @@ record SeparationEvidence(
                 new TreeSet<>(newServers.stream().map(PlannedServer::id).toList());
         memberships.stream()
                 .map(config -> config.servers().keySet())
+                .filter(reportedIds -> !reportedIds.isEmpty() || areMembersReported())
                 .filter(reportedIds -> !reportedIds.equals(ids))
                 .findFirst()
                 .ifPresent(reportedIds -> problems.add(
@@ -70,7 +71,8 @@ record SeparationEvidence(
         NON_VOTER_COUNTERS.forEach(counter -> findLeaderCounter(counter)
                 .filter(count -> !count.equals("0"))
                 .ifPresent(count -> problems.add("its leader has additional followers: " + counter + "=" + count)));
-        // ZooKeeper 3.5 reports neither zk_synced_observers nor zk_synced_non_voting_followers. It includes observers
+        // ZooKeeper 3.4 and 3.5 report neither zk_synced_observers nor zk_synced_non_voting_followers. They include
+        // observers
         // in zk_followers, so that count is checked too.
         findLeaderCounter("zk_followers")
                 .filter(count -> !count.equals(expectedFollowers()))
@@ -84,6 +86,18 @@ record SeparationEvidence(
                     + findLeaderCounter("zk_synced_followers").orElse("no answer to mntr"));
         }
         return problems;
+    }
+
+    /** Returns whether the servers can list their members. For ZooKeeper 3.4 the probe and the leader's counters must do. */
+    boolean areMembersReported() {
+        return states.stream().noneMatch(ZooKeeperServerState::hasStaticMembership);
+    }
+
+    /** Describes what was proven, provided that {@link #findProblems} is empty. */
+    String describeProof() {
+        return areMembersReported()
+                ? "The two ensembles are separate: no write in one reaches the other, each reports that it consists of its own servers only, and no other server follows its leader"
+                : "The two ensembles are separate: no write in one reaches the other, and the new leader has exactly the other new servers as followers. Not checked: whether a new server's zoo.cfg lists further servers, which ZooKeeper 3.4 does not report";
     }
 
     private String expectedFollowers() {

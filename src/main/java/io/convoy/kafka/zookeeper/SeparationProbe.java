@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Tests whether writes to one ZooKeeper ensemble reach another, by writing an ephemeral znode to each. It leaves no
  * data behind.
  */
-record SeparationProbe(List<PlannedServer> newServers, List<Endpoint> oldServers, RunId run) {
+record SeparationProbe(ZooKeeperAccess access, List<PlannedServer> newServers, List<Endpoint> oldServers, RunId run) {
 
     static final String PROBE_PREFIX = "/convoy-probe-";
 
@@ -30,23 +30,24 @@ record SeparationProbe(List<PlannedServer> newServers, List<Endpoint> oldServers
                         findServersSeeingProbe("own", servers, oldServers).stream(),
                         findServersSeeingProbe("other", oldServers, servers).stream())
                 .toList();
-        return readEnsembleState(newServers, serversThatSawProbe);
+        return readEnsembleState(access.commands(), newServers, serversThatSawProbe);
     }
 
     /** Reads the states, memberships and leader counters that the ensemble's servers report. */
-    static SeparationEvidence readEnsembleState(List<PlannedServer> newServers, List<Endpoint> serversThatSawProbe) {
+    static SeparationEvidence readEnsembleState(
+            FourLetterCommands commands, List<PlannedServer> newServers, List<Endpoint> serversThatSawProbe) {
         List<Endpoint> servers =
                 newServers.stream().map(PlannedServer::parsedEndpoint).toList();
         List<ZooKeeperServerState> states =
-                servers.stream().map(FourLetterCommands::readState).toList();
+                servers.stream().map(commands::readState).toList();
         Map<String, String> leaderCounters = states.stream()
                 .filter(state -> state.hasMode(ZooKeeperServerState.ServerMode.LEADER))
                 .findFirst()
-                .map(leader -> FourLetterCommands.readCounters(leader.endpoint()))
+                .map(leader -> commands.readCounters(leader.endpoint()))
                 .orElse(Map.of());
         return new SeparationEvidence(
                 newServers,
-                servers.stream().map(FourLetterCommands::readMembership).toList(),
+                servers.stream().map(commands::readMembership).toList(),
                 states,
                 leaderCounters,
                 serversThatSawProbe);
@@ -59,7 +60,7 @@ record SeparationProbe(List<PlannedServer> newServers, List<Endpoint> oldServers
     private List<Endpoint> findServersSeeingProbe(
             String side, List<Endpoint> writeServers, List<Endpoint> readServers) {
         String probePath = PROBE_PREFIX + side + "-" + run;
-        try (ZnodeClient znodes = ZnodeClient.connect(writeServers)) {
+        try (ZnodeClient znodes = ZnodeClient.connect(access, writeServers)) {
             znodes.createEphemeral(probePath);
             return readServers.stream()
                     .filter(server -> seesProbe(server, probePath))
@@ -67,8 +68,8 @@ record SeparationProbe(List<PlannedServer> newServers, List<Endpoint> oldServers
         }
     }
 
-    private static boolean seesProbe(Endpoint server, String probePath) {
-        try (ZnodeClient znodes = ZnodeClient.connect(server)) {
+    private boolean seesProbe(Endpoint server, String probePath) {
+        try (ZnodeClient znodes = ZnodeClient.connect(access, server)) {
             znodes.sync();
             return znodes.exists(probePath);
         }

@@ -1,8 +1,10 @@
 package io.convoy.kafka.zookeeper;
 
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.kafka.client.KafkaAccessException;
 import io.convoy.kafka.client.UnreachableKafkaException;
 import io.convoy.kafka.model.EnsembleConfig;
+import io.convoy.kafka.model.MigrationBlocker;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -14,39 +16,49 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZKUtil;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
-import org.apache.zookeeper.data.Stat;
+import org.apache.zookeeper.data.ACL;
 
-/** Reads and changes the znodes of a ZooKeeper ensemble through a session with one of its servers. */
+/**
+ * Reads and changes the znodes of a ZooKeeper ensemble through a session with one of its servers. The session is
+ * anonymous until an ACL refuses a request, so that the superuser's password is sent only where it is needed.
+ */
 final class ZnodeClient implements AutoCloseable {
 
     private static final int TIMEOUT_SECONDS = 10;
     private static final int DELETE_BATCH_SIZE = 100;
 
+    /** A znode version that only a znode with billions of changes could have. -1 would match every version. */
+    private static final int IMPOSSIBLE_VERSION = -2;
+
+    private final ZooKeeperAccess access;
+    private final List<Endpoint> servers;
     private final ZooKeeper client;
+    private boolean isLoggedIn;
 
-    private ZnodeClient(ZooKeeper client) {
-        this.client = client;
+    private ZnodeClient(ZooKeeperAccess access, List<Endpoint> servers) {
+        this.access = access;
+        this.servers = List.copyOf(servers);
+        this.client = ZooKeeperSession.connect(access, servers, ZooKeeper::new);
     }
 
-    static ZnodeClient connect(Endpoint server) {
-        return connect(List.of(server));
+    static ZnodeClient connect(ZooKeeperAccess access, Endpoint server) {
+        return connect(access, List.of(server));
     }
 
-    static ZnodeClient connect(List<Endpoint> servers) {
-        return new ZnodeClient(ZooKeeperSession.connect(servers, ZooKeeper::new));
+    static ZnodeClient connect(ZooKeeperAccess access, List<Endpoint> servers) {
+        return new ZnodeClient(access, servers);
     }
 
     /** Blocks until the given server has caught up with its leader. */
-    static void catchUp(Endpoint server) {
-        try (ZnodeClient znodes = connect(server)) {
+    static void catchUp(ZooKeeperAccess access, Endpoint server) {
+        try (ZnodeClient znodes = connect(access, server)) {
             znodes.sync();
         }
     }
 
-    EnsembleConfig readConfig() {
-        return EnsembleConfig.parse(execute(
-                "reading its configuration",
-                () -> new String(client.getConfig(false, new Stat()), StandardCharsets.UTF_8)));
+    /** Reads the membership in {@code /zookeeper/config}; empty for ZooKeeper 3.4, which has no such znode. */
+    Optional<EnsembleConfig> readConfig() {
+        return readText(ZooDefs.CONFIG_NODE).map(EnsembleConfig::parse);
     }
 
     /** Blocks until the connected server has caught up with its leader. */
@@ -89,15 +101,29 @@ final class ZnodeClient implements AutoCloseable {
         });
     }
 
-    /** Returns whether the znode's ACL keeps an anonymous client from deleting its children. */
-    boolean isDeleteProtected(String path) {
+    /** Reads the znode's ACL; empty if the znode does not exist. */
+    List<ACL> readAcl(String path) {
         return execute("reading the ACL of " + path, () -> {
             try {
-                return client.getACL(path, null).stream()
-                        .noneMatch(acl -> acl.getId().equals(ZooDefs.Ids.ANYONE_ID_UNSAFE)
-                                && (acl.getPerms() & ZooDefs.Perms.DELETE) != 0);
+                return client.getACL(path, null);
             } catch (KeeperException.NoNodeException e) {
-                return false;
+                return List.of();
+            }
+        });
+    }
+
+    /**
+     * Checks that this client may change the znode. The request names a version that the znode does not have, so it
+     * changes nothing; ZooKeeper checks the ACL before the version.
+     *
+     * @throws KafkaAccessException if the ACL refuses the change
+     */
+    void checkWritable(String path) {
+        execute("checking the right to change " + path, () -> {
+            try {
+                return client.setData(path, new byte[0], IMPOSSIBLE_VERSION) != null;
+            } catch (KeeperException.BadVersionException | KeeperException.NoNodeException e) {
+                return true;
             }
         });
     }
@@ -129,23 +155,50 @@ final class ZnodeClient implements AutoCloseable {
     boolean deleteRecursively(String path) {
         return execute("deleting " + path, () -> {
             try {
-                ZKUtil.deleteRecursive(client, path, DELETE_BATCH_SIZE);
+                if (!ZKUtil.deleteRecursive(client, path, DELETE_BATCH_SIZE)) {
+                    // A failed batch does not tell why, so single requests find out whether an ACL refused it.
+                    deleteOneByOne(path);
+                }
             } catch (KeeperException.NoNodeException e) {
-                return true;
+                // The znode or an ephemeral descendant has vanished meanwhile; the check below tells which.
             }
             return client.exists(path, false) == null;
         });
     }
 
-    private static <T> T execute(String action, Callable<T> request) {
+    private void deleteOneByOne(String path) throws KeeperException, InterruptedException {
+        List<String> paths = ZKUtil.listSubTreeBFS(client, path);
+        for (int index = paths.size() - 1; index >= 0; index--) {
+            try {
+                client.delete(paths.get(index), -1);
+            } catch (KeeperException.NoNodeException e) {
+                // An ephemeral znode has expired since it was listed.
+            }
+        }
+    }
+
+    private <T> T execute(String action, Callable<T> request) {
         try {
             return request.call();
+        } catch (KeeperException.NoAuthException e) {
+            if (isLoggedIn || access.credentials().isEmpty()) {
+                throw createRefusal(action);
+            }
+            access.logIn(client, servers);
+            isLoggedIn = true;
+            return execute(action, request);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new UnreachableKafkaException("Interrupted while " + action);
         } catch (Exception e) {
             throw new UnreachableKafkaException("A ZooKeeper request failed while " + action, e);
         }
+    }
+
+    private KafkaAccessException createRefusal(String action) {
+        return new KafkaAccessException("An ACL refused Convoy while " + action + " at ZooKeeper "
+                + MigrationBlocker.abbreviateList(servers) + ": " + access.describeCredentials()
+                + (isLoggedIn ? " is not the superuser there" : " names no superuser"));
     }
 
     @Override

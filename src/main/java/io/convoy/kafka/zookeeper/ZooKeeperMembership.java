@@ -4,7 +4,6 @@ import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
-import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.kafka.model.EnsembleConfig;
@@ -34,9 +33,15 @@ final class ZooKeeperMembership implements NodeMembershipCheck {
 
     @Override
     public Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
-        List<Endpoint> remainingServers = listRemainingServers(context.cluster(), collectHosts(step.nodes()));
-        try (ZnodeClient znodes = ZnodeClient.connect(remainingServers)) {
-            return findVoter(znodes.readConfig(), nodes)
+        Set<String> retiringHosts = collectHosts(step.nodes());
+        List<Endpoint> remainingServers = listServers(context.cluster())
+                .filter(server -> !retiringHosts.contains(server.host()))
+                .toList();
+        ZooKeeperAccess access = ZooKeeperAccess.of(context.cluster());
+        try (ZnodeClient znodes = ZnodeClient.connect(access, remainingServers)) {
+            return znodes.readConfig()
+                    .map(config -> findVoter(config, nodes))
+                    .orElseGet(() -> findSelfReportedVoter(access.commands(), context.cluster(), nodes))
                     .map(node -> new Outcome.Blocked(
                             "ZooKeeper server " + node.name()
                                     + " still has a vote. It is not deleted before it has lost it",
@@ -44,15 +49,23 @@ final class ZooKeeperMembership implements NodeMembershipCheck {
         }
     }
 
-    private static List<Endpoint> listRemainingServers(Cluster cluster, Set<String> retiringHosts) {
-        List<Endpoint> oldServers = cluster.match(cassandra -> Optional.<KafkaMetadata>empty(), KafkaCluster::metadata)
+    /** Asks the servers themselves whether they vote, because ZooKeeper 3.4 does not list its members. */
+    private static Optional<PlannedNode> findSelfReportedVoter(
+            FourLetterCommands commands, Cluster cluster, List<PlannedNode> nodes) {
+        return nodes.stream()
+                .filter(node -> listServers(cluster)
+                        .filter(server -> node.address().equals(Optional.of(server.host())))
+                        .anyMatch(server -> commands.readState(server).isVoting()))
+                .findFirst();
+    }
+
+    private static Stream<Endpoint> listServers(Cluster cluster) {
+        List<Endpoint> oldServers = ZooKeeperAccess.findMetadata(cluster)
                 .map(KafkaMetadata::servers)
                 .orElse(List.of());
         List<Endpoint> newServers =
                 cluster.target().map(MigrationTarget::zookeeperServers).orElse(List.of());
-        return Stream.concat(oldServers.stream(), newServers.stream())
-                .filter(server -> !retiringHosts.contains(server.host()))
-                .toList();
+        return Stream.concat(oldServers.stream(), newServers.stream());
     }
 
     private static Set<String> collectHosts(List<PlannedNode> nodes) {

@@ -6,6 +6,7 @@ import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.kafka.model.EnsembleView;
 import io.convoy.plan.model.PlannedNode;
 import io.convoy.plan.model.PlannedServer;
+import io.convoy.provision.NodeOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +22,7 @@ import java.util.stream.Collectors;
  * @param targets the new servers that the inventory names
  * @param ensemble the observed state of the ensemble that holds the metadata
  * @param promotion whether that ensemble's votes can be transferred to the new servers
- * @param protectedPaths the znodes of other applications whose ACLs would keep Convoy from deleting their copies in a
- *     separate ensemble
+ * @param acls the ACLs that the new nodes must satisfy
  * @param targetSettings the keys of {@code zoo.cfg} that the inventory's {@code target.settings} sets
  */
 public record ZooKeeperMigration(
@@ -31,7 +31,7 @@ public record ZooKeeperMigration(
         List<Endpoint> targets,
         EnsembleView ensemble,
         PromotionAssessment promotion,
-        List<String> protectedPaths,
+        EnsembleAcls acls,
         Map<String, String> targetSettings) {
 
     public static final String SOFTWARE = "zookeeper";
@@ -44,7 +44,7 @@ public record ZooKeeperMigration(
 
     public ZooKeeperMigration {
         targets = List.copyOf(targets);
-        protectedPaths = List.copyOf(protectedPaths);
+
         targetSettings = Map.copyOf(targetSettings);
     }
 
@@ -54,7 +54,7 @@ public record ZooKeeperMigration(
             List<Endpoint> targets,
             EnsembleView ensemble,
             PromotionAssessment promotion) {
-        this(cluster, source, targets, ensemble, promotion, List.of(), Map.of());
+        this(cluster, source, targets, ensemble, promotion, EnsembleAcls.NONE, Map.of());
     }
 
     public List<Endpoint> sources() {
@@ -115,9 +115,37 @@ public record ZooKeeperMigration(
         return new ZooKeeperSettings(ensemble.settings(), targetSettings, promotion.isPossible());
     }
 
+    public ZooKeeperSecuritySettings security() {
+        return new ZooKeeperSecuritySettings(source.tls(), acls);
+    }
+
+    /**
+     * Returns the key that sets the new servers' client port, if their {@code server.N} entries cannot: in ZooKeeper 3.4
+     * these have no client port, and later only one for plain text.
+     */
+    public Optional<String> findClientPortKey() {
+        if (source.tls().isPresent()) {
+            return Optional.of("secureClientPort");
+        }
+        return ensemble.hasStaticMembership() ? Optional.of("clientPort") : Optional.empty();
+    }
+
+    private Map<String, String> commonSettings() {
+        Map<String, String> settings = security()
+                .serverSettings(
+                        !promotion.isPossible(),
+                        Boolean.parseBoolean(targetSettings.get(ZooKeeperSecuritySettings.QUORUM_TLS)));
+        settings.putAll(settings().commonSettings());
+        findClientPortKey().filter(key -> !targets.isEmpty()).ifPresent(key -> {
+            settings.put(key, Integer.toString(targets.get(0).port()));
+            settings.putIfAbsent(key + "Address", NodeOrder.ADDRESS_PLACEHOLDER);
+        });
+        return settings;
+    }
+
     /** Returns the complete {@code zoo.cfg} of the new servers while they are observers. */
     public Map<String, String> observerSettings() {
-        Map<String, String> settings = settings().commonSettings();
+        Map<String, String> settings = commonSettings();
         settings.putAll(ensemble.config().toSettings());
         settings.putAll(buildServerEntries("observer"));
         settings.put("peerType", "observer");
@@ -126,7 +154,7 @@ public record ZooKeeperMigration(
 
     /** Returns the complete {@code zoo.cfg} of the new servers once they form a separate ensemble. */
     public Map<String, String> separateEnsembleSettings() {
-        Map<String, String> settings = settings().commonSettings();
+        Map<String, String> settings = commonSettings();
         settings.putAll(voterEntries());
         return settings;
     }
@@ -141,7 +169,9 @@ public record ZooKeeperMigration(
         for (PlannedServer server : newServers()) {
             Map.Entry<String, String> entry =
                     ensemble.config().buildServerEntry(server.id(), server.parsedEndpoint(), role);
-            entries.put(entry.getKey(), entry.getValue());
+            entries.put(
+                    entry.getKey(),
+                    findClientPortKey().isPresent() ? entry.getValue().replaceFirst(";.*", "") : entry.getValue());
         }
         return entries;
     }

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.client.ZKClientConfig;
 
 /** Opens ZooKeeper clients and waits until they are connected. */
 final class ZooKeeperSession {
@@ -23,19 +24,23 @@ final class ZooKeeperSession {
 
     /** Creates a ZooKeeper client of a particular class. */
     interface ClientFactory<C extends ZooKeeper> {
-        C create(String connectString, int sessionMillis, Watcher watcher) throws IOException;
+        C create(String connectString, int sessionMillis, Watcher watcher, ZKClientConfig config) throws IOException;
     }
 
     /** Returns a client that is connected to any one of these servers. */
-    static <C extends ZooKeeper> C connect(List<Endpoint> servers, ClientFactory<C> factory) {
+    static <C extends ZooKeeper> C connect(ZooKeeperAccess access, List<Endpoint> servers, ClientFactory<C> factory) {
         String connectString = servers.stream().map(Endpoint::toString).collect(Collectors.joining(","));
         CompletableFuture<Void> connected = new CompletableFuture<>();
         try {
-            C client = factory.create(connectString, SESSION_TIMEOUT_MILLIS, event -> {
-                if (event.getState() == KeeperState.SyncConnected) {
-                    connected.complete(null);
-                }
-            });
+            C client = factory.create(
+                    connectString,
+                    SESSION_TIMEOUT_MILLIS,
+                    event -> {
+                        if (event.getState() == KeeperState.SyncConnected) {
+                            connected.complete(null);
+                        }
+                    },
+                    access.buildClientConfig());
             awaitConnection(connected, client, connectString);
             return client;
         } catch (IOException e) {

@@ -21,12 +21,14 @@ public final class NodeFiles {
         if (Set.of(NodeOrder.NODE_ID_KEY).containsAll(order.settings().keySet())) {
             return Map.of();
         }
-        return new TreeMap<>(
+        Map<String, String> files = new TreeMap<>(
                 switch (order.software()) {
                     case "cassandra" -> CassandraFiles.render(order);
-                    case "kafka", "mirror-maker" -> KafkaFiles.render(order);
-                    case "zookeeper" -> ZooKeeperFiles.render(order);
+                    case "kafka", "mirror-maker" -> KafkaFiles.render(JaasFile.removeSections(order));
+                    case "zookeeper" -> ZooKeeperFiles.render(JaasFile.removeSections(order));
                     default -> Map.<String, String>of();
                 });
+        files.putAll(JaasFile.render(order.settings()));
+        return files;
     }
 }

@@ -238,7 +238,7 @@ final class TestConvoy implements AutoCloseable {
         return StreamSupport.stream(array.spliterator(), false);
     }
 
-    private static boolean isStepOfKind(String kind, JsonNode step) {
+    static boolean isStepOfKind(String kind, JsonNode step) {
         boolean isUndoing = step.path("status").asText().equals("UNDOING");
         return step.path(isUndoing ? "undo" : "kind").asText().equals(kind);
     }
@@ -256,7 +256,7 @@ final class TestConvoy implements AutoCloseable {
         return RunView.isStopped(ApiResponses.read(runJson, RunDetail.class));
     }
 
-    private static Optional<JsonNode> findCurrentStep(JsonNode runJson) {
+    static Optional<JsonNode> findCurrentStep(JsonNode runJson) {
         RunDetail detail = ApiResponses.read(runJson, RunDetail.class);
         return RunView.findCurrentStep(detail)
                 .map(step -> runJson.path("steps").get(detail.steps().indexOf(step)));

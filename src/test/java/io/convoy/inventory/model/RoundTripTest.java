@@ -242,7 +242,17 @@ class RoundTripTest {
                         List.of(new Endpoint("zk", 2181)),
                         maybe(random, "/a/b"),
                         List.of(),
-                        maybe(random, new SecretReference("env:ZOOKEEPER_SUPER")));
+                        maybe(random, new SecretReference("env:ZOOKEEPER_SUPER")),
+                        maybe(
+                                random,
+                                new NodeRoute.Tls(
+                                        maybe(
+                                                random,
+                                                new KafkaSecurity.Store(
+                                                        new SecretReference("file:/etc/convoy/zookeeper.p12"),
+                                                        maybe(random, new SecretReference("env:ZOOKEEPER_TRUST")))),
+                                        Optional.empty(),
+                                        random.nextBoolean())));
     }
 
     /** Texts that YAML would like to take for something else. */

@@ -52,7 +52,7 @@ final class SharedClusterWorld extends KafkaWorld {
 
     @Override
     public List<DeletionGuard> guards() {
-        return List.of(new HiddenTopicsGuard(this), new ExternalZnodesGuard(step -> znodes));
+        return List.of(new HiddenTopicsGuard(this), new ExternalZnodesGuard((any, step) -> znodes));
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.convoy.kafka.model.PaymentsClusterFixture;
 import io.convoy.kafka.model.Traffic;
 import io.convoy.kafka.model.ZooKeeperServerState;
 import io.convoy.kafka.model.ZooKeeperServerState.ServerMode;
+import io.convoy.kafka.zookeeper.EnsembleAcls;
 import io.convoy.kafka.zookeeper.PromotionAssessment;
 import io.convoy.kafka.zookeeper.ZooKeeperMigration;
 import io.convoy.plan.form.PlanMarkdown;
@@ -154,31 +155,6 @@ public class ZooKeeperPlanTest {
     }
 
     @Test
-    void whatZooKeeperProtectsIsFoundBeforeAnythingIsGivenUp() {
-        SharedClusterMigration migration = move(ServerMode.LEADER);
-        ZooKeeperMigration zooKeeper = migration.zookeeper().orElseThrow();
-        ZooKeeperMigration guarded = new ZooKeeperMigration(
-                zooKeeper.cluster(),
-                zooKeeper.source(),
-                zooKeeper.targets(),
-                zooKeeper.ensemble(),
-                zooKeeper.promotion(),
-                List.of("/views"),
-                Map.of());
-
-        assertThat(ZooKeeperSecurityFindings.of(migration.sourceConfiguration(), zooKeeper))
-                .isEmpty();
-        assertThat(ZooKeeperSecurityFindings.of(migration.sourceConfiguration(), guarded))
-                .singleElement()
-                .matches(finding -> finding.message().contains("/views") && finding.severity() == Severity.BLOCKER);
-        assertThat(ZooKeeperSecurityFindings.of(
-                        new BrokerConfiguration(
-                                Map.of("zookeeper.set.acl", "true", "zookeeper.ssl.client.enable", "true"), Set.of()),
-                        zooKeeper))
-                .hasSize(2);
-    }
-
-    @Test
     void anEnsembleThatMayBeReconfiguredHandsItsVotesOverAndNothingIsForkedOrDeleted() {
         PromotionAssessment possible =
                 new PromotionAssessment(List.of(new PlannedServer(1, "zookeeper-1", "127.31.9.1:2181")), List.of());
@@ -267,7 +243,7 @@ public class ZooKeeperPlanTest {
                 List.of(Endpoint.parse(target)),
                 seen,
                 usual.promotion(),
-                List.of(),
+                EnsembleAcls.NONE,
                 chosen);
         return EnsembleFindings.of(migration, zooKeeper).stream()
                 .filter(finding -> finding.severity() == Severity.BLOCKER)

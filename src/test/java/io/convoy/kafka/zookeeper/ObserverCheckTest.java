@@ -47,6 +47,17 @@ class ObserverCheckTest {
         assertThat(with("maxSessionTimeout", "90000")).isInstanceOf(Outcome.Done.class);
     }
 
+    @Test
+    void aServerOfZooKeeper34MustCallItselfAnObserver() {
+        Map<String, String> conf =
+                Map.of("serverId", "4", "tickTime", "2000", "maxClientCnxns", "0", "maxSessionTimeout", "60000");
+
+        assertThat(check(ServerMode.OBSERVER, ZooKeeperSettings.REQUIRED_COMMANDS, conf))
+                .isInstanceOfSatisfying(Outcome.Done.class, done -> assertThat(done.evidence())
+                        .anyMatch(line -> line.startsWith("Not checked") && line.contains("list of voters")));
+        assertBlocked(check(ServerMode.FOLLOWER, ZooKeeperSettings.REQUIRED_COMMANDS, conf), "mode is follower");
+    }
+
     private static void assertBlocked(Outcome outcome, String reason) {
         assertThat(outcome).isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
                 .contains(reason));

@@ -56,6 +56,27 @@ class SeparationTest {
                 .containsExactly("its leader has additional followers: zk_synced_non_voting_followers=3");
     }
 
+    @Test
+    void zooKeeper34IsJudgedByItsLeadersCountersAlone() {
+        List<ZooKeeperServerState> states = votes().stream()
+                .map(state -> new ZooKeeperServerState(state.endpoint(), state.mode(), Optional.of("3.4.14")))
+                .toList();
+        List<EnsembleConfig> unreported = List.of(EnsembleConfig.parse("serverId=4"));
+        Map<String, String> alone = Map.of("zk_followers", "2", "zk_synced_followers", "2");
+        Map<String, String> observed = Map.of("zk_followers", "3", "zk_synced_followers", "2");
+
+        assertThat(new SeparationEvidence(OWN, unreported, states, alone, List.of()).findProblems())
+                .isEmpty();
+        assertThat(new SeparationEvidence(OWN, unreported, votes(), alone, List.of()).findProblems())
+                .hasSize(1);
+        assertThat(new SeparationEvidence(OWN, unreported, states, observed, List.of()).findProblems())
+                .containsExactly("its leader has 3 learners instead of 2");
+        assertThat(new SeparationEvidence(OWN, unreported, states, Map.of(), List.of()).findProblems())
+                .singleElement()
+                .asString()
+                .contains("no answer to mntr");
+    }
+
     private static List<ZooKeeperServerState> votes() {
         return List.of(
                 state(OWN.get(0), ServerMode.FOLLOWER),

@@ -76,6 +76,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class ZooKeeperMoveIT {
 
+    private static final FourLetterCommands COMMANDS = ZooKeeperAccess.ANONYMOUS.commands();
     private static final ZooKeeperLayout ENSEMBLE =
             new ZooKeeperLayout(new ClusterName("shared"), "dc_old", "127.31.9", 1);
     private static final List<Endpoint> NEW_SERVERS = List.of(
@@ -162,12 +163,10 @@ class ZooKeeperMoveIT {
                 new CheckPartitionsHandler(rig.connections()),
                 steps.findStep("check-partitions", CheckPartitions.class));
         steps.provisionNodes("provision-zookeeper");
-        assertThat(FourLetterCommands.listAllowedCommands(
-                        ENSEMBLE.endpoints().get(0), List.of("conf", "cons", "mntr", "srvr")))
+        assertThat(COMMANDS.listAllowedCommands(ENSEMBLE.endpoints().get(0), List.of("conf", "cons", "mntr", "srvr")))
                 .as("the source has the default whitelist")
                 .containsExactly("srvr");
-        assertThat(FourLetterCommands.readClientAddresses(ENSEMBLE.endpoints().get(0)))
-                .isEmpty();
+        assertThat(COMMANDS.readClientAddresses(ENSEMBLE.endpoints().get(0))).isEmpty();
         assertThat(rig.completeStep(new JoinObserversHandler(), steps.findStep("join-zookeeper", JoinObservers.class)))
                 .anyMatch(line -> line.contains("no critical difference"))
                 .noneMatch(line -> line.startsWith("Other difference"));
@@ -312,7 +311,7 @@ class ZooKeeperMoveIT {
 
         assertThat(evidence).anyMatch(line -> line.contains("separate ensemble"));
         assertThat(NEW_SERVERS).allSatisfy(server -> {
-            assertThat(FourLetterCommands.readState(server).isVoting()).isTrue();
+            assertThat(COMMANDS.readState(server).isVoting()).isTrue();
             assertThat(znodes(List.of(server), MISSED_BY_THE_ANCHOR)).isOne();
             assertThat(znodes(List.of(server), MISSED_BY_ANOTHER)).isOne();
         });
@@ -323,7 +322,7 @@ class ZooKeeperMoveIT {
     void whatBelongsToTheNeighbourIsDeletedOnTheCopyOnly() {
         witness.beginPhase("clean");
         GuardProbe guard = new GuardProbe(steps.plan(), rig.cluster(), JsonNotes.empty(), new ExternalZnodesGuard());
-        try (ZnodeClient znodes = ZnodeClient.connect(NEW_SERVERS)) {
+        try (ZnodeClient znodes = ZnodeClient.connect(ZooKeeperAccess.ANONYMOUS, NEW_SERVERS)) {
             znodes.createEphemeral("/only-here");
             await().atMost(Duration.ofMinutes(1))
                     .untilAsserted(() -> assertThat(guard.listObjections("clean-zookeeper", RunState.Direction.FORWARD))
@@ -352,7 +351,9 @@ class ZooKeeperMoveIT {
     void theOldEnsembleSaysThatItWouldNotHandItsVotesOver(@TempDir Path folder) throws IOException {
         Path login = Files.writeString(folder.resolve("login"), "super:never-to-be-seen");
 
-        try (EnsembleAdmin admin = EnsembleAdmin.connect(ENSEMBLE.endpoints(), new SecretReference("file:" + login))) {
+        try (EnsembleAdmin admin = EnsembleAdmin.connect(
+                new ZooKeeperAccess(Optional.empty(), Optional.of(new SecretReference("file:" + login))),
+                ENSEMBLE.endpoints())) {
             assertThat(admin.checkReconfigurationAllowed()).hasValueSatisfying(blocker -> assertThat(blocker.reason())
                     .contains("does not allow reconfiguration"));
         }
@@ -366,7 +367,7 @@ class ZooKeeperMoveIT {
 
     private static long stopped() {
         return NEW_SERVERS.stream()
-                .filter(server -> FourLetterCommands.readState(server).hasMode(ZooKeeperServerState.ServerMode.SILENT))
+                .filter(server -> COMMANDS.readState(server).hasMode(ZooKeeperServerState.ServerMode.SILENT))
                 .count();
     }
 
@@ -389,7 +390,7 @@ class ZooKeeperMoveIT {
     }
 
     private static int znodes(List<Endpoint> servers, String path) {
-        try (ZnodeClient znodes = ZnodeClient.connect(servers)) {
+        try (ZnodeClient znodes = ZnodeClient.connect(ZooKeeperAccess.ANONYMOUS, servers)) {
             znodes.sync();
             return znodes.countZnodes(path);
         }

@@ -60,6 +60,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class ZooKeeperPromotionIT {
 
+    private static final FourLetterCommands COMMANDS = ZooKeeperAccess.ANONYMOUS.commands();
     private static final String SUPER = "super:never-to-be-seen";
     private static final String CHROOT = "/visits";
     private static final List<Endpoint> NEW_SERVERS = List.of(
@@ -143,8 +144,7 @@ class ZooKeeperPromotionIT {
     @Test
     @Order(1)
     void thePlanHandsVotesOverOnlyWhereZooKeeperKnowsTheSuperUserAndForksElsewhere() throws Exception {
-        long before =
-                FourLetterCommands.readMembership(ensemble.endpoints().get(0)).version();
+        long before = COMMANDS.readMembership(ensemble.endpoints().get(0)).version();
         assertThat(objections(rig(Optional.of(secret("right", SUPER))))).isEmpty();
         assertThat(objections(rig(Optional.of(secret("wrong", "super:wrong-word")))))
                 .singleElement()
@@ -157,8 +157,7 @@ class ZooKeeperPromotionIT {
                 .contains("NOBODY_HAS_SET_THIS");
         assertThat(tags(rig)).contains("promote-metadata", "leave-servers").doesNotContain("fork-metadata");
         assertThat(tags(rig(Optional.empty()))).contains("fork-metadata").doesNotContain("promote-metadata");
-        assertThat(FourLetterCommands.readMembership(ensemble.endpoints().get(0))
-                        .version())
+        assertThat(COMMANDS.readMembership(ensemble.endpoints().get(0)).version())
                 .as("planning changes nothing")
                 .isEqualTo(before);
     }
@@ -211,9 +210,9 @@ class ZooKeeperPromotionIT {
                 .extracting(change -> change.leaving().orElseThrow())
                 .containsExactlyInAnyOrder(1, 2, 3)
                 .endsWith(leader);
-        assertThat(NEW_SERVERS).allSatisfy(server -> assertThat(
-                        FourLetterCommands.readMembership(server).voters())
-                .containsExactly(4, 5, 6));
+        assertThat(NEW_SERVERS)
+                .allSatisfy(server ->
+                        assertThat(COMMANDS.readMembership(server).voters()).containsExactly(4, 5, 6));
         assertThat(brokersSession()).isEqualTo(session);
     }
 
@@ -242,10 +241,10 @@ class ZooKeeperPromotionIT {
             }
         }
 
-        private void carryOutAndDie(Change change, List<Endpoint> servers, SecretReference credentials) {
+        private void carryOutAndDie(Change change, List<Endpoint> servers, ZooKeeperAccess access) {
             asked.add(change);
             try {
-                PromoteMetadataHandler.reconfigureAsSuperuser(change, servers, credentials);
+                PromoteMetadataHandler.reconfigureAsSuperuser(change, servers, access);
             } catch (UnreachableKafkaException e) {
                 // As the leader answers when it gives up its vote.
             }
@@ -284,7 +283,7 @@ class ZooKeeperPromotionIT {
                 .contains("still run"));
         // Each joins the new leader anew after the last reconfiguration, in its own time.
         await().atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(SeparationProbe.readEnsembleState(step.servers(), List.of())
+                .untilAsserted(() -> assertThat(SeparationProbe.readEnsembleState(COMMANDS, step.servers(), List.of())
                                 .findProblems())
                         .anyMatch(doubt -> doubt.contains("zk_synced_non_voting_followers=3")));
     }
@@ -306,8 +305,7 @@ class ZooKeeperPromotionIT {
 
     private static int leader(List<PlannedServer> servers) {
         return servers.stream()
-                .filter(server ->
-                        FourLetterCommands.readState(server.parsedEndpoint()).hasMode(ServerMode.LEADER))
+                .filter(server -> COMMANDS.readState(server.parsedEndpoint()).hasMode(ServerMode.LEADER))
                 .findFirst()
                 .orElseThrow()
                 .id();

@@ -1,0 +1,92 @@
+package io.convoy.cli.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Follows a run in either direction as its operator: it confirms every gate on the way and logs the progress. */
+final class RunFollower {
+
+    private static final Set<String> CONFIRMED_KINDS = Set.of("gate", "leave-clients", "point-of-no-return");
+
+    private final TestConvoy convoy;
+    private final String runId;
+    private final Set<String> confirmed = new HashSet<>();
+    private boolean isRollingBack;
+    private String lastProgress = "";
+
+    private RunFollower(TestConvoy convoy, String runId) {
+        this.convoy = convoy;
+        this.runId = runId;
+    }
+
+    /** Plans and approves the cluster's migration, and starts it as the run with the given number. */
+    static RunFollower start(TestConvoy convoy, int number) {
+        JsonNode plan = convoy.createPlan();
+        assertThat(plan.findParents("severity"))
+                .noneMatch(finding -> finding.path("severity").asText().equalsIgnoreCase("blocker"));
+        convoy.approvePlan(plan);
+        convoy.startWave("wave-" + number);
+        return new RunFollower(convoy, convoy.awaitRunId(number));
+    }
+
+    void rollBack() {
+        isRollingBack = true;
+        convoy.rollBack(runId);
+    }
+
+    void killAndRestartConvoy() {
+        convoy.kill();
+        convoy.restart();
+    }
+
+    /** Waits until a step has begun whose name, without its number, matches the pattern. That step is not confirmed yet. */
+    void followTo(String stepName) {
+        JsonNode run = follow(current -> TestConvoy.streamItems(current.path("steps"))
+                .anyMatch(step -> step.path("id").asText().matches("\\d+-" + stepName)
+                        && !step.path("status").asText().equals("PENDING")));
+        assertThat(TestConvoy.isStopped(run))
+                .as("stopped at %s: %s", lastProgress, run.path("reason"))
+                .isFalse();
+    }
+
+    JsonNode followToEnd() {
+        return follow(run -> false);
+    }
+
+    @SuppressWarnings("SystemOut")
+    private JsonNode follow(Predicate<JsonNode> isReached) {
+        return await().atMost(Duration.ofMinutes(10))
+                .pollInterval(Duration.ofMillis(400))
+                .until(() -> convoy.client().get("/runs/" + runId), run -> {
+                    JsonNode step = TestConvoy.findCurrentStep(run).orElse(MissingNode.getInstance());
+                    String position =
+                            step.path("id").asText() + " " + step.path("status").asText();
+                    String progress =
+                            position + " " + step.at("/progress/detail").asText() + " "
+                                    + run.path("reason").asText();
+                    if (!progress.equals(lastProgress)) {
+                        System.out.println(LocalTime.now(ZoneOffset.UTC) + " " + progress);
+                    }
+                    lastProgress = progress;
+                    assertThat(run.path("state").asText()).as(progress).isNotEqualTo("NEEDS_ATTENTION");
+                    if (isReached.test(run) || TestConvoy.isStopped(run)) {
+                        return true;
+                    }
+                    if (CONFIRMED_KINDS.stream().anyMatch(kind -> TestConvoy.isStepOfKind(kind, step))
+                            && isRollingBack == step.path("status").asText().equals("UNDOING")
+                            && confirmed.add(position)) {
+                        convoy.confirmCurrentStep(runId, run);
+                    }
+                    return false;
+                });
+    }
+}
