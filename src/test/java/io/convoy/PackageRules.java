@@ -46,7 +46,8 @@ final class PackageRules {
             identity.roles
             identity.directory
             identity.scim             directory
-            identity.tokens           roles directory
+            identity.oidc
+            identity.tokens           roles oidc directory
             program.selection
             program.times             selection
             program.model             selection times

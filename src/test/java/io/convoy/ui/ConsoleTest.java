@@ -114,7 +114,7 @@ class ConsoleTest {
                 .statusCode(303)
                 .header("Location", containsString("/ui"))
                 .header("Location", not(containsString("evil")))
-                .header("Set-Cookie", containsString("SameSite=Strict"))
+                .header("Set-Cookie", containsString("SameSite=Lax"))
                 .header("Set-Cookie", containsString("HttpOnly"))
                 .extract()
                 .cookie("convoy-session");

@@ -1,6 +1,8 @@
 package io.convoy.api.http;
 
-import io.convoy.base.Actor;
+import static io.convoy.api.http.CredentialIdentityProvider.UNKNOWN_TOKEN;
+import static io.convoy.api.http.CredentialMechanism.ACTOR_HEADER;
+
 import io.convoy.base.ClusterName;
 import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Grants;
@@ -10,105 +12,142 @@ import io.convoy.identity.tokens.TokenHolder;
 import io.convoy.identity.tokens.TokenHolders;
 import io.convoy.identity.tokens.TokenText;
 import io.convoy.identity.tokens.UnknownTokenLimiter;
-import io.vertx.core.http.HttpServerRequest;
+import io.quarkus.narayana.jta.QuarkusTransaction;
+import io.quarkus.security.AuthenticationFailedException;
+import io.quarkus.vertx.http.runtime.security.HttpAuthenticator;
+import io.quarkus.vertx.http.runtime.security.QuarkusHttpUser;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
-import jakarta.transaction.Transactional;
+import jakarta.enterprise.inject.Instance;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the caller of a request.
+ * Asks Quarkus Security for the caller of a request, and rejects requests that lack a required token. {@link
+ * CredentialMechanism} reads the credentials. Authentication is lazy, so health checks and static files cause no look-up.
  *
- * <p>With a tokens file, every API request must carry a token. Without one, Convoy listens on loopback only, trusts the
- * name in {@code X-Convoy-Actor}, and rejects requests that another site in the caller's browser may have sent.
- *
- * <p>Tokens that Convoy issued itself are valid in both modes. {@link Authorization} looks them up, because this filter
- * must not block on the database.
+ * <p>If no token is required, Convoy listens on loopback only, and rejects requests that another site in the caller's
+ * browser may have sent. Tokens that Convoy issued itself are valid in both modes.
  */
 @ApplicationScoped
 public class Authentication {
-
-    private static final String ACTOR_HEADER = "X-Convoy-Actor";
     private static final String ORIGIN_HEADER = "Origin";
-    private static final String BEARER_PREFIX = "bearer ";
-    private static final String CALENDAR_FEED_PATH = "/api/v1/calendar/feed.ics";
+
+    private final CredentialMechanism mechanism;
+    /** The authenticator cannot be created before the HTTP server is configured, which is after this bean's first use. */
+    private final Instance<HttpAuthenticator> httpAuthenticator;
 
     private final TokenHolders tokenHolders;
     private final UnknownTokenLimiter unknownTokens;
     private final ClusterScopeResolver scopeResolver;
+    private final OpenResponseRevalidator openResponses;
     private final CallerIdentity caller;
     private final boolean isTokenRequired;
 
     Authentication(
+            CredentialMechanism mechanism,
+            Instance<HttpAuthenticator> httpAuthenticator,
             TokenHolders tokenHolders,
             UnknownTokenLimiter unknownTokens,
             ClusterScopeResolver scopeResolver,
+            OpenResponseRevalidator openResponses,
             CallerIdentity caller) {
+        this.mechanism = mechanism;
+        this.httpAuthenticator = httpAuthenticator;
         this.tokenHolders = tokenHolders;
         this.unknownTokens = unknownTokens;
         this.scopeResolver = scopeResolver;
+        this.openResponses = openResponses;
         this.caller = caller;
         this.isTokenRequired = tokenHolders.isTokenRequired();
     }
 
-    /** Returns whether every caller needs a token. */
-    boolean requiresToken() {
+    /** Returns whether every caller needs a token or a session. */
+    public boolean requiresToken() {
         return isTokenRequired;
     }
 
-    /** Identifies the caller. Returns the error response if the request is rejected, or null to let it continue. */
-    @ServerRequestFilter(preMatching = true)
-    @Nullable
-    Response identifyCaller(ContainerRequestContext request) {
-        String path = request.getUriInfo().getPath();
-        Response refusal = isTokenRequired ? null : identifyByActorHeader(request, path);
-        return refusal == null && isApiPath(path) ? identifyByToken(request, path) : refusal;
-    }
-
-    private @Nullable Response identifyByToken(ContainerRequestContext request, String path) {
-        String token = extractToken(request, path);
-        Optional<TokenHolder> holder = tokenHolders.findInFile(token);
-        Optional<TokenText> issuedToken = TokenText.parse(token);
-        if (holder.isPresent()) {
-            caller.authenticateAs(holder.get());
-        } else if (issuedToken.isPresent()) {
-            caller.setPendingToken(issuedToken.get());
-        } else if (isTokenRequired || token.startsWith(TokenText.PREFIX)) {
-            return token.isEmpty() ? unauthorized(path) : rejectUnknownToken(path);
-        }
-        return null;
+    /** Returns whether callers of this path authenticate with a bearer token. */
+    static boolean isApiPath(String path) {
+        return path.startsWith("/api/") || path.startsWith("/scim/");
     }
 
     /**
-     * Returns the request's token, or an empty string. The calendar feed also accepts it as a query parameter, because
-     * calendar applications can send only a URL.
+     * Rejects the requests that can be rejected without a look-up, whether or not their path exists. Returns the error
+     * response, or null to let the request continue. This filter runs on the event loop.
      */
-    private static String extractToken(ContainerRequestContext request, String path) {
-        String token = parseBearerToken(request.getHeaderString(HttpHeaders.AUTHORIZATION));
-        return token.isEmpty() && path.equals(CALENDAR_FEED_PATH)
-                ? Optional.ofNullable(request.getUriInfo().getQueryParameters().getFirst("token"))
-                        .orElse("")
-                : token;
+    @ServerRequestFilter(preMatching = true)
+    @Nullable
+    Response rejectWithoutLookup(ContainerRequestContext request) {
+        String path = request.getUriInfo().getPath();
+        Response refusal = isTokenRequired ? null : rejectForeignRequest(request, path);
+        if (refusal != null
+                || !isApiPath(path)
+                || mechanism.findCredential(caller.routingContext()).isPresent()) {
+            return refusal;
+        }
+        String token = CredentialMechanism.readToken(caller.routingContext());
+        if (!isTokenRequired && !token.startsWith(TokenText.PREFIX)) {
+            return null;
+        }
+        return token.isEmpty() ? unauthorized(path, UNKNOWN_TOKEN) : rejectUnknownToken(path, UNKNOWN_TOKEN);
     }
 
-    private static Response unauthorized(String path) {
-        Response problem = ProblemResponses.of(401, "Send 'Authorization: Bearer' with a token of this Convoy", path);
-        return Response.fromResponse(problem)
+    /**
+     * Looks up the current request's credential and sets its {@link CallerIdentity}. This method blocks.
+     *
+     * @return the error response if the caller is not authenticated and has to be; otherwise null
+     */
+    @Nullable
+    Response requireCaller(String path) {
+        try {
+            return identifyCaller() || !isTokenRequired ? null : unauthorized(path, UNKNOWN_TOKEN);
+        } catch (AuthenticationFailedException e) {
+            return rejectUnknownToken(path, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Sets the current request's {@link CallerIdentity}, and returns false if the caller is anonymous. This method blocks. */
+    public boolean identifyCaller() {
+        Optional<TokenHolder> holder =
+                CredentialIdentityProvider.findHolder(QuarkusHttpUser.getSecurityIdentity(caller.routingContext(), null)
+                        .await()
+                        .indefinitely());
+        holder.ifPresent(caller::authenticateAs);
+        return holder.isPresent();
+    }
+
+    /** Closes the current request's response if its credential ends or loses a role while the response is open. */
+    void watchCurrentResponse() {
+        if (caller.isAuthenticated()) {
+            watchResponse(caller.routingContext(), caller.grants());
+        }
+    }
+
+    private void watchResponse(RoutingContext context, Grants grants) {
+        mechanism
+                .findCredential(context)
+                .ifPresent(credential -> openResponses.watch(credential, grants, context.response()));
+    }
+
+    private static Response unauthorized(String path, String detail) {
+        return Response.fromResponse(ProblemResponses.of(401, detail, path))
                 .header(HttpHeaders.WWW_AUTHENTICATE, "Bearer")
                 .build();
     }
 
     /** Returns the response to an unknown token: 401, or 429 after too many unknown tokens from the same address. */
-    Response rejectUnknownToken(String path) {
+    private Response rejectUnknownToken(String path, String detail) {
         return unknownTokens
                 .recordFailedAttempt(caller.address())
                 .map(retryAfter -> tooManyRequests(path, retryAfter))
-                .orElseGet(() -> unauthorized(path));
+                .orElseGet(() -> unauthorized(path, detail));
     }
 
     private static Response tooManyRequests(String path, Duration retryAfter) {
@@ -119,14 +158,10 @@ public class Authentication {
                 .build();
     }
 
-    /**
-     * Returns whether the token in an {@code Authorization} header may read the whole fleet. This may query the
-     * database.
-     */
-    boolean canReadFleet(@Nullable String authorization) {
-        return tokenHolders
-                .findHolder(parseBearerToken(authorization))
-                .filter(holder -> holder.grants().allows(Permission.FLEET_READ, FleetLocation.FLEET))
+    /** Returns whether the request's token may read the whole fleet. This method blocks. */
+    boolean canReadFleet(RoutingContext context) {
+        return findGrants(context)
+                .filter(grants -> grants.allows(Permission.FLEET_READ, FleetLocation.FLEET))
                 .isPresent();
     }
 
@@ -135,12 +170,12 @@ public class Authentication {
      * be called before the authentication filter has run, but only after {@link RequestGate} has rejected malformed
      * requests. Returns false if the decision needs the database, or if the request would be rejected.
      */
-    public boolean isAllowedWithoutLookup(HttpServerRequest request, Permission permission) {
-        String actor = request.getHeader(ACTOR_HEADER);
-        if (request.getHeader(ORIGIN_HEADER) != null || (actor != null && !ActorNames.isValid(actor))) {
+    public boolean isAllowedWithoutLookup(RoutingContext context, Permission permission) {
+        String actor = context.request().getHeader(ACTOR_HEADER);
+        if (context.request().getHeader(ORIGIN_HEADER) != null || (actor != null && !ActorNames.isValid(actor))) {
             return false;
         }
-        String token = parseBearerToken(request.getHeader(HttpHeaders.AUTHORIZATION));
+        String token = CredentialMechanism.readToken(context);
         return token.isEmpty()
                 ? !isTokenRequired
                 : tokenHolders
@@ -149,33 +184,46 @@ public class Authentication {
                         .isPresent();
     }
 
-    /** Returns whether the request's token has the permission for one cluster. This may query the database. */
-    @Transactional
-    public boolean isAllowedForCluster(HttpServerRequest request, Permission permission, ClusterName cluster) {
-        String token = parseBearerToken(request.getHeader(HttpHeaders.AUTHORIZATION));
-        return request.getHeader(ORIGIN_HEADER) == null
-                && tokenHolders
-                        .findInFile(token)
-                        .or(() -> TokenText.parse(token)
-                                .flatMap(issuedToken -> unknownTokens.findHolder(
-                                        issuedToken, request.remoteAddress().hostAddress())))
-                        .map(TokenHolder::grants)
-                        .filter(grants -> grants.allows(permission, FleetLocation.FLEET)
-                                || scopeResolver
-                                        .findScopes(cluster)
-                                        .filter(scopes -> grants.allows(permission, scopes))
-                                        .isPresent())
-                        .isPresent();
+    /** Watches a long poll that {@link #isAllowedWithoutLookup} has admitted, and closes it if its token ends. */
+    public void watchLongPoll(RoutingContext context) {
+        // The roles in the tokens file cannot change while the server runs.
+        watchResponse(context, new Grants(List.of()));
     }
 
-    private static String parseBearerToken(@Nullable String authorization) {
-        return Optional.ofNullable(authorization)
-                .filter(header -> header.regionMatches(true, 0, BEARER_PREFIX, 0, BEARER_PREFIX.length()))
-                .map(header -> header.substring(BEARER_PREFIX.length()).strip())
-                .orElse("");
+    /**
+     * Returns whether the request's token has the permission for one cluster. If so, the response is closed when the token
+     * ends or loses a role. This method blocks.
+     */
+    public boolean admitLongPoll(RoutingContext context, Permission permission, ClusterName cluster) {
+        if (context.request().getHeader(ORIGIN_HEADER) != null
+                || mechanism.findCredential(context).isEmpty()) {
+            return false;
+        }
+        Optional<Grants> admitted = findGrants(context)
+                .filter(grants -> grants.allows(permission, FleetLocation.FLEET)
+                        || QuarkusTransaction.requiringNew()
+                                .call(() -> scopeResolver.findScopes(cluster))
+                                .filter(scopes -> grants.allows(permission, scopes))
+                                .isPresent());
+        admitted.ifPresent(grants -> watchResponse(context, grants));
+        return admitted.isPresent();
     }
 
-    private @Nullable Response identifyByActorHeader(ContainerRequestContext request, String path) {
+    /** Authenticates a request that has not reached the REST framework, and so has no deferred identity. */
+    private Optional<Grants> findGrants(RoutingContext context) {
+        try {
+            return CredentialIdentityProvider.findHolder(httpAuthenticator
+                            .get()
+                            .attemptAuthentication(context)
+                            .await()
+                            .indefinitely())
+                    .map(TokenHolder::grants);
+        } catch (AuthenticationFailedException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static @Nullable Response rejectForeignRequest(ContainerRequestContext request, String path) {
         // The authority comes from the URI, because HTTP/2 has no Host header.
         String authority = request.getUriInfo().getRequestUri().getRawAuthority();
         if (!Loopback.isLoopbackAuthority(authority)
@@ -184,17 +232,8 @@ public class Authentication {
                     403, "Without a tokens file Convoy answers only requests from this machine", path);
         }
         String actorName = request.getHeaderString(ACTOR_HEADER);
-        if (actorName != null && !ActorNames.isValid(actorName)) {
-            return ProblemResponses.of(400, ACTOR_HEADER + " is made of " + ActorNames.SYNTAX_DESCRIPTION, path);
-        }
-        if (actorName != null) {
-            caller.authenticateAs(new TokenHolder(new Actor(actorName), Grants.EVERYTHING));
-        }
-        return null;
-    }
-
-    /** Returns whether callers of this path authenticate with a bearer token. */
-    static boolean isApiPath(String path) {
-        return path.startsWith("/api/") || path.startsWith("/scim/");
+        return actorName == null || ActorNames.isValid(actorName)
+                ? null
+                : ProblemResponses.of(400, ACTOR_HEADER + " is made of " + ActorNames.SYNTAX_DESCRIPTION, path);
     }
 }

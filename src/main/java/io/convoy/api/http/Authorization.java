@@ -6,16 +6,14 @@ import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.Permission;
 import io.convoy.identity.roles.Scope;
 import io.convoy.identity.tokens.DeniedCallAuditor;
-import io.convoy.identity.tokens.TokenHolder;
-import io.convoy.identity.tokens.TokenText;
-import io.convoy.identity.tokens.UnknownTokenLimiter;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
 import jakarta.ws.rs.Priorities;
 import jakarta.ws.rs.container.ContainerRequestContext;
 import jakarta.ws.rs.container.ResourceInfo;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
-import java.util.Optional;
 import org.jboss.resteasy.reactive.server.ServerRequestFilter;
 import org.jspecify.annotations.Nullable;
 
@@ -30,25 +28,19 @@ import org.jspecify.annotations.Nullable;
  */
 class Authorization {
 
-    /**
-     * The path prefix of the web console. For these requests the caller has already been identified from the browser
-     * session.
-     */
     private static final String CONSOLE_PREFIX = "/ui";
 
-    private final UnknownTokenLimiter unknownTokens;
     private final Authentication authentication;
     private final CallerIdentity caller;
     private final RequestScopeResolver scopeResolver;
     private final DeniedCallAuditor denialAuditor;
 
     Authorization(
-            UnknownTokenLimiter unknownTokens,
             Authentication authentication,
             CallerIdentity caller,
             RequestScopeResolver scopeResolver,
             DeniedCallAuditor denialAuditor) {
-        this.unknownTokens = unknownTokens;
+
         this.authentication = authentication;
         this.caller = caller;
         this.scopeResolver = scopeResolver;
@@ -63,8 +55,9 @@ class Authorization {
         if (!isConsolePage && !Authentication.isApiPath(uri.getPath())) {
             return null;
         }
-        if (isConsolePage ? authentication.requiresToken() && !caller.isAuthenticated() : !resolvePendingToken()) {
-            return authentication.rejectUnknownToken(uri.getPath());
+        Response rejection = authentication.requireCaller(uri.getPath());
+        if (rejection != null) {
+            return rejection;
         }
         RequiresPermission annotation = resource.getResourceMethod().getAnnotation(RequiresPermission.class);
         Permission permission = annotation == null ? Permission.TOKEN_MANAGE : annotation.value();
@@ -74,19 +67,11 @@ class Authorization {
             denialAuditor.recordDenial(caller.actor(), permission, request.getMethod() + " " + uri.getPath());
             throw refusal;
         }
+        Class<?> resultType = resource.getResourceMethod().getReturnType();
+        if (resultType == Multi.class || resultType == Uni.class) {
+            authentication.watchCurrentResponse();
+        }
         return null;
-    }
-
-    /**
-     * Looks up the request's token in the database if the authentication filter left it unresolved, and authenticates
-     * the caller as the token's holder. Returns false if that token is unknown, and true if it is known or there was
-     * nothing to look up.
-     */
-    private boolean resolvePendingToken() {
-        Optional<TokenText> pendingToken = caller.pendingToken();
-        Optional<TokenHolder> holder = pendingToken.flatMap(token -> unknownTokens.findHolder(token, caller.address()));
-        holder.ifPresent(caller::authenticateAs);
-        return pendingToken.isEmpty() || holder.isPresent();
     }
 
     private void requirePermission(Permission permission, boolean acceptsAnyScope, UriInfo uri) {

@@ -3,17 +3,16 @@ package io.convoy.api.http;
 import io.convoy.base.Actor;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.tokens.TokenHolder;
-import io.convoy.identity.tokens.TokenText;
 import io.quarkus.vertx.http.runtime.CurrentVertxRequest;
+import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.RequestScoped;
-import java.util.Optional;
 
 /** The caller of the current request and the caller's permissions. */
 @RequestScoped
 public class CallerIdentity {
 
     private TokenHolder holder = new TokenHolder(new Actor("local"), Grants.EVERYTHING);
-    private Optional<TokenText> pendingToken = Optional.empty();
+
     private boolean isAuthenticated;
 
     private final CurrentVertxRequest request;
@@ -39,9 +38,9 @@ public class CallerIdentity {
     }
 
     /** Records the identity of the caller after authentication. */
-    public void authenticateAs(TokenHolder authenticatedHolder) {
+    void authenticateAs(TokenHolder authenticatedHolder) {
         holder = authenticatedHolder;
-        pendingToken = Optional.empty();
+
         isAuthenticated = true;
     }
 
@@ -53,12 +52,7 @@ public class CallerIdentity {
         return isAuthenticated;
     }
 
-    /** Stores a token whose owner has not been looked up yet. */
-    void setPendingToken(TokenText token) {
-        pendingToken = Optional.of(token);
-    }
-
-    Optional<TokenText> pendingToken() {
-        return pendingToken;
+    RoutingContext routingContext() {
+        return request.getCurrent();
     }
 }

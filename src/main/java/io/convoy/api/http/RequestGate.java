@@ -67,7 +67,7 @@ class RequestGate {
         if (rejection.isPresent()) {
             sendRejection(context, rejection.get());
         } else if (authentication.requiresToken() && context.normalizedPath().startsWith(METRICS_PATH)) {
-            authorizeMetricsRequest(context, request.getHeader("Authorization"));
+            authorizeMetricsRequest(context);
         } else if (BodyLimit.isLarge(request.getHeader("Content-Length"), request.getHeader("Transfer-Encoding"))) {
             admitLargeBody(context);
         } else {
@@ -117,9 +117,9 @@ class RequestGate {
     }
 
     /** Requires a token that may read the whole fleet, because metrics cover all tenants. */
-    private void authorizeMetricsRequest(RoutingContext context, @Nullable String authorization) {
+    private void authorizeMetricsRequest(RoutingContext context) {
         context.vertx()
-                .executeBlocking(() -> authentication.canReadFleet(authorization))
+                .executeBlocking(() -> authentication.canReadFleet(context))
                 .onFailure(context::fail)
                 .onSuccess(isAllowed -> {
                     if (isAllowed) {

@@ -35,7 +35,9 @@ class UnknownQueryParameterFilter {
     Response checkQueryParameters(ContainerRequestContext request, ResourceInfo resource) {
         Set<String> sentNames = request.getUriInfo().getQueryParameters().keySet();
         // RFC 7644 tells SCIM services to ignore parameters that they do not know.
-        if (sentNames.isEmpty() || request.getUriInfo().getPath().startsWith("/scim/")) {
+        // OAuth lets an identity provider add any parameter to its response.
+        String path = request.getUriInfo().getPath();
+        if (sentNames.isEmpty() || path.startsWith("/scim/") || path.equals("/sign-in/provider/callback")) {
             return null;
         }
         Set<String> declaredNames = namesByMethod.computeIfAbsent(
@@ -43,8 +45,7 @@ class UnknownQueryParameterFilter {
         return sentNames.stream()
                 .filter(name -> !declaredNames.contains(name))
                 .findFirst()
-                .map(name -> rejectParameter(
-                        name, declaredNames, request.getUriInfo().getPath()))
+                .map(name -> rejectParameter(name, declaredNames, path))
                 .orElse(null);
     }
 

@@ -7,6 +7,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.StepId;
 import io.convoy.execution.run.Run;
 import io.convoy.identity.roles.Permission;
+import io.convoy.identity.tokens.TokenOwners;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Environment;
 import io.convoy.inventory.store.InventoryStore;
@@ -35,6 +36,7 @@ public class FourEyesPolicy {
     private final InventoryStore inventory;
     private final PlanService plans;
     private final WaveService waves;
+    private final TokenOwners tokenOwners;
     private final CallerIdentity caller;
 
     FourEyesPolicy(
@@ -42,6 +44,7 @@ public class FourEyesPolicy {
             InventoryStore inventory,
             PlanService plans,
             WaveService waves,
+            TokenOwners tokenOwners,
             CallerIdentity caller) {
         this.environments = config.environments().orElse(Set.of()).stream()
                 .map(Environment::parse)
@@ -49,6 +52,7 @@ public class FourEyesPolicy {
         this.inventory = inventory;
         this.plans = plans;
         this.waves = waves;
+        this.tokenOwners = tokenOwners;
         this.caller = caller;
     }
 
@@ -70,12 +74,11 @@ public class FourEyesPolicy {
         if (!requiresTwoPeople(cluster)) {
             return Optional.empty();
         }
-        if (isCaller(author)) {
-            return Optional.of("You created this plan: someone else must approve it");
-        }
-        return waves.findWaveStarter(cluster)
-                .filter(this::isCaller)
-                .map(starter -> "You started the wave of " + cluster + ": someone else must approve its plan");
+        return findObjection(author, "You created this plan: someone else must approve it")
+                .or(() -> waves.findWaveStarter(cluster)
+                        .flatMap(starter -> findObjection(
+                                starter,
+                                "You started the wave of " + cluster + ": someone else must approve its plan")));
     }
 
     /**
@@ -148,12 +151,19 @@ public class FourEyesPolicy {
     }
 
     private void rejectIfSamePerson(Permission permission, Actor earlierActor, String detail) {
-        if (isCaller(earlierActor)) {
-            throw new MissingPermissionException(permission, detail);
-        }
+        findObjection(earlierActor, detail).ifPresent(objection -> {
+            throw new MissingPermissionException(permission, objection);
+        });
     }
 
-    private boolean isCaller(Actor actor) {
-        return actor.person().equals(caller.actor().person());
+    /** Returns the objection if one person may be behind both the earlier actor and the caller. */
+    private Optional<String> findObjection(Actor earlierActor, String objection) {
+        Actor actor = caller.actor();
+        return tokenOwners
+                .findCommonPerson(earlierActor, actor)
+                .map(person -> earlierActor.person().equalsIgnoreCase(actor.person())
+                        ? objection
+                        : objection + " (" + earlierActor + " and " + actor + " both count as " + person
+                                + ", because a token belongs to the person who created it)");
     }
 }

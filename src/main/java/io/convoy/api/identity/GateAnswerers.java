@@ -54,7 +54,7 @@ public class GateAnswerers {
         FleetLocation location = scopeResolver.findScopes(run.cluster()).orElse(FleetLocation.FLEET);
         List<String> people = !permissions.canSeeAllClusters()
                 ? List.of()
-                : tokenHolders.listHolders().stream()
+                : tokenHolders.listHolders(location).stream()
                         .filter(holder -> holder.grants().allows(Permission.GATE_ANSWER, location))
                         .map(holder -> holder.actor().person())
                         .filter(person -> !barred.equals(Optional.of(person)))

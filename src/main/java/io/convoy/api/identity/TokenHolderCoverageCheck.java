@@ -42,10 +42,9 @@ class TokenHolderCoverageCheck implements OperatorCoverageCheck {
      * of the plan's manual steps (gates).
      */
     private Optional<String> findMissingTokenHolder(ClusterName cluster) {
+        FleetLocation location = scopeResolver.findScopes(cluster).orElse(FleetLocation.FLEET);
         EligibleOperators operators = new EligibleOperators(
-                tokenHolders.listHolders(),
-                scopeResolver.findScopes(cluster).orElse(FleetLocation.FLEET),
-                fourEyes.requiresTwoPeople(cluster));
+                tokenHolders.listHolders(location), location, fourEyes.requiresTwoPeople(cluster));
         Optional<Approval> approval = plans.findActiveApproval(cluster);
         return approval.isPresent()
                 ? operators.findMissingGateOperator(

@@ -89,7 +89,7 @@ class StatusFastPathFilter {
     private void handleConditionalGet(RoutingContext context, ClusterStatus status, @Nullable String ifNoneMatch) {
         if (ifNoneMatch != null
                 && ClientStatusVersions.isUnchanged(ifNoneMatch, status)
-                && authentication.isAllowedWithoutLookup(context.request(), Permission.STATUS_READ)) {
+                && authentication.isAllowedWithoutLookup(context, Permission.STATUS_READ)) {
             responseWriter.sendNotModified(context.response(), status);
         } else {
             context.next();
@@ -99,14 +99,13 @@ class StatusFastPathFilter {
     private void handleLongPoll(RoutingContext context, ClusterName cluster, Optional<LongPollQuery> poll) {
         if (poll.isEmpty()) {
             context.next();
-        } else if (authentication.isAllowedWithoutLookup(context.request(), Permission.STATUS_READ)) {
+        } else if (authentication.isAllowedWithoutLookup(context, Permission.STATUS_READ)) {
+            authentication.watchLongPoll(context);
             awaitChange(context, cluster, poll.get());
         } else {
             context.vertx()
                     .executeBlocking(
-                            () -> authentication.isAllowedForCluster(
-                                    context.request(), Permission.STATUS_READ, cluster),
-                            false)
+                            () -> authentication.admitLongPoll(context, Permission.STATUS_READ, cluster), false)
                     .onFailure(context::fail)
                     .onSuccess(isAllowed -> {
                         if (isAllowed) {

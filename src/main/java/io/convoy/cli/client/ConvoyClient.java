@@ -14,10 +14,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * An HTTP client for the API of a Convoy server. {@code CONVOY_URL} gives the server's address, and {@code
- * CONVOY_TOKEN} the bearer token if the server requires one.
+ * CONVOY_TOKEN} the bearer token if the server requires one. Without that variable, the client uses the token of {@code convoy login}.
  */
 public final class ConvoyClient {
 
@@ -26,14 +27,14 @@ public final class ConvoyClient {
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
 
     private final URI baseUrl;
-    private final Optional<String> token;
+    private final Supplier<Optional<String>> token;
     private final Runnable sandboxListener;
 
     public ConvoyClient(URI baseUrl, Optional<String> token) {
-        this(baseUrl, token, () -> {});
+        this(baseUrl, () -> token, () -> {});
     }
 
-    private ConvoyClient(URI baseUrl, Optional<String> token, Runnable sandboxListener) {
+    private ConvoyClient(URI baseUrl, Supplier<Optional<String>> token, Runnable sandboxListener) {
         this.baseUrl = baseUrl;
         this.token = token;
         this.sandboxListener = sandboxListener;
@@ -41,9 +42,11 @@ public final class ConvoyClient {
 
     public static ConvoyClient fromEnvironment(Map<String, String> environment) {
         String port = environment.getOrDefault("CONVOY_PORT", "8080");
-        return new ConvoyClient(
-                URI.create(environment.getOrDefault("CONVOY_URL", "http://127.0.0.1:" + port)),
-                Optional.ofNullable(environment.get("CONVOY_TOKEN")));
+        URI url = URI.create(environment.getOrDefault("CONVOY_URL", "http://127.0.0.1:" + port));
+        String token = environment.getOrDefault("CONVOY_TOKEN", "");
+        return !token.isEmpty()
+                ? new ConvoyClient(url, Optional.of(token))
+                : new ConvoyClient(url, LoginStore.forServer(url, environment)::findAccessToken, () -> {});
     }
 
     /**
@@ -160,7 +163,7 @@ public final class ConvoyClient {
         HttpCall call = new HttpCall(method, baseUrl.resolve("/api/v1" + path))
                 .header("Accept", accept)
                 .header("Content-Type", JSON);
-        token.ifPresent(value -> call.header("Authorization", "Bearer " + value));
+        token.get().ifPresent(value -> call.header("Authorization", "Bearer " + value));
         return call;
     }
 

@@ -28,12 +28,16 @@ public final class ServerContexts {
      * configuration directory.
      */
     public static ServerContexts fromEnvironment(Map<String, String> environment) {
+        return new ServerContexts(findFile(environment));
+    }
+
+    static Path findFile(Map<String, String> environment) {
         Path configDirectory = Path.of(environment.getOrDefault(
                 "XDG_CONFIG_HOME",
                 Path.of(System.getProperty("user.home"), ".config").toString()));
-        return new ServerContexts(Path.of(environment.getOrDefault(
+        return Path.of(environment.getOrDefault(
                 "CONVOY_CONTEXTS",
-                configDirectory.resolve("convoy").resolve("contexts.json").toString())));
+                configDirectory.resolve("convoy").resolve("contexts.json").toString()));
     }
 
     /**

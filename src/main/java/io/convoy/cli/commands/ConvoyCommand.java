@@ -62,6 +62,8 @@ import picocli.CommandLine.Model.CommandSpec;
             DiffCommand.class,
             AuditCommand.class,
             SimulateCommand.class,
+            LoginCommand.class,
+            LogoutCommand.class,
             TokenCommand.class,
             ContextCommand.class
         })

@@ -13,10 +13,14 @@ public record Scope(String value) {
     public static final Scope EVERYTHING = new Scope("*");
 
     public Scope {
-        if (!SYNTAX.matcher(value).matches()) {
+        if (!isValid(value)) {
             throw new IllegalArgumentException(
                     "A role is bound to *, tenant:NAME, environment:NAME or wave:NAME, as in operator@environment:staging");
         }
+    }
+
+    static boolean isValid(String text) {
+        return SYNTAX.matcher(text).matches();
     }
 
     boolean covers(FleetLocation location) {

@@ -2,6 +2,7 @@ package io.convoy.identity.tokens;
 
 import io.convoy.audit.AuditLog;
 import io.convoy.database.WallTime;
+import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.security.SecureRandom;
@@ -56,9 +57,7 @@ public class ConsoleSessions {
             unknownTokenLimiter.recordFailedAttempt(address);
             return Optional.empty();
         }
-        byte[] keyBytes = new byte[KEY_BYTES];
-        RANDOM.nextBytes(keyBytes);
-        String key = HexFormat.of().formatHex(keyBytes);
+        String key = generateKey();
         store.delete("expiresAt < ?1", clock.instant());
         store.persist(
                 new SessionRow(hashToHex(key), hashToHex(token), clock.instant().plus(LIFETIME)));
@@ -67,9 +66,9 @@ public class ConsoleSessions {
     }
 
     /** Returns the holder of the session; empty if the session has ended or its token was revoked or rotated. */
-    @Transactional
-    public Optional<TokenHolder> findHolder(String key) {
-        return store.findByIdOptional(hashToHex(key))
+    Optional<TokenHolder> findHolder(String key) {
+        return QuarkusTransaction.requiringNew()
+                .call(() -> store.findByIdOptional(hashToHex(key)))
                 .filter(row -> row.expiresAt.isAfter(clock.instant()))
                 .flatMap(row -> holders.findByHash(row.tokenHash));
     }
@@ -80,7 +79,13 @@ public class ConsoleSessions {
         store.deleteById(hashToHex(key));
     }
 
-    private static String hashToHex(String text) {
+    static String generateKey() {
+        byte[] keyBytes = new byte[KEY_BYTES];
+        RANDOM.nextBytes(keyBytes);
+        return HexFormat.of().formatHex(keyBytes);
+    }
+
+    static String hashToHex(String text) {
         return HexFormat.of().formatHex(TokenText.sha256(text));
     }
 }

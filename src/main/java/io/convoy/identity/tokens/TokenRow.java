@@ -8,6 +8,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An API token that Convoy has issued. Its secret is stored only as a hash. */
@@ -44,6 +45,14 @@ class TokenRow {
     @Nullable
     Instant lastUsedAt;
 
+    /** The people who have seen the current secret, one per line. See {@link TokenOwners}. */
+    @Column
+    String owners = "";
+
+    @Column(name = "rotated_at")
+    @Nullable
+    Instant rotatedAt;
+
     protected TokenRow() {}
 
     TokenRow(Token token, TokenText text) {
@@ -65,5 +74,12 @@ class TokenRow {
                 createdAt,
                 Optional.ofNullable(expiresAt),
                 Optional.ofNullable(lastUsedAt));
+    }
+
+    /** Returns whether the deactivation of the token's holder or of one of its owners has ended the current secret. */
+    boolean hasEnded(Deactivations deactivations) {
+        Instant issuedAt = rotatedAt == null ? createdAt : rotatedAt;
+        return Stream.concat(Stream.of(name), owners.lines())
+                .anyMatch(person -> deactivations.hasEnded(person, issuedAt));
     }
 }

@@ -35,10 +35,15 @@ public class TokenService {
     private static final Duration LAST_USE_UPDATE_INTERVAL = Duration.ofMinutes(1);
 
     private final TokenStore store;
+    private final TokenOwners owners;
+    private final Deactivations deactivations;
     private final AuditLog audit;
     private final Clock clock;
 
-    TokenService(TokenStore store, AuditLog audit, @WallTime Clock clock) {
+    TokenService(
+            TokenStore store, TokenOwners owners, Deactivations deactivations, AuditLog audit, @WallTime Clock clock) {
+        this.owners = owners;
+        this.deactivations = deactivations;
         this.store = store;
         this.audit = audit;
         this.clock = clock;
@@ -51,7 +56,9 @@ public class TokenService {
         TokenText text = TokenText.generateForId(TokenText.newId());
         Token token = new Token(
                 text.id(), request.name(), request.grants(), actor, now, request.expiresAt(), Optional.empty());
-        store.persist(new TokenRow(token, text));
+        TokenRow row = new TokenRow(token, text);
+        row.owners = String.join("\n", owners.recordOwners(row.id, actor));
+        store.persist(row);
         recordAudit("token.created", token, actor);
         return new Token.Issued(token, text);
     }
@@ -62,6 +69,8 @@ public class TokenService {
         TokenRow row = requireRow(id);
         TokenText text = TokenText.generateForId(id);
         row.hash = text.hash();
+        row.rotatedAt = now();
+        row.owners = String.join("\n", owners.recordOwners(id, actor));
         recordAudit("token.rotated", row.toToken(), actor);
         return new Token.Issued(row.toToken(), text);
     }
@@ -86,17 +95,19 @@ public class TokenService {
         return listAll().stream().map(Token::id).collect(Collectors.toSet());
     }
 
-    /** Returns the holders of all unexpired tokens. */
+    /** Returns the holders of all valid tokens. */
     @Transactional
     List<TokenHolder> listHolders() {
         Instant now = now();
-        return listAll().stream()
+        return store.list("order by name, createdAt, id").stream()
+                .filter(row -> !row.hasEnded(deactivations))
+                .map(TokenRow::toToken)
                 .filter(token -> token.isValidAt(now))
                 .map(Token::holder)
                 .toList();
     }
 
-    /** Returns the token's holder; empty if the token was revoked or rotated, or has expired. */
+    /** Returns the token's holder; empty if the token was revoked or rotated, has expired, or has ended with a deactivation. */
     public Optional<TokenHolder> findHolder(TokenText text) {
         return findHolder(() -> store.findByIdOptional(text.id()).filter(row -> text.hasHash(row.hash)));
     }
@@ -111,7 +122,10 @@ public class TokenService {
     private Optional<TokenHolder> findHolder(Supplier<Optional<TokenRow>> rowLookup) {
         Instant now = now();
         Optional<Token> validToken = QuarkusTransaction.requiringNew()
-                .call(() -> rowLookup.get().map(TokenRow::toToken).filter(token -> token.isValidAt(now)));
+                .call(rowLookup::get)
+                .filter(row -> !row.hasEnded(deactivations))
+                .map(TokenRow::toToken)
+                .filter(token -> token.isValidAt(now));
         validToken.ifPresent(token -> recordUse(token, now));
         return validToken.map(Token::holder);
     }

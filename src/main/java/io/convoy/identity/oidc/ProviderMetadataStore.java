@@ -1,0 +1,30 @@
+package io.convoy.identity.oidc;
+
+import io.convoy.database.Sql;
+import jakarta.enterprise.context.ApplicationScoped;
+import java.util.Optional;
+import javax.sql.DataSource;
+
+/** Stores the provider's metadata, so that an instance that starts while the provider is down can validate its tokens. */
+@ApplicationScoped
+class ProviderMetadataStore {
+    private final Sql sql;
+
+    ProviderMetadataStore(DataSource database) {
+        this.sql = new Sql(database);
+    }
+
+    Optional<ProviderMetadata> find(String issuer) {
+        return sql.findFirst(
+                "select discovery, key_set from identity_provider where issuer = ?",
+                row -> ProviderMetadata.of(ProviderHttp.parse(row.getString(1)), ProviderHttp.parse(row.getString(2))),
+                issuer);
+    }
+
+    void save(String issuer, ProviderMetadata metadata) {
+        sql.execute(
+                """
+                insert into identity_provider (issuer, discovery, key_set) values (?, ?, ?)
+                on conflict (issuer) do update set discovery = excluded.discovery, key_set = excluded.key_set""", issuer, metadata.discovery().toString(), metadata.keySet().toString());
+    }
+}

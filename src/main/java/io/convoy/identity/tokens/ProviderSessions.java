@@ -1,0 +1,116 @@
+package io.convoy.identity.tokens;
+
+import io.convoy.audit.AuditLog;
+import io.convoy.database.Sql;
+import io.convoy.database.WallTime;
+import io.convoy.identity.oidc.AuthorizationCodeFlow;
+import io.convoy.identity.oidc.OidcProvider;
+import io.convoy.identity.oidc.ProviderTokenVerifier;
+import io.convoy.identity.oidc.ProviderUser;
+import io.convoy.identity.oidc.SignInException;
+import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+
+/**
+ * Manages the console sessions of users who have signed in at the identity provider. Convoy does not ask the provider
+ * during a session, so sessions outlast its outages. Roles are computed for each request.
+ */
+@ApplicationScoped
+public class ProviderSessions {
+    private final Sql sql;
+    private final OidcProvider provider;
+    private final ProviderUsers users;
+    private final AuditLog audit;
+    private final Clock clock;
+
+    ProviderSessions(
+            DataSource database, OidcProvider provider, ProviderUsers users, AuditLog audit, @WallTime Clock clock) {
+        this.sql = new Sql(database);
+        this.provider = provider;
+        this.users = users;
+        this.audit = audit;
+        this.clock = clock;
+    }
+
+    private record Session(String person, Set<String> groups, Instant signedInAt) {}
+
+    /**
+     * Starts a session and returns its key. The user's other sessions get the groups of this sign-in, even if it is refused.
+     *
+     * @throws SignInException if the user is deactivated or has no role
+     */
+    @Transactional(dontRollbackOn = SignInException.class)
+    public String signIn(AuthorizationCodeFlow.SignIn signIn, String address) {
+        Instant now = clock.instant();
+        ProviderUser user = signIn.user();
+        // This is a new sign-in to Convoy, however old the user's session at the provider is.
+        TokenHolder holder = users.requireHolder(
+                new ProviderUser(user.name(), user.subject(), user.groups(), now, user.providerSession()));
+        String groups = String.join("\n", user.groups());
+        sql.execute("delete from provider_session where signed_in_at < ?", now.minus(ConsoleSessions.LIFETIME));
+        sql.execute("update provider_session set groups = ? where person = ?", groups, user.name());
+        if (holder.grants().all().isEmpty()) {
+            throw new SignInException("You signed in as " + user.name()
+                    + ", but none of your groups has a role in Convoy: ask an administrator");
+        }
+        String key = ConsoleSessions.generateKey();
+        sql.execute(
+                """
+                insert into provider_session (hash, issuer, person, subject, provider_session, groups, id_token, signed_in_at)
+                values (?, ?, ?, ?, ?, ?, ?, ?)""",
+                ConsoleSessions.hashToHex(key),
+                provider.issuer(),
+                user.name(),
+                user.subject(),
+                user.providerSession(),
+                groups,
+                signIn.idToken(),
+                now);
+        audit.record(
+                holder.actor(),
+                "access.signed-in",
+                "access",
+                Map.of("from", address, "roles", holder.grants().words()));
+        return key;
+    }
+
+    Optional<TokenHolder> findHolder(String key) {
+        if (!provider.isConfigured()) {
+            return Optional.empty();
+        }
+        return sql.findFirst(
+                        "select person, groups, signed_in_at from provider_session where hash = ? and issuer = ? and signed_in_at > ?",
+                        row -> new Session(
+                                row.getString("person"),
+                                row.getString("groups").lines().collect(Collectors.toSet()),
+                                Sql.readInstant(row, "signed_in_at").orElseThrow()),
+                        ConsoleSessions.hashToHex(key),
+                        provider.issuer(),
+                        clock.instant().minus(ConsoleSessions.LIFETIME))
+                .flatMap(session -> users.findHolder(session.person(), session.groups(), session.signedInAt()));
+    }
+
+    /** Ends the session, and returns the ID token with which it began; empty if the key has no such session. */
+    public Optional<String> signOut(String key) {
+        return sql.findFirst(
+                "delete from provider_session where hash = ? returning id_token",
+                row -> row.getString(1),
+                ConsoleSessions.hashToHex(key));
+    }
+
+    /** Ends the sessions that belong to one session at the provider, or all of the user's if the provider names none. */
+    public void signOut(ProviderTokenVerifier.Logout logout) {
+        if (logout.providerSession().isEmpty()) {
+            sql.execute("delete from provider_session where subject = ?", logout.subject());
+        } else {
+            sql.execute("delete from provider_session where provider_session = ?", logout.providerSession());
+        }
+    }
+}
