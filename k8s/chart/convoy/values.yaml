@@ -26,6 +26,22 @@ tokens:
   # A Secret whose key tokens is a tokens file: one "name:token role …" on each line.
   secret: convoy-tokens
 
+# Single sign-on; see docs/identity.md. It is on if issuer is set. An empty value keeps the default of its convoy.oidc setting.
+oidc:
+  issuer: ""
+  clientId: ""
+  # A Secret whose key client-secret is the secret of the console's client. A public client has none.
+  secret: ""
+  cliClientId: ""
+  audience: ""
+  scopes: []
+  userClaim: ""
+  groupsClaim: ""
+  # https://INGRESS_HOST if empty and ingress.host is set.
+  consoleUrl: ""
+  # For example {name: sre, roles: [viewer, on-call@environment:production]}.
+  groups: []
+
 cassandra:
   # A Secret whose key password becomes CONVOY_CASSANDRA_PASSWORD, the password of the superuser that Convoy creates for itself.
   passwordSecret: ""

@@ -105,6 +105,13 @@ spec:
                   name: {{ . }}
                   key: password
             {{- end }}
+            {{- if and .Values.oidc.issuer .Values.oidc.secret }}
+            - name: OIDC_CLIENT_SECRET
+              valueFrom:
+                secretKeyRef:
+                  name: {{ .Values.oidc.secret }}
+                  key: client-secret
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}

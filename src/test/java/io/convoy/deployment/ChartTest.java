@@ -233,4 +233,33 @@ class ChartTest {
     private static Stream<Object> names(Object list) {
         return ((List<?>) list).stream().map(element -> ((Map<?, ?>) element).get("name"));
     }
+
+    @Test
+    void singleSignOnBecomesSettingsAndItsSecretStaysInItsSecret() {
+        List<Manifest> manifests = HelmChart.renderManifests(Map.of(
+                "oidc.issuer",
+                "https://login.example.com",
+                "oidc.secret",
+                "convoy-oidc",
+                "oidc.groups[0].name",
+                "Site Reliability",
+                "oidc.groups[0].roles[0]",
+                "viewer",
+                "oidc.groups[0].roles[1]",
+                "on-call@tenant:acme",
+                "ingress.host",
+                "convoy.example.com"));
+
+        assertThat(String.valueOf(one(manifests, "ConfigMap").valueAt("data", "application.properties"))
+                        .lines()
+                        .skip(1))
+                .containsExactly(
+                        "convoy.oidc.client-secret=env:OIDC_CLIENT_SECRET",
+                        "convoy.oidc.console-url=https://convoy.example.com",
+                        "convoy.oidc.groups[0].name=Site Reliability",
+                        "convoy.oidc.groups[0].roles=viewer,on-call@tenant:acme",
+                        "convoy.oidc.issuer=https://login.example.com");
+        assertThat(one(manifests, "Deployment").findAllValues("secretKeyRef"))
+                .contains(Map.of("name", "convoy-oidc", "key", "client-secret"));
+    }
 }

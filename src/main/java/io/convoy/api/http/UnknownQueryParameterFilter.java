@@ -34,9 +34,8 @@ class UnknownQueryParameterFilter {
     @Nullable
     Response checkQueryParameters(ContainerRequestContext request, ResourceInfo resource) {
         Set<String> sentNames = request.getUriInfo().getQueryParameters().keySet();
-        // RFC 7644 tells SCIM services to ignore parameters that they do not know.
-        // OAuth lets an identity provider add any parameter to its response.
         String path = request.getUriInfo().getPath();
+        // SCIM and OAuth both require that unknown parameters are ignored.
         if (sentNames.isEmpty() || path.startsWith("/scim/") || path.equals("/sign-in/provider/callback")) {
             return null;
         }

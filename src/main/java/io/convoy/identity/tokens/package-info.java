@@ -1,6 +1,6 @@
 /**
- * API tokens, from a file and from the database, and the console sessions that are started with them. The entry points
- * are {@link TokenService} and {@link ConsoleSessions}.
+ * Credentials: API tokens from a file and from the database, the identity provider's users, and console sessions. The
+ * entry points are {@link Authenticator} and {@link TokenService}.
  */
 @NullMarked
 package io.convoy.identity.tokens;
