@@ -31,7 +31,11 @@ record ApiOperation(
     private static final String BASE_PATH = "/api/v1";
 
     static List<ApiOperation> listAll() {
-        return CompiledClasses.listAnnotated("io.convoy.api", Path.class).stream()
+        return listIn("io.convoy.api");
+    }
+
+    static List<ApiOperation> listIn(String packageName) {
+        return CompiledClasses.listAnnotated(packageName, Path.class).stream()
                 .flatMap(ApiOperation::operationsOf)
                 .sorted(Comparator.comparing(ApiOperation::path).thenComparing(ApiOperation::verb))
                 .toList();

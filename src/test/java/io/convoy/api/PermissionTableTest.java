@@ -10,6 +10,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** Where this fails for a new operation, what was expected is what belongs into {@code docs/security.md}. */
@@ -22,6 +26,23 @@ class PermissionTableTest {
         assertThat(OPERATIONS).hasSizeGreaterThan(40).allSatisfy(operation -> assertThat(operation.needs())
                 .as("@Needs of %s", operation)
                 .isNotNull());
+    }
+
+    /** The filters check permissions only below these three paths, so any other route is open to every caller. */
+    @Test
+    void everyRouteNeedsAPermissionOrIsDocumentedAsPublic() throws IOException {
+        Map<Boolean, List<ApiOperation>> routes = ApiOperation.listIn("io.convoy").stream()
+                .collect(Collectors.partitioningBy(route -> route.path().matches("/(api|scim|ui)(/.*)?")));
+
+        assertThat(routes.get(true))
+                .allSatisfy(route -> assertThat(route.needs()).as("%s", route).isNotNull());
+        assertThat(Pattern.compile("`([A-Z]+ [^`]+)`")
+                        .matcher(documented("These routes need no credential"))
+                        .results()
+                        .map(route -> route.group(1)))
+                .containsExactlyElementsOf(Objects.requireNonNull(routes.get(false)).stream()
+                        .map(ApiOperation::toString)
+                        .toList());
     }
 
     @Test
