@@ -81,6 +81,8 @@ class ArchitectureTest {
                             "program",
                             "wave",
                             "people")),
+            Map.entry(
+                    "monitoring", Set.of("base", "inventory", "plan", "hooks", "nodestatus", "execution", "aftercare")),
             Map.entry("people", Set.of("base", "database", "audit", "inventory", "program", "wave")),
             Map.entry("cost", Set.of("base", "database", "audit", "inventory", "program", "wave")),
             Map.entry("readiness", Set.of("base", "database", "audit", "inventory", "execution", "program", "wave")),
@@ -118,6 +120,7 @@ class ArchitectureTest {
                     "kafka",
                     Set.of(
                             "base",
+                            "aftercare",
                             "database",
                             "jmx",
                             "audit",

@@ -5,6 +5,9 @@ import io.convoy.execution.run.Run;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.plan.model.ChangePlan;
+import io.convoy.plan.model.PlannedStep;
+import io.convoy.plan.model.Step;
+import java.util.stream.Stream;
 
 /**
  * A cluster whose migration has succeeded.
@@ -32,5 +35,13 @@ public record MovedCluster(Run run, ChangePlan plan, Cluster before, Cluster aft
 
     private boolean isPretended() {
         return plan.strategy().equals(SimulatedClusters.STRATEGY);
+    }
+
+    /** Returns the plan's forward steps of the given type. */
+    public <S extends Step> Stream<S> listSteps(Class<S> type) {
+        return plan.steps().stream()
+                .map(PlannedStep::apply)
+                .filter(type::isInstance)
+                .map(type::cast);
     }
 }

@@ -15,14 +15,19 @@ public class ObservedMembers {
         this.store = store;
     }
 
-    /** Returns the addresses of the nodes that were running, or an empty list if the cluster was never observed. */
+    /** Returns the nodes that were running, or an empty list if the cluster was never observed. */
     @Transactional
-    public List<String> findAddresses(ClusterName cluster) {
+    public List<NodeStatus> findRunningNodes(ClusterName cluster) {
         return store.findAll(List.of(cluster)).stream()
                 .flatMap(stored -> stored.observation().nodes().stream())
                 .filter(node -> node.lifecycle() == NodeLifecycle.RUNNING
                         && !node.address().isEmpty())
-                .map(NodeStatus::address)
                 .toList();
+    }
+
+    /** Returns the addresses of the nodes that were running, or an empty list if the cluster was never observed. */
+    @Transactional
+    public List<String> findAddresses(ClusterName cluster) {
+        return findRunningNodes(cluster).stream().map(NodeStatus::address).toList();
     }
 }

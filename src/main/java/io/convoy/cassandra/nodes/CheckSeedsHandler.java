@@ -69,7 +69,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         return evaluateSeeds(ring.peers(), nodes, OperatorAcceptance.of(context));
     }
 
-    private static StartupSettings readStartupSettings(ClusterConnections clusterConnections, String node) {
+    static StartupSettings readStartupSettings(ClusterConnections clusterConnections, String node) {
         EffectiveSettings settings =
                 EffectiveSettings.of(clusterConnections.capabilities(node).readSettings());
         Set<String> seeds = new TreeSet<>(clusterConnections
@@ -142,7 +142,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
     }
 
     /** Suggests up to three seeds for each datacenter, from different racks if possible. */
-    private static List<String> suggestSeeds(List<Peer> ring) {
+    static List<String> suggestSeeds(List<Peer> ring) {
         Map<String, List<Peer>> datacenters = ring.stream()
                 .sorted(Comparator.comparing(Peer::address, AddressOrder.BY_NUMBER))
                 .collect(Collectors.groupingBy(Peer::datacenter, TreeMap::new, Collectors.toList()));

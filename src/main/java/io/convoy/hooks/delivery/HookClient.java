@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.hc.client5.http.DnsResolver;
-import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
@@ -36,9 +36,15 @@ final class HookClient {
 
     private final DnsResolver resolver;
     private final Duration timeout;
+    private final int maxBodyBytes;
     private final CloseableHttpClient client;
 
     HookClient(DnsResolver resolver, Duration timeout) {
+        this(resolver, timeout, MAX_BODY_BYTES);
+    }
+
+    HookClient(DnsResolver resolver, Duration timeout, int maxBodyBytes) {
+        this.maxBodyBytes = maxBodyBytes;
         this.resolver = resolver;
         this.timeout = timeout;
         this.client = HttpClients.custom()
@@ -62,7 +68,7 @@ final class HookClient {
                 .build();
     }
 
-    HookReply send(HttpPost request) {
+    HookReply send(HttpUriRequestBase request) {
         CompletableFuture<Boolean> timedOut =
                 new CompletableFuture<Boolean>().completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
         var unused = timedOut.thenAccept(hasTimedOut -> cancelIf(hasTimedOut, request));
@@ -91,21 +97,21 @@ final class HookClient {
      * Sends the request and reads the body up to the size limit. Closing the response would read an oversized body to
      * its end, so the request is cancelled instead. A body that is read completely releases the connection by itself.
      */
-    private Response execute(HttpPost request) throws IOException {
+    private Response execute(HttpUriRequestBase request) throws IOException {
         ClassicHttpResponse response = client.executeOpen(null, request, null);
         byte[] body = response.getEntity() == null
                 ? new byte[0]
-                : response.getEntity().getContent().readNBytes(MAX_BODY_BYTES + 1);
-        boolean truncated = body.length > MAX_BODY_BYTES;
+                : response.getEntity().getContent().readNBytes(maxBodyBytes + 1);
+        boolean truncated = body.length > maxBodyBytes;
         cancelIf(truncated, request);
         return new Response(
                 response.getCode(),
                 Optional.ofNullable(response.getFirstHeader("Retry-After")).map(Header::getValue),
-                new String(body, 0, Math.min(body.length, MAX_BODY_BYTES), StandardCharsets.UTF_8),
+                new String(body, 0, Math.min(body.length, maxBodyBytes), StandardCharsets.UTF_8),
                 truncated);
     }
 
-    private static void cancelIf(boolean condition, HttpPost request) {
+    private static void cancelIf(boolean condition, HttpUriRequestBase request) {
         if (condition) {
             request.cancel();
         }

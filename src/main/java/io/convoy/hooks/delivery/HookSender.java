@@ -4,7 +4,6 @@ import io.convoy.base.SecretReference;
 import io.convoy.database.SandboxMode;
 import io.convoy.database.WallTime;
 import io.convoy.hooks.delivery.HookReply.NoResponse;
-import io.convoy.inventory.discovery.AddressRange;
 import io.quarkus.runtime.Startup;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.net.URI;
@@ -45,13 +44,7 @@ public class HookSender {
         this.clock = clock;
         this.defaultSecret = config.secret().map(text -> ConfiguredSecretReferences.parse("convoy.hooks.secret", text));
         this.configuredReferences = ConfiguredSecretReferences.listAll(config);
-        RestrictedDnsResolver resolver = new RestrictedDnsResolver(
-                config.addresses().stream()
-                        .flatMap(List::stream)
-                        .map(AddressRange::parse)
-                        .toList(),
-                config.loopback());
-        this.client = new HookClient(resolver, config.webhookTimeout());
+        this.client = new HookClient(RestrictedDnsResolver.of(config), config.webhookTimeout());
     }
 
     /**

@@ -14,6 +14,14 @@ import org.apache.hc.client5.http.DnsResolver;
  * the listed ranges are allowed.
  */
 record RestrictedDnsResolver(List<AddressRange> allowedRanges, boolean allowLoopback) implements DnsResolver {
+    static RestrictedDnsResolver of(HooksConfig config) {
+        return new RestrictedDnsResolver(
+                config.addresses().stream()
+                        .flatMap(List::stream)
+                        .map(AddressRange::parse)
+                        .toList(),
+                config.loopback());
+    }
 
     /**
      * Resolves a host. The connection uses the returned addresses without resolving the name again.

@@ -1,0 +1,71 @@
+package io.convoy.monitoring;
+
+import io.convoy.aftercare.CheckResult;
+import io.convoy.base.Plurals;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Collects what one monitoring check has found, and turns it into the aftercare item's result. */
+final class Findings {
+    private static final int MAX_LINES_PER_KIND = 40;
+    private static final int MAX_LINE_LENGTH = 400;
+
+    private final List<String> problems = new ArrayList<>();
+    private final List<String> unchecked = new ArrayList<>();
+    private final List<String> oldNames = new ArrayList<>();
+    private final List<String> facts = new ArrayList<>();
+
+    void addProblem(String text) {
+        problems.add(text);
+    }
+
+    void addUnchecked(String text) {
+        unchecked.add("Not checked: " + text);
+    }
+
+    void addOldName(String name, String location) {
+        oldNames.add("Still names " + name + ": " + location);
+    }
+
+    void addFact(String text) {
+        facts.add(text);
+    }
+
+    /** A problem fails the item. What could not be checked keeps it open, because a person must check that. */
+    CheckResult toResult(Duration pollAfter) {
+        List<String> evidence = Stream.of(problems, unchecked, oldNames, facts)
+                .flatMap(Findings::limit)
+                .toList();
+        if (!problems.isEmpty()) {
+            return new CheckResult.Failed(
+                    "The monitoring has " + Plurals.format(problems.size(), "problem") + ". "
+                            + shorten(problems.get(0)),
+                    evidence,
+                    Optional.of(pollAfter));
+        }
+        return unchecked.isEmpty()
+                ? new CheckResult.Done(
+                        "Prometheus scrapes the new nodes and no old one, and the checked queries have data for the new nodes",
+                        evidence)
+                : new CheckResult.Open(
+                        "No problem was found, but " + Plurals.format(unchecked.size(), "part")
+                                + " could not be checked: check by hand, then confirm this item",
+                        evidence,
+                        Optional.of(pollAfter));
+    }
+
+    private static Stream<String> limit(List<String> lines) {
+        int omitted = lines.size() - MAX_LINES_PER_KIND;
+        return Stream.concat(
+                lines.stream().limit(MAX_LINES_PER_KIND).map(Findings::shorten),
+                omitted > 0 ? Stream.of("… and " + omitted + " more") : Stream.empty());
+    }
+
+    private static String shorten(String text) {
+        String line = text.replaceAll("[\\s\\p{Cc}]+", " ");
+        return line.length() > MAX_LINE_LENGTH ? line.substring(0, MAX_LINE_LENGTH) + "…" : line;
+    }
+}
