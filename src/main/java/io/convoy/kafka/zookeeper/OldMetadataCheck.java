@@ -57,15 +57,15 @@ final class OldMetadataCheck implements AftercareCheck {
     @Override
     public CheckResult poll(ItemContext context) {
         return findOldMetadata(context.cluster())
-                .map(OldMetadataCheck::check)
+                .map(old -> check(old, ZooKeeperAccess.of(context.cluster().before())))
                 .orElseGet(() -> new CheckResult.Open(
                         "The inventory no longer names the old ensemble: check it by hand",
                         List.of(),
                         Optional.empty()));
     }
 
-    static CheckResult check(OldMetadata old) {
-        try (ZnodeClient znodes = ZnodeClient.connect(old.servers())) {
+    static CheckResult check(OldMetadata old, ZooKeeperAccess access) {
+        try (ZnodeClient znodes = ZnodeClient.connect(access, old.servers())) {
             znodes.sync();
             return znodes.exists(old.markerPath())
                     ? new CheckResult.Open("The old ensemble still has " + old.markerPath(), List.of(), INTERVAL)
