@@ -1,5 +1,8 @@
 package io.convoy.cassandra.link;
 
+import java.nio.ByteBuffer;
+import java.util.stream.Stream;
+import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
@@ -12,6 +15,7 @@ import io.convoy.cassandra.model.Cql;
 import io.convoy.cassandra.model.Login;
 import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.model.Endpoint;
+import com.datastax.oss.protocol.internal.util.Bytes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -107,10 +111,29 @@ public final class CqlNode {
         executeStatement(SimpleStatement.newInstance(statement), timeouts.schemaChange());
     }
 
+    /**
+     * One page of a query's rows.
+     *
+     * @param nextPagingState the position of the next page as hexadecimal text; empty after the last page
+     */
+    public record Page(List<Row> rows, String nextPagingState) {}
+
+    /** Reads the page at a position from {@link Page}, or the first page if the position is empty. */
+    public Page queryPage(SimpleStatement statement, String pagingState, Duration timeout) {
+        SimpleStatement paged = pagingState.isEmpty() ? statement : statement.setPagingState(Bytes.fromHexString(pagingState));
+        return executeStatement(paged, timeout, result -> {
+            ByteBuffer next = result.getExecutionInfo().getPagingState();
+            return new Page(Stream.generate(result::one).limit(result.getAvailableWithoutFetching()).toList(), next == null ? "" : Bytes.toHexString(next));
+        });
+    }
+
     private List<Row> executeStatement(SimpleStatement statement, Duration timeout) {
+        return executeStatement(statement, timeout, ResultSet::all);
+    }
+
+    private <T> T executeStatement(SimpleStatement statement, Duration timeout, Function<ResultSet, T> reader) {
         try {
-            return session.execute(statement.setTimeout(timeout).setIdempotent(false))
-                    .all();
+            return reader.apply(session.execute(statement.setTimeout(timeout).setIdempotent(false)));
         } catch (NoNodeAvailableException e) {
             // The node is down or was restarted. Close the session, because it would reconnect only after its
             // reconnection delay. The next call opens a new session, which sees at once whether the node is back.

@@ -1,5 +1,6 @@
 package io.convoy.cassandra.nodes;
 
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
@@ -64,6 +65,10 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
     public Outcome advance(CheckSeeds step, StepContext context) {
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
         Ring ring = Ring.of(clusterConnections);
+        if (!ring.addresses().stream().allMatch(node -> clusterConnections.capabilities(node).has(NodeFeature.SEED_LIST))) {
+            return Outcome.done("Follow-up: this version of Cassandra does not report its seeds, so they were not checked. On every node, "
+                    + describeSeedChange(ring.peers()) + ", and remove auto_bootstrap and initial_token from that file and from its template");
+        }
         NodeResponses<StartupSettings> nodes = NodeResponses.queryAll(
                 ring.addresses(), node -> readStartupSettings(clusterConnections, node), connections.executor());
         return evaluateSeeds(ring.peers(), nodes, OperatorAcceptance.of(context));
@@ -90,8 +95,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
 
     static Outcome evaluateSeeds(List<Peer> ring, NodeResponses<StartupSettings> nodes, OperatorAcceptance acceptance) {
         Set<String> members = ring.stream().map(Peer::address).collect(Collectors.toSet());
-        String advice =
-                "set seed_provider's seeds to \"" + String.join(",", suggestSeeds(ring)) + "\" in cassandra.yaml";
+        String advice = describeSeedChange(ring);
         List<String> nodesWithoutValidSeed =
                 selectAddresses(nodes, node -> Collections.disjoint(node.seeds(), members));
         List<String> nodesWithStaleSeeds = selectAddresses(nodes, node -> !members.containsAll(node.seeds()));
@@ -130,6 +134,10 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                                 + String.join("; ", nodes.failures().values()),
                         POLL_INTERVAL)
                 : new Outcome.Done(evidence);
+    }
+
+    private static String describeSeedChange(List<Peer> ring) {
+        return "set seed_provider's seeds to \"" + String.join(",", suggestSeeds(ring)) + "\" in cassandra.yaml";
     }
 
     private static List<String> selectAddresses(

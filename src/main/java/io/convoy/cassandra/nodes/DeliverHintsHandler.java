@@ -1,5 +1,6 @@
 package io.convoy.cassandra.nodes;
 
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.base.DurationText;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
@@ -91,9 +92,17 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
         List<String> downNodes = ring.addresses().stream()
                 .filter(node -> !liveNodes.contains(node))
                 .toList();
-        return context.direction() == Direction.BACK
+        Outcome outcome = context.direction() == Direction.BACK
                 ? evaluateRollback(hints, downNodes, memory, context.now())
                 : evaluateQuietPeriod(listObstacles(hints, downNodes), memory, context.now());
+        boolean areHintsListed = hints.results().keySet().stream()
+                .allMatch(node -> clusterConnections.capabilities(node).has(NodeFeature.PENDING_HINTS));
+        if (outcome instanceof Outcome.Done done && !areHintsListed) {
+            List<String> evidence = new ArrayList<>(done.evidence());
+            evidence.add("This version of Cassandra does not list its hints. Convoy inferred this from the counters of written and delivered hints");
+            return new Outcome.Done(evidence);
+        }
+        return outcome;
     }
 
     /**

@@ -72,11 +72,18 @@ final class NewNodeSettingsCheck {
                 comparison.recordNotChecked(node, key + ", which differs from node to node");
                 continue;
             }
+            if (step.chosen().containsKey(key) && actual.isUnreported(key)) {
+                comparison.recordNotChecked(node, key + ", which this version of Cassandra does not report");
+                continue;
+            }
             boolean isEqual =
                     expectedValue.filter(value -> actual.hasValue(key, value)).isPresent();
             comparison.compareSetting(
                     node, key, expectedValue, isEqual ? expectedValue : actual.find(key), isCritical(key, actual));
             hasWrongTokens |= !isEqual && key.equals(SettingKeys.TOKENS) && isCritical(key, actual);
+        }
+        if (actual.isUnreported("cdc_enabled")) {
+            comparison.recordNotChecked(node, "encryption, change data capture, user-defined functions and all other settings that Cassandra 3.11 does not report");
         }
         if (expected.requiresLogin() && !actual.requiresLogin()) {
             nodesWithoutLogin.add(node);

@@ -53,7 +53,8 @@ public final class PreflightChecks {
         List<PreflightCheck> checks = new ArrayList<>(List.of(SoftwareChecks::checkVersionSupported));
         checks.addAll(RingChecks.ALL);
         checks.addAll(SoftwareChecks.ALL);
-        checks.addAll(SourceSettingsChecks.ALL);
+        checks.addAll(WeakerProofChecks.ALL);
+checks.addAll(SourceSettingsChecks.ALL);
         checks.addAll(TargetConfigurationChecks.ALL);
         checks.addAll(KeyspaceChecks.createChecks(policy.rates()));
         checks.addAll(LoginChecks.createChecks(policy));

@@ -1,5 +1,6 @@
 package io.convoy.cassandra.preflight;
 
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.model.CassandraVersion;
 import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.cassandra.settings.SettingKeys;
@@ -124,7 +125,7 @@ final class TargetConfigurationChecks {
     private static Optional<String> findSettingProblem(
             DatacenterMigration migration, EffectiveSettings source, String key, String value) {
         if (IMMUTABLE_SETTINGS.containsKey(key)) {
-            return Optional.ofNullable(IMMUTABLE_SETTINGS.get(key)).filter(reason -> !source.hasValue(key, value));
+            return Optional.ofNullable(IMMUTABLE_SETTINGS.get(key)).filter(reason -> !source.hasValue(key, value) && !source.isUnreported(key));
         }
         return switch (key) {
             case "seeds" -> Optional.empty();
@@ -138,7 +139,7 @@ final class TargetConfigurationChecks {
             case SettingKeys.NATIVE_PORT -> findRangeProblem(value, 0xFFFF);
             case SettingKeys.SNITCH ->
                 SnitchChecks.findTargetSnitchProblem(migration, SettingValues.shortClassName(value));
-            default -> findUnknownKeyProblem(source, key).or(() -> findValueTypeProblem(source, key, value));
+            default -> findUnknownKeyProblem(migration, source, key, value).or(() -> findValueTypeProblem(source, key, value));
         };
     }
 
@@ -148,8 +149,15 @@ final class TargetConfigurationChecks {
                 : Optional.of("It must be a whole number from 1 to " + limit + ", not " + value + ".");
     }
 
-    private static Optional<String> findUnknownKeyProblem(EffectiveSettings source, String key) {
-        if (SettingKeys.isFormerName(key)) {
+    private static Optional<String> findUnknownKeyProblem(DatacenterMigration migration, EffectiveSettings source, String key, String value) {
+        CassandraVersion version = CassandraVersion.parse(new TargetSettings(migration).sourceVersion());
+        if (source.isUnreported(key) && SettingValues.hasUnit(value)) {
+            return Optional.of("Before Cassandra 4.1, the unit is part of the name, as in write_request_timeout_in_ms: 2000.");
+        }
+        if (source.isUnreported(key) && (key.contains(".") || !version.has(NodeFeature.ALL_SETTINGS))) {
+            return Optional.empty();
+        }
+        if (SettingKeys.isFormerName(key) && !source.usesFormerNames()) {
             return Optional.of(
                     "This is the name from before 4.1. The order uses the current names, and Cassandra does not"
                             + " start with both.");
@@ -230,7 +238,7 @@ final class TargetConfigurationChecks {
     }
 
     private static Optional<Finding> checkInternodeEncryption(EffectiveSettings source, EffectiveSettings expected) {
-        return expected.find(INTERNODE_TLS).equals(source.find(INTERNODE_TLS))
+        return source.isUnreported(INTERNODE_TLS) || expected.find(INTERNODE_TLS).equals(source.find(INTERNODE_TLS))
                 ? Optional.empty()
                 : Optional.of(PreflightCheck.blocker(
                         SETTINGS + "." + INTERNODE_TLS,
@@ -263,7 +271,8 @@ final class TargetConfigurationChecks {
         Stream<Finding> differences = chosenSettings.entrySet().stream()
                 .filter(choice -> SettingKeys.isCritical(choice.getKey())
                         && !choice.getKey().equals(SettingKeys.TOKENS))
-                .filter(choice -> source.isKnown() && !source.hasValue(choice.getKey(), choice.getValue()))
+                .filter(choice -> !source.isUnreported(choice.getKey()))
+.filter(choice -> source.isKnown() && !source.hasValue(choice.getKey(), choice.getValue()))
                 .filter(choice -> findSettingProblem(migration, source, choice.getKey(), choice.getValue())
                         .isEmpty())
                 .map(choice -> PreflightCheck.warning(

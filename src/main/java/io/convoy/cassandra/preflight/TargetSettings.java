@@ -71,6 +71,11 @@ public final class TargetSettings {
         }
         settings.putAll(plannedSettings());
         settings.putAll(chosenSettings());
+        if (sourceSettings.isUnreported("commitlog_sync") && !settings.containsKey("commitlog_sync")) {
+            // Cassandra does not start without this setting. These are the values in its own template.
+            settings.put("commitlog_sync", "periodic");
+            settings.putIfAbsent("commitlog_sync_period_in_ms", "10000");
+        }
         return settings;
     }
 

@@ -8,35 +8,40 @@ import java.util.Properties;
 
 /**
  * Decides which {@code cassandra.yaml} settings of the existing nodes are copied into the request to provision new
- * nodes. {@code copied-settings.properties} lists the candidates with their defaults.
+ * nodes. A properties file lists the candidates with their defaults.
  */
 final class CopiedSettings {
 
-    private static final Properties DEFAULTS = loadDefaults();
+    static final CopiedSettings CURRENT = new CopiedSettings("copied-settings.properties");
+    static final CopiedSettings BEFORE_4_1 = new CopiedSettings("copied-settings-before-4.1.properties");
 
-    private CopiedSettings() {}
+    private final Properties defaults;
+
+    private CopiedSettings(String resource) {
+        this.defaults = loadDefaults(resource);
+    }
 
     /**
      * Returns whether a new node's {@code cassandra.yaml} must set the key in order to behave like a node that has this
      * value.
      */
-    static boolean isNeeded(String key, String value) {
-        String defaultValue = DEFAULTS.getProperty(key);
+    boolean isNeeded(String key, String value) {
+        String defaultValue = defaults.getProperty(key);
         if (defaultValue != null) {
             return !SettingValues.areEquivalent(key, defaultValue, value);
         }
         // A nested key such as a.b is copied if the properties file lists its parent map as a.*.
         for (int dot = key.indexOf('.'); dot >= 0; dot = key.indexOf('.', dot + 1)) {
-            if (DEFAULTS.containsKey(key.substring(0, dot) + ".*")) {
+            if (defaults.containsKey(key.substring(0, dot) + ".*")) {
                 return true;
             }
         }
         return false;
     }
 
-    private static Properties loadDefaults() {
+    private static Properties loadDefaults(String resource) {
         try (InputStream input =
-                Objects.requireNonNull(CopiedSettings.class.getResourceAsStream("copied-settings.properties"))) {
+                Objects.requireNonNull(CopiedSettings.class.getResourceAsStream(resource))) {
             Properties defaults = new Properties();
             defaults.load(input);
             return defaults;

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The settings with which a node runs, under their current (not deprecated) names in {@code cassandra.yaml}. Passwords
+ * The settings with which a node runs, under the names that its version uses in {@code cassandra.yaml}. Passwords
  * and other secrets are replaced by placeholders.
  *
  * @param values the keys that are set; nested keys are joined by dots, and lists are JSON
@@ -48,10 +48,11 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
     public static EffectiveSettings of(Map<String, Optional<String>> rows) {
         Map<String, String> values = new TreeMap<>();
         Set<String> keys = new HashSet<>();
-        rows.forEach((name, printedValue) -> {
+boolean hasAliases = !hasOnlyFormerNames(rows.keySet());
+ rows.forEach((name, printedValue) -> {
             // Deprecated aliases are skipped, and so is server_encryption_options.enabled: Cassandra derives it from
             // internode_encryption, and warns if cassandra.yaml sets it.
-            if (!SettingKeys.isFormerName(name) && !name.equals(SERVER_TLS + "enabled")) {
+            if (!(hasAliases && SettingKeys.isFormerName(name)) && !name.equals(SERVER_TLS + "enabled")) {
                 keys.add(SettingKeys.canonicalName(name));
                 printedValue.ifPresent(
                         text -> SettingValues.addFlattened(SettingKeys.canonicalName(name), text, values));
@@ -70,6 +71,23 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
         removeUnusedEncryptionOptions(values);
         keys.removeAll(values.keySet());
         return new EffectiveSettings(values, keys);
+    }
+
+    private static boolean hasOnlyFormerNames(Set<String> keys) {
+        return keys.contains("write_request_timeout_in_ms") && !keys.contains("write_request_timeout");
+    }
+
+    /** Returns whether the node has the names from before Cassandra 4.1, such as those ending in {@code _in_ms}. */
+    public boolean usesFormerNames() {
+        return hasOnlyFormerNames(values.keySet());
+    }
+
+    /**
+     * Returns whether the node may have a setting without reporting it. Cassandra 4.0 omits most nested settings, and
+     * 3.11 reveals only a few of any kind.
+     */
+    public boolean isUnreported(String key) {
+        return usesFormerNames() && !values.containsKey(key) && !acceptsKey(key);
     }
 
     /**
@@ -186,10 +204,11 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
 
     /** Returns the settings that another machine's {@code cassandra.yaml} needs in order to behave like this node. */
     public Map<String, String> portableSettings() {
-        Map<String, String> portable = new TreeMap<>(values);
+        CopiedSettings copiedSettings = usesFormerNames() ? CopiedSettings.BEFORE_4_1 : CopiedSettings.CURRENT;
+Map<String, String> portable = new TreeMap<>(values);
         portable.entrySet()
                 .removeIf(setting -> !KEYSTORE_KEY.matcher(setting.getKey()).matches()
-                        && !CopiedSettings.isNeeded(setting.getKey(), setting.getValue())
+                        && !copiedSettings.isNeeded(setting.getKey(), setting.getValue())
                         && !isClassWithParameters(setting.getKey()));
         return portable;
     }

@@ -4,7 +4,7 @@ import io.convoy.inventory.model.Provisioning;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Classifies the keys of {@code system_views.settings} in Cassandra 4.1 and 5.0. Nested keys are joined by dots. */
+/** Classifies the keys of {@code system_views.settings} in Cassandra 3.11 to 5.0. Nested keys are joined by dots. */
 public final class SettingKeys {
 
     public static final String AUTHENTICATOR = "authenticator";
@@ -66,7 +66,9 @@ public final class SettingKeys {
             // Cassandra derives the defaults of these settings from the host's cores and disks.
             "available_processors|concurrent_(compactors|validations)|repair_command_pool_size|paxos_repair_parallelism",
             "memtable_(flush_writers|cleanup_threshold)|(commitlog|cdc)_total_space|data_disk_usage_max_disk_size",
-            "(commitlog_)?disk_access_mode|disk_optimization_strategy|file_cache_round_up");
+            "(commitlog_)?disk_access_mode|disk_optimization_strategy|file_cache_round_up",
+ // These are the names of such settings before Cassandra 4.1, unless they only add a unit.
+ "native_transport_max_concurrent_requests_in_bytes.*|prepared_statements_cache_size_mb|repair_session_max_tree_depth");
 
     private static final Pattern CRITICAL = anyOf(
             // If new nodes differ from the old ones in these settings, they may grant unintended access or lock clients
@@ -80,6 +82,7 @@ public final class SettingKeys {
             // may fail on the new ones.
             "(scripted_)?user_defined_functions(_threads)?_enabled",
             "(materialized_views|sasi_indexes|transient_replication)_enabled",
+ "enable_((scripted_)?user_defined_functions(_threads)?|materialized_views|sasi_indexes|transient_replication)|start_rpc",
             "max_(mutation|value)_size|batch_size_fail_threshold|tombstone_failure_threshold",
             "native_transport_(port|port_ssl|max_frame_size|allow_older_protocols)",
             // If new nodes differ from the old ones in these settings, data may be lost or placed on the wrong nodes.
@@ -104,7 +107,7 @@ public final class SettingKeys {
      * between old and new nodes, unless the operator sets it in the inventory.
      */
     public static boolean isHostSpecific(String key) {
-        return HOST_SPECIFIC.matcher(key).matches();
+        return HOST_SPECIFIC.matcher(withoutUnit(key)).matches();
     }
 
     /**
@@ -112,7 +115,12 @@ public final class SettingKeys {
      * clients.
      */
     public static boolean isCritical(String key) {
-        return CRITICAL.matcher(key).matches();
+        return CRITICAL.matcher(withoutUnit(key)).matches();
+    }
+
+    /** Removes the unit that the names of sizes end with before Cassandra 4.1. */
+    private static String withoutUnit(String key) {
+        return key.replaceFirst("_in_[km]b$", "");
     }
 
     static boolean isSecret(String key) {

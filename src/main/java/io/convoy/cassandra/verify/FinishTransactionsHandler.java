@@ -1,5 +1,8 @@
 package io.convoy.cassandra.verify;
 
+import java.util.stream.Collectors;
+import java.util.function.Function;
+import io.convoy.cassandra.model.NodeFeature;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
@@ -37,7 +40,9 @@ public final class FinishTransactionsHandler
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(300);
 
-    private final CassandraConnections connections;
+    private static final Duration POLL_BUDGET = Duration.ofSeconds(3);
+
+private final CassandraConnections connections;
     private final RepairCommandCache commandCache = new RepairCommandCache();
 
     /**
@@ -46,10 +51,12 @@ public final class FinishTransactionsHandler
      * @param keyspacesWithTransactions the keyspaces in which lightweight transactions ran, and which therefore need a
      *     repair
      * @param byKeyspace the progress of each keyspace's repair
+     * @param scansByHostId the progress of each node's {@link PaxosScan}, on versions without a Paxos repair
      */
     record PaxosRepairMemory(
             @JsonProperty("used") List<String> keyspacesWithTransactions,
-            Map<String, KeyspaceRepairProgress> byKeyspace) {
+            Map<String, KeyspaceRepairProgress> byKeyspace,
+            Optional<Map<String, PaxosScan.Position>> scansByHostId) {
         PaxosRepairMemory {
             keyspacesWithTransactions = List.copyOf(keyspacesWithTransactions);
             byKeyspace = Map.copyOf(byKeyspace);
@@ -74,8 +81,11 @@ public final class FinishTransactionsHandler
     public Outcome advance(FinishTransactions step, StepContext context, StepMemory<PaxosRepairMemory> memory) {
         RepairClusterSnapshot snapshot =
                 RepairClusterSnapshot.read(connections.forCluster(context.cluster()), commandCache);
+        if (!snapshot.has(NodeFeature.PAXOS_REPAIR)) {
+            return advanceScans(step, snapshot, memory);
+        }
         PaxosRepairMemory stored = memory.get()
-                .orElseGet(() -> new PaxosRepairMemory(findKeyspacesWithTransactions(step, snapshot), Map.of()));
+                .orElseGet(() -> new PaxosRepairMemory(findKeyspacesWithTransactions(step, snapshot), Map.of(), Optional.empty()));
         Map<String, RepairLedger> ledgers = new TreeMap<>();
         for (String name : stored.keyspacesWithTransactions()) {
             snapshot.findKeyspace(name)
@@ -97,8 +107,32 @@ public final class FinishTransactionsHandler
         Outcome outcome = decideOutcome(ledgers);
         Map<String, KeyspaceRepairProgress> repairsByKeyspace = new HashMap<>();
         ledgers.forEach((name, ledger) -> repairsByKeyspace.put(name, ledger.toMemory()));
-        memory.set(new PaxosRepairMemory(stored.keyspacesWithTransactions(), repairsByKeyspace));
+        memory.set(new PaxosRepairMemory(stored.keyspacesWithTransactions(), repairsByKeyspace, Optional.empty()));
         return outcome;
+    }
+
+    private Outcome advanceScans(FinishTransactions step, RepairClusterSnapshot snapshot, StepMemory<PaxosRepairMemory> memory) {
+        Map<String, PaxosScan.Position> positions = new HashMap<>(memory.get().flatMap(PaxosRepairMemory::scansByHostId).orElse(Map.of()));
+        Function<String, String> hostIdOf = address -> snapshot.ring().findPeer(address).orElseThrow().hostId();
+        Function<String, PaxosScan.Position> positionOf = address -> positions.getOrDefault(hostIdOf.apply(address), PaxosScan.Position.START);
+        Set<String> nodes = snapshot.addressesIn(step.datacenters());
+        long deadline = System.nanoTime() + POLL_BUDGET.toNanos();
+        NodeResponses<PaxosScan.Position> responses = NodeResponses.queryAll(
+                nodes.stream().filter(address -> !positionOf.apply(address).ended()).toList(),
+                address -> new PaxosScan(snapshot.clusterConnections().cqlNode(address), step.keyspaces()).advance(positionOf.apply(address), deadline),
+                connections.executor());
+        responses.results().forEach((address, position) -> positions.put(hostIdOf.apply(address), position));
+        memory.set(new PaxosRepairMemory(List.of(), Map.of(), Optional.of(positions)));
+        long endedCount = nodes.stream().map(positionOf).filter(PaxosScan.Position::ended).count();
+        if (endedCount < nodes.size()) {
+            return Outcome.waiting(
+                    "Lightweight transactions are finished on " + endedCount + " of " + Plurals.format(nodes.size(), "node")
+                            + responses.failures().values().stream().map(failure -> "; " + failure).collect(Collectors.joining()),
+                    responses.failures().isEmpty() ? POLL_INTERVAL : POLL_BUDGET);
+        }
+        long readPartitions = nodes.stream().map(positionOf).mapToLong(PaxosScan.Position::readPartitions).sum();
+        return Outcome.done("This version of Cassandra has no Paxos repair. Convoy scanned system.paxos on " + Plurals.format(nodes.size(), "node")
+                + " and settled " + Plurals.format(readPartitions, "uncommitted proposal") + " with reads at LOCAL_SERIAL");
     }
 
     private static RepairLedger createLedger(

@@ -1,0 +1,9 @@
+package io.convoy.cassandra.nodes;
+
+import io.convoy.lab.nodes.LabCluster;
+@Tag("nightly")
+class Cassandra40StepsIT extends OldVersionSteps {
+    Cassandra40StepsIT() {
+        super(LabCluster.VERSION_4_0);
+    }
+}
