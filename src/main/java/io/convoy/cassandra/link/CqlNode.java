@@ -1,25 +1,25 @@
 package io.convoy.cassandra.link;
 
-import java.nio.ByteBuffer;
-import java.util.stream.Stream;
-import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.NoNodeAvailableException;
+import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.CoordinatorException;
+import com.datastax.oss.protocol.internal.util.Bytes;
 import io.convoy.cassandra.model.Cql;
 import io.convoy.cassandra.model.Login;
 import io.convoy.cassandra.model.Timeouts;
 import io.convoy.inventory.model.Endpoint;
-import com.datastax.oss.protocol.internal.util.Bytes;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A CQL session that is pinned to exactly one node, so that results reflect what this node knows. */
@@ -120,10 +120,15 @@ public final class CqlNode {
 
     /** Reads the page at a position from {@link Page}, or the first page if the position is empty. */
     public Page queryPage(SimpleStatement statement, String pagingState, Duration timeout) {
-        SimpleStatement paged = pagingState.isEmpty() ? statement : statement.setPagingState(Bytes.fromHexString(pagingState));
+        SimpleStatement paged =
+                pagingState.isEmpty() ? statement : statement.setPagingState(Bytes.fromHexString(pagingState));
         return executeStatement(paged, timeout, result -> {
             ByteBuffer next = result.getExecutionInfo().getPagingState();
-            return new Page(Stream.generate(result::one).limit(result.getAvailableWithoutFetching()).toList(), next == null ? "" : Bytes.toHexString(next));
+            return new Page(
+                    Stream.generate(result::one)
+                            .limit(result.getAvailableWithoutFetching())
+                            .toList(),
+                    next == null ? "" : Bytes.toHexString(next));
         });
     }
 

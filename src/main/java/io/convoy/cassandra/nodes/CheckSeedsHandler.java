@@ -1,12 +1,12 @@
 package io.convoy.cassandra.nodes;
 
-import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.UnreachableException;
 import io.convoy.cassandra.model.AddressOrder;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.cassandra.settings.EffectiveSettings;
@@ -65,9 +65,12 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
     public Outcome advance(CheckSeeds step, StepContext context) {
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
         Ring ring = Ring.of(clusterConnections);
-        if (!ring.addresses().stream().allMatch(node -> clusterConnections.capabilities(node).has(NodeFeature.SEED_LIST))) {
-            return Outcome.done("Follow-up: this version of Cassandra does not report its seeds, so they were not checked. On every node, "
-                    + describeSeedChange(ring.peers()) + ", and remove auto_bootstrap and initial_token from that file and from its template");
+        if (!ring.addresses().stream()
+                .allMatch(node -> clusterConnections.capabilities(node).has(NodeFeature.SEED_LIST))) {
+            return Outcome.done(
+                    "Follow-up: this version of Cassandra does not report its seeds, so they were not checked. On every node, "
+                            + describeSeedChange(ring.peers())
+                            + ", and remove auto_bootstrap and initial_token from that file and from its template");
         }
         NodeResponses<StartupSettings> nodes = NodeResponses.queryAll(
                 ring.addresses(), node -> readStartupSettings(clusterConnections, node), connections.executor());

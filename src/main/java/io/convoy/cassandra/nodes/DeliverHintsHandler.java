@@ -1,11 +1,11 @@
 package io.convoy.cassandra.nodes;
 
-import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.base.DurationText;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.marks.HintCounters;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
@@ -99,7 +99,8 @@ final class DeliverHintsHandler implements StepHandler<DeliverHints, DeliverHint
                 .allMatch(node -> clusterConnections.capabilities(node).has(NodeFeature.PENDING_HINTS));
         if (outcome instanceof Outcome.Done done && !areHintsListed) {
             List<String> evidence = new ArrayList<>(done.evidence());
-            evidence.add("This version of Cassandra does not list its hints. Convoy inferred this from the counters of written and delivered hints");
+            evidence.add(
+                    "This version of Cassandra does not list its hints. Convoy inferred this from the counters of written and delivered hints");
             return new Outcome.Done(evidence);
         }
         return outcome;

@@ -83,7 +83,9 @@ final class NewNodeSettingsCheck {
             hasWrongTokens |= !isEqual && key.equals(SettingKeys.TOKENS) && isCritical(key, actual);
         }
         if (actual.isUnreported("cdc_enabled")) {
-            comparison.recordNotChecked(node, "encryption, change data capture, user-defined functions and all other settings that Cassandra 3.11 does not report");
+            comparison.recordNotChecked(
+                    node,
+                    "encryption, change data capture, user-defined functions and all other settings that Cassandra 3.11 does not report");
         }
         if (expected.requiresLogin() && !actual.requiresLogin()) {
             nodesWithoutLogin.add(node);

@@ -54,7 +54,7 @@ public final class PreflightChecks {
         checks.addAll(RingChecks.ALL);
         checks.addAll(SoftwareChecks.ALL);
         checks.addAll(WeakerProofChecks.ALL);
-checks.addAll(SourceSettingsChecks.ALL);
+        checks.addAll(SourceSettingsChecks.ALL);
         checks.addAll(TargetConfigurationChecks.ALL);
         checks.addAll(KeyspaceChecks.createChecks(policy.rates()));
         checks.addAll(LoginChecks.createChecks(policy));

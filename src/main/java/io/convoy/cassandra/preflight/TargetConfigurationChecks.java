@@ -1,7 +1,7 @@
 package io.convoy.cassandra.preflight;
 
-import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.model.CassandraVersion;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.settings.EffectiveSettings;
 import io.convoy.cassandra.settings.SettingKeys;
 import io.convoy.cassandra.settings.SettingValues;
@@ -125,7 +125,8 @@ final class TargetConfigurationChecks {
     private static Optional<String> findSettingProblem(
             DatacenterMigration migration, EffectiveSettings source, String key, String value) {
         if (IMMUTABLE_SETTINGS.containsKey(key)) {
-            return Optional.ofNullable(IMMUTABLE_SETTINGS.get(key)).filter(reason -> !source.hasValue(key, value) && !source.isUnreported(key));
+            return Optional.ofNullable(IMMUTABLE_SETTINGS.get(key))
+                    .filter(reason -> !source.hasValue(key, value) && !source.isUnreported(key));
         }
         return switch (key) {
             case "seeds" -> Optional.empty();
@@ -139,7 +140,8 @@ final class TargetConfigurationChecks {
             case SettingKeys.NATIVE_PORT -> findRangeProblem(value, 0xFFFF);
             case SettingKeys.SNITCH ->
                 SnitchChecks.findTargetSnitchProblem(migration, SettingValues.shortClassName(value));
-            default -> findUnknownKeyProblem(migration, source, key, value).or(() -> findValueTypeProblem(source, key, value));
+            default ->
+                findUnknownKeyProblem(migration, source, key, value).or(() -> findValueTypeProblem(source, key, value));
         };
     }
 
@@ -149,10 +151,12 @@ final class TargetConfigurationChecks {
                 : Optional.of("It must be a whole number from 1 to " + limit + ", not " + value + ".");
     }
 
-    private static Optional<String> findUnknownKeyProblem(DatacenterMigration migration, EffectiveSettings source, String key, String value) {
+    private static Optional<String> findUnknownKeyProblem(
+            DatacenterMigration migration, EffectiveSettings source, String key, String value) {
         CassandraVersion version = CassandraVersion.parse(new TargetSettings(migration).sourceVersion());
         if (source.isUnreported(key) && SettingValues.hasUnit(value)) {
-            return Optional.of("Before Cassandra 4.1, the unit is part of the name, as in write_request_timeout_in_ms: 2000.");
+            return Optional.of(
+                    "Before Cassandra 4.1, the unit is part of the name, as in write_request_timeout_in_ms: 2000.");
         }
         if (source.isUnreported(key) && (key.contains(".") || !version.has(NodeFeature.ALL_SETTINGS))) {
             return Optional.empty();
@@ -238,7 +242,8 @@ final class TargetConfigurationChecks {
     }
 
     private static Optional<Finding> checkInternodeEncryption(EffectiveSettings source, EffectiveSettings expected) {
-        return source.isUnreported(INTERNODE_TLS) || expected.find(INTERNODE_TLS).equals(source.find(INTERNODE_TLS))
+        return source.isUnreported(INTERNODE_TLS)
+                        || expected.find(INTERNODE_TLS).equals(source.find(INTERNODE_TLS))
                 ? Optional.empty()
                 : Optional.of(PreflightCheck.blocker(
                         SETTINGS + "." + INTERNODE_TLS,
@@ -272,7 +277,7 @@ final class TargetConfigurationChecks {
                 .filter(choice -> SettingKeys.isCritical(choice.getKey())
                         && !choice.getKey().equals(SettingKeys.TOKENS))
                 .filter(choice -> !source.isUnreported(choice.getKey()))
-.filter(choice -> source.isKnown() && !source.hasValue(choice.getKey(), choice.getValue()))
+                .filter(choice -> source.isKnown() && !source.hasValue(choice.getKey(), choice.getValue()))
                 .filter(choice -> findSettingProblem(migration, source, choice.getKey(), choice.getValue())
                         .isEmpty())
                 .map(choice -> PreflightCheck.warning(

@@ -40,8 +40,7 @@ final class CopiedSettings {
     }
 
     private static Properties loadDefaults(String resource) {
-        try (InputStream input =
-                Objects.requireNonNull(CopiedSettings.class.getResourceAsStream(resource))) {
+        try (InputStream input = Objects.requireNonNull(CopiedSettings.class.getResourceAsStream(resource))) {
             Properties defaults = new Properties();
             defaults.load(input);
             return defaults;

@@ -48,8 +48,8 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
     public static EffectiveSettings of(Map<String, Optional<String>> rows) {
         Map<String, String> values = new TreeMap<>();
         Set<String> keys = new HashSet<>();
-boolean hasAliases = !hasOnlyFormerNames(rows.keySet());
- rows.forEach((name, printedValue) -> {
+        boolean hasAliases = !hasOnlyFormerNames(rows.keySet());
+        rows.forEach((name, printedValue) -> {
             // Deprecated aliases are skipped, and so is server_encryption_options.enabled: Cassandra derives it from
             // internode_encryption, and warns if cassandra.yaml sets it.
             if (!(hasAliases && SettingKeys.isFormerName(name)) && !name.equals(SERVER_TLS + "enabled")) {
@@ -205,7 +205,7 @@ boolean hasAliases = !hasOnlyFormerNames(rows.keySet());
     /** Returns the settings that another machine's {@code cassandra.yaml} needs in order to behave like this node. */
     public Map<String, String> portableSettings() {
         CopiedSettings copiedSettings = usesFormerNames() ? CopiedSettings.BEFORE_4_1 : CopiedSettings.CURRENT;
-Map<String, String> portable = new TreeMap<>(values);
+        Map<String, String> portable = new TreeMap<>(values);
         portable.entrySet()
                 .removeIf(setting -> !KEYSTORE_KEY.matcher(setting.getKey()).matches()
                         && !copiedSettings.isNeeded(setting.getKey(), setting.getValue())

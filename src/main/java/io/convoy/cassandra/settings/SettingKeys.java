@@ -67,8 +67,8 @@ public final class SettingKeys {
             "available_processors|concurrent_(compactors|validations)|repair_command_pool_size|paxos_repair_parallelism",
             "memtable_(flush_writers|cleanup_threshold)|(commitlog|cdc)_total_space|data_disk_usage_max_disk_size",
             "(commitlog_)?disk_access_mode|disk_optimization_strategy|file_cache_round_up",
- // These are the names of such settings before Cassandra 4.1, unless they only add a unit.
- "native_transport_max_concurrent_requests_in_bytes.*|prepared_statements_cache_size_mb|repair_session_max_tree_depth");
+            // These are the names of such settings before Cassandra 4.1, unless they only add a unit.
+            "native_transport_max_concurrent_requests_in_bytes.*|prepared_statements_cache_size_mb|repair_session_max_tree_depth");
 
     private static final Pattern CRITICAL = anyOf(
             // If new nodes differ from the old ones in these settings, they may grant unintended access or lock clients
@@ -82,7 +82,7 @@ public final class SettingKeys {
             // may fail on the new ones.
             "(scripted_)?user_defined_functions(_threads)?_enabled",
             "(materialized_views|sasi_indexes|transient_replication)_enabled",
- "enable_((scripted_)?user_defined_functions(_threads)?|materialized_views|sasi_indexes|transient_replication)|start_rpc",
+            "enable_((scripted_)?user_defined_functions(_threads)?|materialized_views|sasi_indexes|transient_replication)|start_rpc",
             "max_(mutation|value)_size|batch_size_fail_threshold|tombstone_failure_threshold",
             "native_transport_(port|port_ssl|max_frame_size|allow_older_protocols)",
             // If new nodes differ from the old ones in these settings, data may be lost or placed on the wrong nodes.

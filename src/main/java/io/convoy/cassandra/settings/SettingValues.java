@@ -69,7 +69,8 @@ public final class SettingValues {
     /** Returns whether a value is a duration, size or rate with its unit, such as {@code 500ms}. */
     public static boolean hasUnit(String value) {
         Matcher quantity = QUANTITY.matcher(value);
-        return quantity.matches() && (NANOS_BY_UNIT.containsKey(quantity.group(2)) || BYTES_BY_UNIT.containsKey(quantity.group(2)));
+        return quantity.matches()
+                && (NANOS_BY_UNIT.containsKey(quantity.group(2)) || BYTES_BY_UNIT.containsKey(quantity.group(2)));
     }
 
     /** Returns whether two values are of the same kind: boolean, number, duration, size, rate or list. */

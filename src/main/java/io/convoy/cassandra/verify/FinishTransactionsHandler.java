@@ -1,14 +1,12 @@
 package io.convoy.cassandra.verify;
 
-import java.util.stream.Collectors;
-import java.util.function.Function;
-import io.convoy.cassandra.model.NodeFeature;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.base.Plurals;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.model.Keyspace;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.Progress;
 import io.convoy.execution.run.StepContext;
@@ -23,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,7 @@ public final class FinishTransactionsHandler
 
     private static final Duration POLL_BUDGET = Duration.ofSeconds(3);
 
-private final CassandraConnections connections;
+    private final CassandraConnections connections;
     private final RepairCommandCache commandCache = new RepairCommandCache();
 
     /**
@@ -85,7 +85,8 @@ private final CassandraConnections connections;
             return advanceScans(step, snapshot, memory);
         }
         PaxosRepairMemory stored = memory.get()
-                .orElseGet(() -> new PaxosRepairMemory(findKeyspacesWithTransactions(step, snapshot), Map.of(), Optional.empty()));
+                .orElseGet(() -> new PaxosRepairMemory(
+                        findKeyspacesWithTransactions(step, snapshot), Map.of(), Optional.empty()));
         Map<String, RepairLedger> ledgers = new TreeMap<>();
         for (String name : stored.keyspacesWithTransactions()) {
             snapshot.findKeyspace(name)
@@ -111,28 +112,43 @@ private final CassandraConnections connections;
         return outcome;
     }
 
-    private Outcome advanceScans(FinishTransactions step, RepairClusterSnapshot snapshot, StepMemory<PaxosRepairMemory> memory) {
-        Map<String, PaxosScan.Position> positions = new HashMap<>(memory.get().flatMap(PaxosRepairMemory::scansByHostId).orElse(Map.of()));
-        Function<String, String> hostIdOf = address -> snapshot.ring().findPeer(address).orElseThrow().hostId();
-        Function<String, PaxosScan.Position> positionOf = address -> positions.getOrDefault(hostIdOf.apply(address), PaxosScan.Position.START);
+    private Outcome advanceScans(
+            FinishTransactions step, RepairClusterSnapshot snapshot, StepMemory<PaxosRepairMemory> memory) {
+        Map<String, PaxosScan.Position> positions = new HashMap<>(
+                memory.get().flatMap(PaxosRepairMemory::scansByHostId).orElse(Map.of()));
+        Function<String, String> hostIdOf =
+                address -> snapshot.ring().findPeer(address).orElseThrow().hostId();
+        Function<String, PaxosScan.Position> positionOf =
+                address -> positions.getOrDefault(hostIdOf.apply(address), PaxosScan.Position.START);
         Set<String> nodes = snapshot.addressesIn(step.datacenters());
         long deadline = System.nanoTime() + POLL_BUDGET.toNanos();
         NodeResponses<PaxosScan.Position> responses = NodeResponses.queryAll(
-                nodes.stream().filter(address -> !positionOf.apply(address).ended()).toList(),
-                address -> new PaxosScan(snapshot.clusterConnections().cqlNode(address), step.keyspaces()).advance(positionOf.apply(address), deadline),
+                nodes.stream()
+                        .filter(address -> !positionOf.apply(address).ended())
+                        .toList(),
+                address -> new PaxosScan(snapshot.clusterConnections().cqlNode(address), step.keyspaces())
+                        .advance(positionOf.apply(address), deadline),
                 connections.executor());
         responses.results().forEach((address, position) -> positions.put(hostIdOf.apply(address), position));
         memory.set(new PaxosRepairMemory(List.of(), Map.of(), Optional.of(positions)));
-        long endedCount = nodes.stream().map(positionOf).filter(PaxosScan.Position::ended).count();
+        long endedCount =
+                nodes.stream().map(positionOf).filter(PaxosScan.Position::ended).count();
         if (endedCount < nodes.size()) {
             return Outcome.waiting(
-                    "Lightweight transactions are finished on " + endedCount + " of " + Plurals.format(nodes.size(), "node")
-                            + responses.failures().values().stream().map(failure -> "; " + failure).collect(Collectors.joining()),
+                    "Lightweight transactions are finished on " + endedCount + " of "
+                            + Plurals.format(nodes.size(), "node")
+                            + responses.failures().values().stream()
+                                    .map(failure -> "; " + failure)
+                                    .collect(Collectors.joining()),
                     responses.failures().isEmpty() ? POLL_INTERVAL : POLL_BUDGET);
         }
-        long readPartitions = nodes.stream().map(positionOf).mapToLong(PaxosScan.Position::readPartitions).sum();
-        return Outcome.done("This version of Cassandra has no Paxos repair. Convoy scanned system.paxos on " + Plurals.format(nodes.size(), "node")
-                + " and settled " + Plurals.format(readPartitions, "uncommitted proposal") + " with reads at LOCAL_SERIAL");
+        long readPartitions = nodes.stream()
+                .map(positionOf)
+                .mapToLong(PaxosScan.Position::readPartitions)
+                .sum();
+        return Outcome.done("This version of Cassandra has no Paxos repair. Convoy scanned system.paxos on "
+                + Plurals.format(nodes.size(), "node") + " and settled "
+                + Plurals.format(readPartitions, "uncommitted proposal") + " with reads at LOCAL_SERIAL");
     }
 
     private static RepairLedger createLedger(

@@ -1,19 +1,19 @@
 package io.convoy.cassandra.verify;
 
-import java.util.List;
-import java.util.ArrayList;
-import java.util.HashMap;
-import io.convoy.cassandra.link.CqlNode;
-import io.convoy.cassandra.model.Cql;
-import java.util.Map;
-import java.util.Comparator;
-import java.util.UUID;
-import java.util.Objects;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.convoy.cassandra.link.CqlNode;
+import io.convoy.cassandra.model.Cql;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 
 /**
  * Finishes the incomplete lightweight transactions of one node on Cassandra versions without a Paxos repair. It scans the
@@ -46,7 +46,8 @@ final class PaxosScan {
         this.node = node;
         node.queryRows("SELECT keyspace_name, table_name, id FROM system_schema.tables").stream()
                 .filter(row -> keyspaces.contains(row.getString(0)))
-                .forEach(row -> tablesById.put(row.getUuid(2), new Table(String.valueOf(row.getString(0)), String.valueOf(row.getString(1)))));
+                .forEach(row -> tablesById.put(
+                        row.getUuid(2), new Table(String.valueOf(row.getString(0)), String.valueOf(row.getString(1)))));
     }
 
     /** Continues the scan until it ends or the deadline has passed. Repeating a page is safe. */
@@ -71,7 +72,9 @@ final class PaxosScan {
             ByteBuffer key = Objects.requireNonNull(row.getByteBuffer("row_key"));
             ByteBuffer proposal = row.getByteBuffer("proposal");
             // A commit deletes its proposal. Serial reads and unapplied conditions leave empty proposals behind.
-            if (table != null && proposal != null && proposal.remaining() - key.remaining() > MAX_EMPTY_PROPOSAL_OVERHEAD) {
+            if (table != null
+                    && proposal != null
+                    && proposal.remaining() - key.remaining() > MAX_EMPTY_PROPOSAL_OVERHEAD) {
                 readSerially(table, key);
                 readPartitions++;
             }
@@ -81,7 +84,10 @@ final class PaxosScan {
 
     private void readSerially(Table table, ByteBuffer key) {
         List<String> columns = node
-                .queryRows("SELECT column_name, kind, position FROM system_schema.columns WHERE keyspace_name = ? AND table_name = ?", table.keyspace(), table.name())
+                .queryRows(
+                        "SELECT column_name, kind, position FROM system_schema.columns WHERE keyspace_name = ? AND table_name = ?",
+                        table.keyspace(),
+                        table.name())
                 .stream()
                 .filter(row -> "partition_key".equals(row.getString("kind")))
                 .sorted(Comparator.comparingInt(row -> row.getInt("position")))
@@ -91,10 +97,11 @@ final class PaxosScan {
             // The table has been dropped.
             return;
         }
-        String query = "SELECT " + columns.get(0) + " FROM " + Cql.quoteIdentifier(table.keyspace()) + "." + Cql.quoteIdentifier(table.name())
-                + " WHERE " + String.join(" = ? AND ", columns) + " = ? LIMIT 1";
+        String query = "SELECT " + columns.get(0) + " FROM " + Cql.quoteIdentifier(table.keyspace()) + "."
+                + Cql.quoteIdentifier(table.name()) + " WHERE " + String.join(" = ? AND ", columns) + " = ? LIMIT 1";
         node.queryPage(
-                SimpleStatement.newInstance(query, splitKey(key, columns.size()).toArray()).setConsistencyLevel(DefaultConsistencyLevel.LOCAL_SERIAL),
+                SimpleStatement.newInstance(query, splitKey(key, columns.size()).toArray())
+                        .setConsistencyLevel(DefaultConsistencyLevel.LOCAL_SERIAL),
                 "",
                 TIMEOUT);
     }

@@ -1,6 +1,8 @@
 package io.convoy.cassandra.nodes;
 
 import io.convoy.lab.nodes.LabCluster;
+import org.junit.jupiter.api.Tag;
+
 @Tag("nightly")
 class Cassandra311StepsIT extends OldVersionSteps {
     Cassandra311StepsIT() {

@@ -1,6 +1,8 @@
 package io.convoy.cassandra.nodes;
 
 import io.convoy.lab.nodes.LabCluster;
+import org.junit.jupiter.api.Tag;
+
 @Tag("nightly")
 class Cassandra40StepsIT extends OldVersionSteps {
     Cassandra40StepsIT() {

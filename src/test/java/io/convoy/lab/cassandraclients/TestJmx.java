@@ -19,7 +19,7 @@ public final class TestJmx {
     /** Limits what the given nodes stream to other datacenters, in MiB/s. A value of 0 removes the limit. */
     public static void throttleStreams(List<String> addresses, int mebibytesPerSecond) {
         for (String address : addresses) {
- setAttribute(address, "StorageService", "InterDCStreamThroughputMebibytesPerSec", mebibytesPerSecond);
+            setAttribute(address, "StorageService", "InterDCStreamThroughputMebibytesPerSec", mebibytesPerSecond);
             setAttribute(
                     address,
                     "StorageService",
@@ -30,7 +30,8 @@ public final class TestJmx {
 
     /** Limits the same on Cassandra 4.0 and 3.11, in megabits per second. */
     public static void throttleStreamsInMegabits(List<String> addresses, int megabitsPerSecond) {
-        addresses.forEach(address -> setAttribute(address, "StorageService", "InterDCStreamThroughputMbPerSec", megabitsPerSecond));
+        addresses.forEach(address ->
+                setAttribute(address, "StorageService", "InterDCStreamThroughputMbPerSec", megabitsPerSecond));
     }
 
     /** Calls an operation of the storage service that takes no arguments. */
