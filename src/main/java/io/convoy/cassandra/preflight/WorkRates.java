@@ -1,6 +1,8 @@
 package io.convoy.cassandra.preflight;
 
 import io.convoy.base.ByteSize;
+import io.convoy.cassandra.model.CassandraVersion;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.ring.Topology;
 import java.time.Duration;
 
@@ -103,7 +105,7 @@ public record WorkRates(
      * 50 %, because nodes wait for other replicas of the same ranges.
      */
     public Duration estimateComparison(DatacenterMigration migration) {
-        Duration readDuration = computeTransferTime(bytesPerSourceNode(migration), validationRate);
+        Duration readDuration = computeTransferTime(bytesPerReader(migration), validationRate);
         return roundLongDuration(
                 max(MIN_COMPARISON_DURATION, readDuration.multipliedBy(3).dividedBy(2)));
     }
@@ -130,11 +132,26 @@ public record WorkRates(
 
     /** Returns a sentence that explains the result of {@link #estimateComparison}. */
     public String explainComparisonEstimate(DatacenterMigration migration) {
-        long bytes = bytesPerSourceNode(migration);
+        long bytes = bytesPerReader(migration);
         return bytes == 0
                 ? "How long it takes depends on the data, whose size is not known yet."
-                : "Expected time: each node reads " + new ByteSize(bytes) + " at " + validationRate
+                : "Expected time: " + (canCompareTrees(migration) ? "each node" : "Convoy") + " reads "
+                        + new ByteSize(bytes) + " at " + validationRate
                         + " a second, and half as long again for waiting for other nodes.";
+    }
+
+    /** Returns how much each node reads for Merkle trees or, without them, how much Convoy reads from each datacenter. */
+    private static long bytesPerReader(DatacenterMigration migration) {
+        return canCompareTrees(migration)
+                ? bytesPerSourceNode(migration)
+                : divideRoundingUp(
+                        migration.estimateDataSize().bytes(),
+                        Math.max(1, new TargetSettings(migration).replicationFactor()));
+    }
+
+    private static boolean canCompareTrees(DatacenterMigration migration) {
+        return CassandraVersion.parse(new TargetSettings(migration).sourceVersion())
+                .has(NodeFeature.PREVIEW_REPAIR);
     }
 
     private static long bytesPerSourceNode(DatacenterMigration migration) {

@@ -103,7 +103,10 @@ abstract class OldVersionSteps {
         rig.completeStep(new RepairKeyspaceHandler(rig.connections()), new RepairKeyspace("system_auth", BOTH));
         await().atMost(TIMEOUT).ignoreExceptions().until(() -> node(newNode).readClock() != null);
         changeSchema("CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 2}");
-        changeSchema("CREATE TABLE shop.orders (id int PRIMARY KEY, note text, payload blob)");
+        // On 3.11, a speculative retry may read from the other datacenter, and its read repair would remove a
+        // difference.
+        changeSchema(
+                "CREATE TABLE shop.orders (id int PRIMARY KEY, note text, payload blob) WITH speculative_retry = 'NONE'");
         changeSchema("CREATE TABLE shop.names (id int, name text, owner text, PRIMARY KEY ((id, name)))");
     }
 

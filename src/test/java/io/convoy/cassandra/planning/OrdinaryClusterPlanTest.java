@@ -266,6 +266,62 @@ class OrdinaryClusterPlanTest {
         assertThat(plan.findings()).anyMatch(finding -> finding.message().contains("free disk space was not checked"));
     }
 
+    @Test
+    void newNodesOfCassandra311GetItsNamesAndWhatTheyNeedToStart() {
+        ChangePlan plan = plan(
+                oldRing("3.11.19"),
+                choosing(Map.of("cdc_enabled", "true", "storage_port", "7100", "commitlog_segment_size_in_mb", "64")));
+
+        assertThat(blockers(plan)).isEmpty();
+        assertThat(steps(plan, ProvisionNodes.class).get(0).settings())
+                .containsEntry("write_request_timeout_in_ms", "3000")
+                .containsEntry("start_native_transport", "true")
+                .containsEntry("commitlog_sync", "periodic")
+                .containsEntry("commitlog_sync_period_in_ms", "10000")
+                .containsEntry("cdc_enabled", "true")
+                .doesNotContainKeys("read_request_timeout_in_ms", "write_request_timeout");
+        assertThat(plan.findings())
+                .extracting(Finding::subject)
+                .contains(
+                        "proof of the rebuild",
+                        "proof of hint delivery",
+                        "proof of the comparison",
+                        "settings of the new nodes");
+    }
+
+    @Test
+    void aSettingThatAnOldVersionDoesNotKnowBlocks() {
+        assertThat(blockers(plan(oldRing("3.11.19"), choosing(Map.of("write_request_timeout", "2000ms")))))
+                .singleElement()
+                .asString()
+                .contains("the unit is part of the name");
+        assertThat(blockers(plan(oldRing("4.0.19"), choosing(Map.of("paxos_variant", "v2")))))
+                .singleElement()
+                .asString()
+                .contains("no setting of this name");
+        assertThat(blockers(plan(
+                        oldRing("4.0.19"),
+                        choosing(Map.of(
+                                "read_request_timeout_in_ms",
+                                "9000",
+                                "client_encryption_options.keystore",
+                                "/etc/keys")))))
+                .isEmpty();
+    }
+
+    private static SampleTopologyBuilder oldRing(String version) {
+        SampleTopologyBuilder ring = ring(EffectiveSettings.of(Map.of(
+                "authenticator", Optional.of("PasswordAuthenticator"),
+                "authorizer", Optional.of("CassandraAuthorizer"),
+                "start_native_transport", Optional.of("true"),
+                "read_request_timeout_in_ms", Optional.of("5000"),
+                "write_request_timeout_in_ms", Optional.of("3000"))));
+        for (String address : List.of("127.0.1.1", "127.0.1.2", "127.0.1.3")) {
+            ring = ring.changeMember(address, member -> member.withVersion(version));
+        }
+        return ring;
+    }
+
     private static Provisioning choosing(Map<String, String> settings) {
         return new Provisioning(Optional.empty(), Optional.empty(), settings);
     }
