@@ -220,7 +220,8 @@ final class CassandraStepDescriptions {
                     FinishTransactions.class,
                     s -> "No lightweight transaction of " + describeKeyspaces(s.keyspaces()) + " is left half done in "
                             + codes(s.datacenters()) + ".",
-                    s -> "nodetool repair --paxos-only" + inDcOptions(s.datacenters()) + " -- KEYSPACE",
+                    s -> "nodetool repair --paxos-only" + inDcOptions(s.datacenters())
+                            + " -- KEYSPACE (before Cassandra 4.1: a read at LOCAL_SERIAL of each partition with a proposal in system.paxos)",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
