@@ -94,7 +94,7 @@ final class PackageRules {
             cassandra.clients         model link ring
             cassandra.nodes           model link ring settings marks
             cassandra.guards          model link ring planning marks verify
-            cassandra.watch           model link ring preflight planning
+            cassandra.watch           model link ring preflight planning settings leases
             kafka.model
             kafka.managed             model
             kafka.config              model

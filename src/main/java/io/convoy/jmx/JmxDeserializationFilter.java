@@ -63,6 +63,19 @@ final class JmxDeserializationFilter implements ObjectInputFilter, Supplier<Thre
             "com.google.common.collect.RegularImmutable*",
             "com.google.common.collect.SingletonImmutable*");
 
+    /**
+     * The serial form of a {@code ConcurrentHashMap}, in which Cassandra 3.11 returns the datacenters that get no hints. Like
+     * a {@code HashMap}, it only hashes its keys when it is deserialized.
+     */
+    private static final List<String> CONCURRENT_MAP_CLASSES = List.of(
+            "java.util.concurrent.ConcurrentHashMap",
+            "java.util.concurrent.ConcurrentHashMap$Segment",
+            "java.util.concurrent.locks.AbstractOwnableSynchronizer",
+            "java.util.concurrent.locks.AbstractQueuedSynchronizer",
+            "java.util.concurrent.locks.ReentrantLock",
+            "java.util.concurrent.locks.ReentrantLock$NonfairSync",
+            "java.util.concurrent.locks.ReentrantLock$Sync");
+
     private static final Logger LOG = Logger.getLogger(JmxDeserializationFilter.class);
 
     private static final ThreadLocal<Boolean> FILTER_ACTIVE = ThreadLocal.withInitial(() -> false);
@@ -72,7 +85,8 @@ final class JmxDeserializationFilter implements ObjectInputFilter, Supplier<Thre
             LIMITS,
             String.join(";", STUB_CLASSES),
             String.join(";", MBEAN_CLASSES),
-            String.join(";", VALUE_CLASSES)));
+            String.join(";", VALUE_CLASSES),
+            String.join(";", CONCURRENT_MAP_CLASSES)));
 
     @Override
     public ThreadLocal<Boolean> get() {

@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
  * truncate tables.
  *
  * @param enforcedAt when all nodes began to refuse; null while {@code openPermits} is above zero or a node does not
- *     respond
+ *     respond, and if {@code protection} is {@code permits-only}
+ * @param protection {@code guardrails}, {@code revoked-permissions} or {@code permits-only}; null until no permit is open
+ *     and every node has responded
+ * @param effect what the nodes refuse with this protection, for people to read
  * @param openPermits the number of permits to change the schema that client jobs obtained before the freeze and still
  *     hold
  */
@@ -19,4 +22,6 @@ public record SchemaFreezeBody(
         String setBy,
         Instant setAt,
         @Nullable Instant enforcedAt,
-        int openPermits) {}
+        int openPermits,
+        @Nullable String protection,
+        @Nullable String effect) {}

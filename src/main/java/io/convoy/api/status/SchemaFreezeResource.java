@@ -6,6 +6,7 @@ import io.convoy.api.inventory.ClusterLookup;
 import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.hooks.freeze.OperatorFreezes;
+import io.convoy.hooks.permits.FreezeProtection;
 import io.convoy.hooks.permits.OperatorFreeze;
 import io.convoy.hooks.permits.SchemaPermits;
 import io.convoy.identity.roles.Permission;
@@ -64,7 +65,7 @@ class SchemaFreezeResource {
     @Operation(
             summary = "Freeze the schema until a given time, or change the freeze's reason and end",
             description = "Convoy refuses permits immediately. The nodes reject drops only once no permit is open, so"
-                    + " wait until `enforcedAt` is set.")
+                    + " wait until `protection` is set. It says what the nodes can refuse.")
     @APIResponse(responseCode = "200", description = "A SchemaFreezeBody")
     @APIResponse(responseCode = "409", description = "The cluster is not a Cassandra cluster.")
     @APIResponse(responseCode = "422", description = "`reason` is missing, or `until` is not within the next 14 days.")
@@ -99,6 +100,8 @@ class SchemaFreezeResource {
                 freeze.setBy().name(),
                 freeze.setAt(),
                 freeze.enforcedAt().orElse(null),
-                permits.listOpen(freeze.cluster()).size());
+                permits.listOpen(freeze.cluster()).size(),
+                freeze.protection().map(FreezeProtection::word).orElse(null),
+                freeze.protection().map(FreezeProtection::effect).orElse(null));
     }
 }

@@ -111,8 +111,11 @@ record ClientActivity(
             List<String> senders = node.listActiveClients(isWaived.negate(), 0);
             boolean hasBusyClient = !node.listActiveClients(isWaived.negate(), METADATA_MESSAGES)
                     .isEmpty();
-            Map<String, Long> nodeRequests =
-                    node.countRequests(hasBusyClient ? Set.of() : scannedTables, preparedKeyspaces);
+            // Cassandra's own writes come from repairs and from a node's first start. Without either, all are a
+            // client's.
+            boolean countsAmbiguousWrites = hasBusyClient || (ownReads == OwnReads.NONE && node.hasEarlierSample());
+            Map<String, Long> nodeRequests = node.countRequests(
+                    hasBusyClient ? Set.of() : scannedTables, preparedKeyspaces, countsAmbiguousWrites);
             long total =
                     nodeRequests.values().stream().mapToLong(Long::longValue).sum();
             if (total > (senders.isEmpty() ? REQUESTS_PER_MESSAGE * node.countMessages(isWaived) : 0)) {
@@ -131,7 +134,8 @@ record ClientActivity(
     /**
      * Two successive samples of one node. For a node that is new or was restarted, {@code before} has zero counters.
      */
-    private record NodeInterval(String address, NodeSample before, NodeSample after, boolean isRestarted) {
+    private record NodeInterval(
+            String address, NodeSample before, NodeSample after, boolean isRestarted, boolean hasEarlierSample) {
 
         static NodeInterval of(String address, ClientSample previousSample, NodeSample currentSample) {
             NodeSample before = previousSample.nodes().get(address);
@@ -140,7 +144,8 @@ record ClientActivity(
                     address,
                     before == null || isRestarted ? currentSample.withZeroCounters() : before,
                     currentSample,
-                    isRestarted);
+                    isRestarted,
+                    before != null && !isRestarted);
         }
 
         /**
@@ -150,12 +155,19 @@ record ClientActivity(
          *
          * @param tablesWithOwnReads the tables whose reads may be Convoy's own and are left out
          * @param preparedKeyspaces the keyspaces that had Paxos prepares between the two samples
+         * @param countsAmbiguousWrites whether writes that may be Cassandra's own count too
          */
-        Map<String, Long> countRequests(Set<String> tablesWithOwnReads, Set<String> preparedKeyspaces) {
+        Map<String, Long> countRequests(
+                Set<String> tablesWithOwnReads, Set<String> preparedKeyspaces, boolean countsAmbiguousWrites) {
             Map<String, Long> requests = computeIncrease(NodeSample::reads);
             computeIncrease(NodeSample::scans).forEach((table, count) -> requests.merge(table, count, Long::sum));
             requests.keySet().removeAll(tablesWithOwnReads);
             computeIncrease(NodeSample::writes).forEach((table, count) -> requests.merge(table, count, Long::sum));
+            long ambiguousWrites = after.ambiguousWrites().orElse(0L)
+                    - before.ambiguousWrites().orElse(0L);
+            if (countsAmbiguousWrites && ambiguousWrites > 0) {
+                requests.merge(NodeSample.ANY_TABLE, ambiguousWrites, Long::sum);
+            }
             long conditionalWrites = after.conditionalWrites() - before.conditionalWrites();
             if (requests.isEmpty() && conditionalWrites > 0 && !preparedKeyspaces.isEmpty()) {
                 requests.put("transactions in " + String.join(" or ", preparedKeyspaces), conditionalWrites);
@@ -178,12 +190,18 @@ record ClientActivity(
             return increase;
         }
 
+        /**
+         * Lists the clients that sent more than heartbeats. Unidentified connections show no messages, so they count as
+         * active, unless they are new in this sample and may therefore be a health check or Convoy's own closing session.
+         */
         List<String> listActiveClients(Predicate<ConnectedClient> filter, long toleratedMessages) {
             Duration intervalLength = Duration.between(before.taken(), after.taken());
             return after.clients().stream()
                     .filter(client -> !client.isTool() && filter.test(client))
-                    .filter(client -> client.extraMessagesSince(before.findClient(client.name()), intervalLength)
-                            > toleratedMessages)
+                    .filter(client -> client.lacksIdentity()
+                            ? before.findClient(client.name()).isPresent()
+                            : client.extraMessagesSince(before.findClient(client.name()), intervalLength)
+                                    > toleratedMessages)
                     .map(ConnectedClient::name)
                     .toList();
         }

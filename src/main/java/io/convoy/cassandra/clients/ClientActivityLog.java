@@ -2,6 +2,7 @@ package io.convoy.cassandra.clients;
 
 import io.convoy.base.DurationText;
 import io.convoy.base.Plurals;
+import io.convoy.cassandra.model.ClientName;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.Measurement;
 import io.convoy.execution.notes.StepObjection;
@@ -207,7 +208,7 @@ record ClientActivityLog(
         clients.forEach((name, client) -> {
             boolean isWaived = StepObjections.isWaived(context, "client:" + name);
             rows.add(List.of("client " + name, client.description(), describeState(client, isWaived)));
-            if (isWaived) {
+            if (isWaived && !name.equals(ClientName.UNIDENTIFIED)) {
                 unobserved.add("Requests to a node are attributed to the waived client " + name
                         + ", up to twice the number of its messages, and are not counted.");
             }
@@ -218,11 +219,14 @@ record ClientActivityLog(
                     "tables of applications", Plurals.format(latest.nodes().size(), "node"), "no request counted"));
         }
         unobserved.addAll(gaps);
+        if (latest.hasOnlyTotals()) {
+            unobserved.add(ClientMessages.TOTALS_BLIND_SPOT);
+        }
         return new Measurement(
                 title,
                 latest.taken(),
-                ClientMessages.MEASUREMENT_METHOD + " The first sample is of " + DurationText.formatInstant(begun)
-                        + ".",
+                (latest.hasOnlyTotals() ? ClientMessages.TOTALS_METHOD : ClientMessages.MEASUREMENT_METHOD)
+                        + " The first sample is of " + DurationText.formatInstant(begun) + ".",
                 List.of("Client or table", "Details", "Observed"),
                 rows,
                 unobserved);

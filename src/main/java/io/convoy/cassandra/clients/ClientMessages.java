@@ -17,6 +17,15 @@ final class ClientMessages {
             "Each node's connections (system_views.clients) and its cumulative counters of coordinated requests for"
                     + " the tables of applications (system_views.coordinator_*_latency), compared between samples.";
 
+    static final String TOTALS_METHOD =
+            "Each node's number of CQL connections less this Convoy server's, its counters of coordinated reads for the tables of"
+                    + " applications, and its counters of coordinated writes by consistency level (all over JMX), compared between samples.";
+
+    static final String TOTALS_BLIND_SPOT =
+            "Cassandra 3.11 names neither its clients nor the tables of the writes that it coordinates. Cassandra itself also writes"
+                    + " at ONE, ANY and QUORUM, so these writes count only during a quiet time, or if a client was connected"
+                    + " at two successive samples. Thrift connections are not counted, but their requests are.";
+
     /**
      * A caveat for the run's report: Convoy's own row comparison between datacenters raises the same read counters as
      * clients do, and so can hide client reads.
@@ -31,6 +40,11 @@ final class ClientMessages {
 
     /** Returns driver-specific advice on how to restrict a client to one datacenter. */
     static String advisePinning(ConnectedClient client, String datacenter) {
+        if (client.lacksIdentity()) {
+            return "Cassandra 3.11 does not name its clients; 'ss -tn sport = :9042' on the node shows their addresses. Tools and other"
+                    + " Convoy servers count too. Set each application's contact points and local datacenter to "
+                    + datacenter;
+        }
         return switch (ClientDriver.of(client.driver())) {
             case GOCQL -> "Give it DCAwareRoundRobinPolicy and a HostFilter (DataCentreHostFilter) for " + datacenter;
             case UNNAMED ->

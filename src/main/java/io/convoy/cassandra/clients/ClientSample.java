@@ -53,6 +53,11 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
         return reasonsByNode;
     }
 
+    /** Returns whether a node neither lists its connections nor counts writes by table, as in Cassandra 3.11. */
+    boolean hasOnlyTotals() {
+        return nodes.values().stream().anyMatch(node -> node.ambiguousWrites().isPresent());
+    }
+
     Stream<ConnectedClient> clients() {
         return nodes.values().stream().flatMap(node -> node.clients().stream());
     }
@@ -76,6 +81,9 @@ record ClientSample(Instant taken, Map<String, NodeSample> nodes, Map<String, St
                 .filter(node -> node.getValue().findClient(client.name()).isPresent())
                 .map(Map.Entry::getKey)
                 .toList();
+        if (client.lacksIdentity()) {
+            return "connections that are not this Convoy server's, on " + ClientMessages.joinFirstItems(hosts);
+        }
         return client.driver() + ", from " + ClientMessages.joinFirstItems(addresses) + ", on "
                 + ClientMessages.joinFirstItems(hosts);
     }

@@ -1,6 +1,7 @@
 package io.convoy.cassandra.clients;
 
 import io.convoy.cassandra.model.ClientDriver;
+import io.convoy.cassandra.model.ClientName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,16 @@ record ConnectedClient(
 
     ConnectedClient {
         addresses = List.copyOf(addresses);
+    }
+
+    /** Returns the connections to a node that only counts them, as Cassandra 3.11 does, except Convoy's own. */
+    static ConnectedClient unidentified(int connections) {
+        return new ConnectedClient(ClientName.UNIDENTIFIED, ClientDriver.NO_NAME, List.of(), connections, 0, false);
+    }
+
+    /** Returns whether only the number of connections is known, and neither their owners nor their messages. */
+    boolean lacksIdentity() {
+        return name.equals(ClientName.UNIDENTIFIED);
     }
 
     /** Returns the name that an operator gives to exclude (waive) this client from a run's checks. */

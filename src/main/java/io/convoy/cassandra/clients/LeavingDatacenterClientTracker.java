@@ -46,7 +46,8 @@ final class LeavingDatacenterClientTracker {
         List<ConnectedClient> connectedClients = new ArrayList<>(sample.distinctClients());
         connectedClients.removeIf(ConnectedClient::isTool);
         Predicate<ConnectedClient> isActive = client -> activity.activeClients().contains(client.name());
-        Predicate<ConnectedClient> isIdlePool = isActive.negate().and(ConnectedClient::mayUseAllDatacenters);
+        Predicate<ConnectedClient> isIdlePool =
+                isActive.negate().and(client -> client.mayUseAllDatacenters() && !client.lacksIdentity());
         if (allowsIdlePools && connectedClients.stream().anyMatch(isIdlePool)) {
             Set<String> clientsInOtherDatacenters = sampler.listClientsOutside(context.cluster(), datacenter).stream()
                     .map(ConnectedClient::name)

@@ -10,6 +10,7 @@ import io.convoy.cassandra.link.RequestKind;
 import io.convoy.cassandra.link.RequestMetrics;
 import io.convoy.cassandra.model.ClientName;
 import io.convoy.cassandra.model.KnownTools;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.ring.GossipView;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
@@ -30,6 +31,13 @@ import java.util.stream.Collectors;
 @Singleton
 final class NodeClientSampler implements ClientSampler {
 
+    /** The consistency levels at which Cassandra 3.11 writes only when a client asks it to. */
+    private static final List<String> CLIENT_WRITE_LEVELS =
+            List.of("LOCAL_ONE", "LOCAL_QUORUM", "EACH_QUORUM", "TWO", "THREE", "ALL");
+
+    /** The levels at which Cassandra 3.11 also writes its repair history, its traces and its default role. */
+    private static final List<String> AMBIGUOUS_WRITE_LEVELS = List.of("ONE", "ANY", "QUORUM");
+
     private final CassandraConnections connections;
     private final KnownTools tools;
 
@@ -45,7 +53,9 @@ final class NodeClientSampler implements ClientSampler {
         List<String> addresses =
                 ring.peersIn(datacenter).stream().map(Peer::address).toList();
         NodeResponses<NodeSample> responses = NodeResponses.queryAll(
-                addresses, address -> sampleNode(clusterConnections, address, now), connections.executor());
+                addresses,
+                address -> sampleNode(clusterConnections, ring.findPeer(address).orElseThrow(), now),
+                connections.executor());
         Set<String> downNodes = new HashSet<>();
         if (!responses.failures().isEmpty()) {
             List<String> otherAddresses = ring.addresses().stream()
@@ -62,13 +72,15 @@ final class NodeClientSampler implements ClientSampler {
     @Override
     public List<ConnectedClient> listClientsOutside(Cluster cluster, String datacenter) {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
-        List<String> otherAddresses = Ring.of(clusterConnections).peers().stream()
+        Ring ring = Ring.of(clusterConnections);
+        List<String> otherAddresses = ring.peers().stream()
                 .filter(peer -> !peer.datacenter().equals(datacenter))
                 .map(Peer::address)
                 .toList();
         return NodeResponses.queryAll(
                         otherAddresses,
-                        address -> readClients(clusterConnections.capabilities(address)),
+                        address -> readClients(
+                                clusterConnections, ring.findPeer(address).orElseThrow()),
                         connections.executor())
                 .results()
                 .values()
@@ -84,24 +96,31 @@ final class NodeClientSampler implements ClientSampler {
                         .get(keyspace));
     }
 
-    private NodeSample sampleNode(ClusterConnections clusterConnections, String address, Instant now) {
+    private NodeSample sampleNode(ClusterConnections clusterConnections, Peer peer, Instant now) {
+        String address = peer.address();
         NodeCapabilities views = clusterConnections.capabilities(address);
         // Connections are read first, so that a client that disconnects meanwhile is either listed or has all its
         // requests in the counters.
-        List<ConnectedClient> clients = readClients(views);
+        List<ConnectedClient> clients = readClients(clusterConnections, peer);
         JmxNode jmx = clusterConnections.jmxNode(address);
         Map<String, Long> prepares = new TreeMap<>(RequestMetrics.readPrepares(jmx));
         prepares.keySet().removeIf(keyspace -> !tools.isUserKeyspace(keyspace));
         Map<String, Long> reads = readUserTables(views, RequestKind.READ);
+        boolean countsWritesByTable = views.has(NodeFeature.WRITES_BY_TABLE);
         return new NodeSample(
                 now,
                 RequestMetrics.readStartMillis(jmx),
                 reads,
                 readUserTables(views, RequestKind.SCAN),
-                readUserTables(views, RequestKind.WRITE),
+                countsWritesByTable
+                        ? readUserTables(views, RequestKind.WRITE)
+                        : Map.of(NodeSample.ANY_TABLE, RequestMetrics.readWritesAt(jmx, CLIENT_WRITE_LEVELS)),
                 RequestMetrics.readConditionalWrites(jmx),
                 prepares,
-                clients);
+                clients,
+                countsWritesByTable
+                        ? Optional.empty()
+                        : Optional.of(RequestMetrics.readWritesAt(jmx, AMBIGUOUS_WRITE_LEVELS)));
     }
 
     private Map<String, Long> readUserTables(NodeCapabilities views, RequestKind kind) {
@@ -110,7 +129,15 @@ final class NodeClientSampler implements ClientSampler {
         return counts;
     }
 
-    private List<ConnectedClient> readClients(NodeCapabilities views) {
+    private List<ConnectedClient> readClients(ClusterConnections clusterConnections, Peer peer) {
+        NodeCapabilities views = clusterConnections.capabilities(peer.address());
+        if (!views.has(NodeFeature.CLIENT_LIST)) {
+            // The lower of two counts is used, so that a session that opens or closes meanwhile cannot hide a client.
+            int ownBefore = clusterConnections.countOwnConnections(peer.hostId());
+            int total = views.countConnections();
+            int others = total - Math.min(ownBefore, clusterConnections.countOwnConnections(peer.hostId()));
+            return others > 0 ? List.of(ConnectedClient.unidentified(others)) : List.of();
+        }
         Map<String, List<ClientRow>> byName = views.readClients().stream()
                 .collect(Collectors.groupingBy(
                         client -> ClientName.of(client.username(), client.driver(), client.application()),

@@ -13,6 +13,8 @@ import java.util.Optional;
  *     same way
  * @param conditionalWrites the conditional writes that the node has coordinated, in any keyspace
  * @param prepares the Paxos rounds in which the node was a replica, by keyspace
+ * @param ambiguousWrites present if the node does not count writes by table, as in Cassandra 3.11: the writes at those
+ *     consistency levels that Cassandra also uses itself. {@code writes} then has all others under {@link #ANY_TABLE}.
  */
 record NodeSample(
         Instant taken,
@@ -22,7 +24,10 @@ record NodeSample(
         Map<String, Long> writes,
         long conditionalWrites,
         Map<String, Long> prepares,
-        List<ConnectedClient> clients) {
+        List<ConnectedClient> clients,
+        Optional<Long> ambiguousWrites) {
+
+    static final String ANY_TABLE = "writes to unknown tables";
 
     NodeSample {
         reads = Map.copyOf(reads);
@@ -37,7 +42,16 @@ record NodeSample(
      * instead of using the node's start time, because the node's clock may differ from Convoy's.
      */
     NodeSample withZeroCounters() {
-        return new NodeSample(taken, startMillis, Map.of(), Map.of(), Map.of(), 0, Map.of(), List.of());
+        return new NodeSample(
+                taken,
+                startMillis,
+                Map.of(),
+                Map.of(),
+                Map.of(),
+                0,
+                Map.of(),
+                List.of(),
+                ambiguousWrites.map(count -> 0L));
     }
 
     Optional<ConnectedClient> findClient(String name) {

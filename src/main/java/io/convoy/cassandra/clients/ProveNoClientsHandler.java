@@ -158,6 +158,10 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
                     + explainWhyIgnored(client, context)
                     + ". Check that its contact points are in a datacenter that stays");
         }
+        if (sample.hasOnlyTotals()) {
+            evidence.add(
+                    "Cassandra 3.11 only counts its connections and its writes, so every write counted as a client's");
+        }
         sample.unread().keySet().forEach(node -> evidence.add(node + " is down and was not read"));
         return new Outcome.Done(evidence);
     }

@@ -1,7 +1,9 @@
 package io.convoy.cassandra.leases;
 
+import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.JmxNode;
 import io.convoy.cassandra.link.StorageService;
+import io.convoy.cassandra.model.NodeFeature;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -30,13 +32,25 @@ final class NodeStreamLimits {
 
     private final JmxNode node;
 
-    NodeStreamLimits(JmxNode node) {
-        this.node = node;
+    private final boolean hasOnlyMegabitLimits;
+
+    NodeStreamLimits(ClusterConnections clusterConnections, String address) {
+        this.node = clusterConnections.jmxNode(address);
+        this.hasOnlyMegabitLimits = !clusterConnections.capabilities(address).has(NodeFeature.ENTIRE_SSTABLE_LIMITS);
     }
 
     Map<String, Double> readLimits() {
         return node.call(beans -> {
             Map<String, Double> limits = new TreeMap<>();
+            if (hasOnlyMegabitLimits) {
+                for (String name : List.of(GENERAL_ATTRIBUTES.get(0), INTER_DC_ATTRIBUTES.get(0))) {
+                    limits.put(
+                            name,
+                            ((Number) beans.getAttribute(STORAGE_SERVICE, toMegabitName(name))).intValue()
+                                    * MEBIBYTES_PER_MEGABIT);
+                }
+                return limits;
+            }
             for (String name : Stream.concat(GENERAL_ATTRIBUTES.stream(), INTER_DC_ATTRIBUTES.stream())
                     .toList()) {
                 limits.put(name, ((Number) beans.getAttribute(STORAGE_SERVICE, name + "AsDouble")).doubleValue());
@@ -48,7 +62,12 @@ final class NodeStreamLimits {
     void writeLimits(Map<String, Double> limits) {
         boolean unused = node.call(beans -> {
             for (Map.Entry<String, Double> limit : limits.entrySet()) {
-                writeLimit(beans, limit.getKey(), limit.getValue());
+                if (hasOnlyMegabitLimits) {
+                    beans.setAttribute(STORAGE_SERVICE, new Attribute(toMegabitName(limit.getKey()), (int)
+                            Math.round(limit.getValue() / MEBIBYTES_PER_MEGABIT)));
+                } else {
+                    writeLimit(beans, limit.getKey(), limit.getValue());
+                }
             }
             return true;
         });
@@ -69,5 +88,10 @@ final class NodeStreamLimits {
             beans.setAttribute(STORAGE_SERVICE, new Attribute(name.replace("MebibytesPerSec", "MbitPerSec"), (int)
                     Math.round(mebibytes / MEBIBYTES_PER_MEGABIT)));
         }
+    }
+
+    /** Returns the attribute that holds a limit before Cassandra 4.1, where it also applies to entire SSTables. */
+    private static String toMegabitName(String name) {
+        return name.replace("MebibytesPerSec", "MbPerSec");
     }
 }

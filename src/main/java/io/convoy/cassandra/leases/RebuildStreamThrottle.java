@@ -31,8 +31,8 @@ import java.util.stream.Collectors;
 public class RebuildStreamThrottle extends LeaseRestorer {
 
     private static final long CHECK_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
-    /** The difference in MiB/s below which two limits count as equal. */
-    private static final double TOLERANCE = 0.01;
+    /** The difference in MiB/s below which two limits count as equal: half a megabit, the unit before Cassandra 4.1. */
+    private static final double TOLERANCE = 0.06;
 
     private final CassandraConnections connections;
     private final Map<ClusterName, Long> lastCheckNanos = new ConcurrentHashMap<>();
@@ -98,7 +98,7 @@ public class RebuildStreamThrottle extends LeaseRestorer {
             String node,
             List<Lease> heldLeases,
             StreamRateTarget rateTarget) {
-        NodeStreamLimits limits = new NodeStreamLimits(clusterConnections.jmxNode(node));
+        NodeStreamLimits limits = new NodeStreamLimits(clusterConnections, node);
         Map<String, Double> currentLimits = limits.readLimits();
         Map<String, Double> originalLimits = new HashMap<>(currentLimits);
         heldLeases.forEach(lease -> originalLimits.put(lease.setting(), Double.valueOf(lease.originalValue())));
@@ -164,7 +164,7 @@ public class RebuildStreamThrottle extends LeaseRestorer {
                 leasesByNode.keySet(),
                 node -> {
                     List<Lease> nodeLeases = leasesByNode.getOrDefault(node, List.of());
-                    new NodeStreamLimits(clusterConnections.jmxNode(node))
+                    new NodeStreamLimits(clusterConnections, node)
                             .writeLimits(nodeLeases.stream()
                                     .collect(Collectors.toMap(
                                             Lease::setting, lease -> Double.valueOf(lease.originalValue()))));

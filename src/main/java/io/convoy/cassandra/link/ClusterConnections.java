@@ -109,6 +109,14 @@ public final class ClusterConnections implements AutoCloseable {
                 .getOrOpen();
     }
 
+    /** Returns the number of CQL connections that these shared sessions hold to a node, under any of its names. */
+    public int countOwnConnections(String hostId) {
+        return sessions.values().stream()
+                .flatMap(session -> session.findOpened().stream())
+                .mapToInt(node -> node.countConnectionsTo(hostId))
+                .sum();
+    }
+
     public TokenRangeCache rangeCache() {
         return rangeCache;
     }

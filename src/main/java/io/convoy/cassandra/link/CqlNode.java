@@ -103,6 +103,23 @@ public final class CqlNode {
         return executeStatement(statement, timeouts.response());
     }
 
+    /** Runs a query of {@code system_auth} whose result must not depend on one replica, and returns all its rows. */
+    public List<Row> queryRowsAtLocalQuorum(String query) {
+        return executeStatement(
+                SimpleStatement.newInstance(query).setConsistencyLevel(DefaultConsistencyLevel.LOCAL_QUORUM),
+                timeouts.response());
+    }
+
+    /** Returns the number of connections that this session holds to the node with this host id. */
+    int countConnectionsTo(String hostId) {
+        return isClosed()
+                ? 0
+                : session.getMetadata().getNodes().values().stream()
+                        .filter(node -> hostId.equals(String.valueOf(node.getHostId())))
+                        .mapToInt(node -> node.getOpenConnections())
+                        .sum();
+    }
+
     /**
      * Executes a schema or role change. It returns when the nodes agree on the schema or the coordinator has stopped
      * waiting for that.

@@ -1,5 +1,6 @@
 package io.convoy.cassandra.link;
 
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class LazyCqlSession {
 
     private final Supplier<CqlNode> opener;
-    private @Nullable CqlNode session;
+    private volatile @Nullable CqlNode session;
 
     LazyCqlSession(Supplier<CqlNode> opener) {
         this.opener = opener;
@@ -23,6 +24,11 @@ final class LazyCqlSession {
             session = current;
         }
         return current;
+    }
+
+    /** Returns the session if one has been opened, without waiting for one that is being opened. */
+    Optional<CqlNode> findOpened() {
+        return Optional.ofNullable(session);
     }
 
     synchronized void close() {

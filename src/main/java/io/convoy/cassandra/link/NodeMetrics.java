@@ -21,7 +21,7 @@ public final class NodeMetrics {
     }
 
     /** Returns the sum of an attribute over the matching metrics, or 0 if Cassandra has not registered any yet. */
-    static long readSum(JmxNode jmx, String pattern, String attribute) {
+    public static long readSum(JmxNode jmx, String pattern, String attribute) {
         return readAll(jmx, pattern, attribute).values().stream()
                 .mapToLong(Long::longValue)
                 .sum();

@@ -86,6 +86,17 @@ public final class RequestMetrics {
         return jmx.call(beans -> readCount(beans, "type=ClientRequest,scope=Write,name=Latency"));
     }
 
+    /** Returns the number of plain writes and batches that the node has coordinated at these consistency levels. */
+    public static long readWritesAt(JmxNode jmx, List<String> levels) {
+        return jmx.call(beans -> {
+            long writes = 0;
+            for (String level : levels) {
+                writes += readCount(beans, "type=ClientRequest,scope=Write-" + level + ",name=Latency");
+            }
+            return writes;
+        });
+    }
+
     private static Map<String, Long> countByKeyspace(JmxNode jmx, NodeCapabilities views) {
         Map<String, Long> counts = new HashMap<>();
         Map<String, Long> reads = views.readCoordinatedRequests(RequestKind.READ);

@@ -159,6 +159,16 @@ public final class StorageService {
                 beans -> beans.invoke(STORAGE_SERVICE, "rebuild", arguments, stringSignature(arguments.length)));
     }
 
+    /** Starts to flush a keyspace and then to delete its data outside the ranges that the node replicates. */
+    public Future<Optional<String>> startCleanup(String keyspace) {
+        Object[] arguments = {keyspace, new String[0]};
+        String[] signature = {STRING_TYPE, String[].class.getName()};
+        return node.startOperation(beans -> {
+            beans.invoke(STORAGE_SERVICE, "forceKeyspaceFlush", arguments, signature);
+            return beans.invoke(STORAGE_SERVICE, "forceKeyspaceCleanup", arguments, signature);
+        });
+    }
+
     /** Starts the operation {@code verify} with all its flags off. Their number depends on the Cassandra version. */
     Future<Integer> startVerify(int flagCount, String keyspace) {
         List<Object> arguments = new ArrayList<>(Collections.nCopies(flagCount, false));

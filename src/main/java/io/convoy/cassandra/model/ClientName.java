@@ -6,6 +6,9 @@ import java.util.Locale;
 /** Names a client as {@code ROLE/APPLICATION} or {@code ROLE/DRIVER}, so that the name survives restarts, upgrades and new addresses. */
 public final class ClientName {
 
+    /** The name for all connections to a node that does not list them. It has no slash, unlike every other name. */
+    public static final String UNIDENTIFIED = "unidentified";
+
     private static final List<String> LANGUAGES = List.of("gocql", "java", "python", "node.js", "rust");
     private static final int MAX_PART_LENGTH = 60;
 

@@ -3,9 +3,9 @@ package io.convoy.cassandra.planning;
 import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.link.UnreachableClusterException;
 import io.convoy.cassandra.model.ClientConnection;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.cassandra.preflight.DatacenterMigration;
-import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.ring.TopologySource;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.plan.model.ChangePlan;
@@ -68,11 +68,12 @@ final class AddDatacenterPlanner implements Planner, DatacenterPlanner {
 
     @Override
     public Optional<List<String>> describeClients(Cluster cluster) {
-        return observeCluster(cluster)
-                .firstMigration()
+        DatacenterMigration migration = observeCluster(cluster).firstMigration();
+        return migration
                 .observedTopology()
-                .map(Topology::clients)
-                .map(AddDatacenterPlanner::describeClients);
+                .map(topology -> migration.sourceHas(NodeFeature.CLIENT_LIST)
+                        ? describeClients(topology.clients())
+                        : List.of("unknown, because Cassandra 3.11 does not list its clients"));
     }
 
     /** Returns one line for each combination of role and driver, with the addresses from which it connects. */

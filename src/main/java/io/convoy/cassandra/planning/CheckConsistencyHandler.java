@@ -5,6 +5,7 @@ import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.model.ClientConsistencyUsage;
 import io.convoy.cassandra.model.KnownTools;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.preflight.ClientChecks;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.guard.StepObjections;
@@ -22,6 +23,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Samples the clients' requests twice, and stops the run if their consistency levels or lightweight transactions make
@@ -35,6 +37,10 @@ import java.util.stream.Collectors;
 final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency> {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+
+    private static final String UNKNOWN_WRITES =
+            "Cassandra 3.11 does not count writes by table. Writes at ONE were not checked, and the writes"
+                    + " of Cassandra and of tools were estimated from those that each node applied as a replica";
 
     private final CassandraConnections connections;
     private final KnownTools tools;
@@ -53,13 +59,21 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
     public Outcome advance(CheckConsistency step, StepContext context) {
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
         Ring ring = Ring.of(clusterConnections);
-        return evaluateUsage(
+        Outcome outcome = evaluateUsage(
                 step,
                 ring.addresses(),
                 clusterConnections
                         .sampleClientUsage(ring.addresses(), connections.executor())
                         .excludingTools(tools),
                 context);
+        if (outcome instanceof Outcome.Done done
+                && ring.addresses().stream()
+                        .anyMatch(address ->
+                                !clusterConnections.capabilities(address).has(NodeFeature.WRITES_BY_TABLE))) {
+            return new Outcome.Done(Stream.concat(done.evidence().stream(), Stream.of(UNKNOWN_WRITES))
+                    .toList());
+        }
+        return outcome;
     }
 
     static Outcome evaluateUsage(

@@ -1,6 +1,7 @@
 package io.convoy.cassandra.planning;
 
 import io.convoy.base.ByteSize;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.preflight.KeyspaceMigration;
 import io.convoy.cassandra.preflight.PlanningPolicy;
@@ -66,16 +67,40 @@ final class RebuildPhase {
         return StepDraft.of(
                         "freeze",
                         "freeze-schema",
-                        "Block DROP and TRUNCATE of tables",
+                        freezeTitle(),
                         new FreezeSchema(migration.allDatacenters()),
                         EXPECTED_FREEZE_TIME)
-                .withReason(
-                        "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the"
-                                + " truncated rows back. Convoy waits for open permits, then every node of every"
-                                + " datacenter refuses both, because each coordinator decides on its own. On 5.0 the nodes"
-                                + " also refuse DROP KEYSPACE and ALTER TABLE, for as long as the copy takes. CREATE TABLE stays allowed.")
+                .withReason(explainFreeze())
                 .undoneBy(new ReleaseSchema(), "Jobs that wait for a permit can continue.")
                 .withTimeLimit(FREEZE_TIME_LIMIT);
+    }
+
+    private String freezeTitle() {
+        if (hasGuardrails()) {
+            return "Block DROP and TRUNCATE of tables";
+        }
+        return migration.revokesDropPermissions()
+                ? "Stop permits and revoke DROP permissions"
+                : "Stop permits for DROP and TRUNCATE";
+    }
+
+    private String explainFreeze() {
+        String risk =
+                "A DROP TABLE makes the rebuild of that table fail. A TRUNCATE lets it succeed but brings the truncated rows back. ";
+        if (hasGuardrails()) {
+            return risk
+                    + "Convoy waits for open permits, then every node of every datacenter refuses both, because each coordinator decides on its own."
+                    + " On 5.0 the nodes also refuse DROP KEYSPACE and ALTER TABLE, for as long as the copy takes. CREATE TABLE stays allowed.";
+        }
+        return risk + "This Cassandra version has no guardrails. Convoy waits for open permits and grants no new ones. "
+                + (migration.revokesDropPermissions()
+                        ? "It then stores and revokes every role's DROP permissions, and clears the nodes' permissions caches. TRUNCATE cannot be refused."
+                        : "The nodes refuse nothing.")
+                + " The rebuild detects a truncation and copies its keyspace again.";
+    }
+
+    private boolean hasGuardrails() {
+        return migration.sourceHas(NodeFeature.GUARDRAILS);
     }
 
     private StepDraft draftRebuild() {
@@ -108,7 +133,9 @@ final class RebuildPhase {
         return StepDraft.of(
                         "release",
                         "release-schema",
-                        "Allow DROP and TRUNCATE again",
+                        migration.revokesDropPermissions()
+                                ? "Restore DROP permissions and grant permits again"
+                                : "Allow DROP and TRUNCATE again",
                         new ReleaseSchema(),
                         EXPECTED_FREEZE_TIME)
                 .withReason("Jobs that drop tables have been waiting since the freeze. From here on a drop reaches both"

@@ -4,7 +4,9 @@ import static java.util.stream.Collectors.toSet;
 
 import io.convoy.base.ByteSize;
 import io.convoy.cassandra.model.AddressOrder;
+import io.convoy.cassandra.model.CassandraVersion;
 import io.convoy.cassandra.model.Keyspace;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.cassandra.settings.EffectiveSettings;
@@ -157,6 +159,20 @@ public record DatacenterMigration(
         return observedTopology
                 .map(topology -> topology.configuration().commonSettings(membersIn(source)))
                 .orElse(EffectiveSettings.UNKNOWN);
+    }
+
+    /** Returns whether all source nodes have the feature. Without observed nodes, the inventory's version decides. */
+    public boolean sourceHas(NodeFeature feature) {
+        List<String> versions =
+                membersIn(source).stream().map(RingMember::version).toList();
+        return (versions.isEmpty() ? List.of(cluster.version()) : versions)
+                .stream().allMatch(version -> CassandraVersion.parse(version).has(feature));
+    }
+
+    /** Returns whether the schema freeze revokes DROP permissions, because the source nodes have no guardrails. */
+    public boolean revokesDropPermissions() {
+        return !sourceHas(NodeFeature.GUARDRAILS)
+                && (!sourceSettings().isKnown() || sourceSettings().hasValue("authorizer", "CassandraAuthorizer"));
     }
 
     /** Returns whether the source nodes enforce {@code ACCESS TO DATACENTERS} for roles. */

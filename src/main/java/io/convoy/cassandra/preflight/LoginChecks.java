@@ -1,6 +1,7 @@
 package io.convoy.cassandra.preflight;
 
 import io.convoy.cassandra.model.ClientConnection;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.ring.Topology;
 import io.convoy.plan.model.Finding;
 import java.util.List;
@@ -28,15 +29,15 @@ final class LoginChecks {
                                 checkConnectedSuperusers(topology, policy),
                                 checkDatacenterRestrictedRoles(migration, topology))
                         .flatMap(findings -> findings)
-                : Stream.of(warnOfNoAuthentication()));
+                : Stream.of(warnOfNoAuthentication()).filter(ignored -> migration.sourceHas(NodeFeature.GUARDRAILS)));
     }
 
     private static Finding warnOfNoAuthentication() {
         return PreflightCheck.warning(
                 "authentication",
                 "The cluster has none (AllowAllAuthenticator), so Cassandra treats every client as a superuser and the guardrails"
-                        + " of the freeze bind no one. Only permits protect the rebuild: a DROP TABLE makes it fail, and a"
-                        + " TRUNCATE brings truncated rows back.",
+                        + " of the freeze bind no one. Only permits protect the rebuild: a DROP TABLE makes streams fail, and after a"
+                        + " TRUNCATE Convoy must copy the whole keyspace again.",
                 "Have every job that drops or truncates tables ask Convoy for a permit, or stop these jobs during the freeze.");
     }
 
@@ -99,8 +100,8 @@ final class LoginChecks {
                 .map(role -> PreflightCheck.warning(
                         "role " + role,
                         "Clients are connected as this superuser. Guardrails do not apply to superusers, and"
-                                + " neither does REVOKE. A DROP TABLE by them during the freeze makes the"
-                                + " rebuild fail; a TRUNCATE brings truncated rows back.",
+                                + " neither does REVOKE. A DROP TABLE by them during the freeze makes"
+                                + " streams fail; after a TRUNCATE Convoy must copy the whole keyspace again.",
                         "Give these clients a role without SUPERUSER but with the permissions that they need,"
                                 + " or have them ask Convoy for a permit before each drop, or stop them during"
                                 + " the freeze."));

@@ -59,6 +59,7 @@ public final class PreflightChecks {
         checks.addAll(KeyspaceChecks.createChecks(policy.rates()));
         checks.addAll(LoginChecks.createChecks(policy));
         checks.addAll(ClientChecks.ALL);
+        checks.addAll(OldVersionChecks.ALL);
         checks.addAll(TargetNodeChecks.ALL);
         return List.copyOf(checks);
     }

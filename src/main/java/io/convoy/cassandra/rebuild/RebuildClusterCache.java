@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import javax.management.ObjectName;
 
@@ -36,11 +38,17 @@ final class RebuildClusterCache {
     private final Map<String, Long> keyspaceSizes = new HashMap<>();
     private final RebuildCallTracker callTracker = new RebuildCallTracker();
     private final NodeBacklogMonitor backlogMonitor = new NodeBacklogMonitor();
+    private final Map<String, Future<Optional<String>>> cleanups = new ConcurrentHashMap<>();
     private Optional<CachedRing> cachedRing = Optional.empty();
 
     private record CachedRing(Ring ring, long readAtNanos) {}
 
     private record CachedAssignment(List<OwnedRange> ownedRanges, DefaultSourceAssignment assignment) {}
+
+    /** Returns the running cleanups of {@link KeyspaceReset}, by node address. */
+    Map<String, Future<Optional<String>>> cleanups() {
+        return cleanups;
+    }
 
     RebuildCallTracker callTracker() {
         return callTracker;

@@ -1,6 +1,7 @@
 package io.convoy.cassandra.rebuild;
 
 import io.convoy.cassandra.leases.RebuildStreamThrottle;
+import io.convoy.cassandra.leases.WithdrawnReplicas;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.NodeResponses;
@@ -40,6 +41,7 @@ import java.util.function.Function;
  * <li>A call counts as done only when the node itself has recorded its ranges; see {@link RebuildCallStatus}.
  * <li>A source that goes down is excluded from the remaining work, provided that the other sources suffice. If a new
  * node goes down, the step waits for it and repeats its unfinished call.
+ * <li>{@link TableChangeRecovery} has a keyspace copied again if one of its tables is truncated meanwhile.
  * </ol>
  *
  * <p>Every call is safe to repeat, so Convoy may crash at any time and resume from the progress stored between polls.
@@ -54,13 +56,18 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
 
     private final CassandraConnections connections;
+    private final WithdrawnReplicas withdrawnReplicas;
     private final RebuildSettings settings;
     private final RebuildStreamThrottle streamThrottle;
     private final Map<ClusterConnections, RebuildClusterCache> cachesByCluster =
             Collections.synchronizedMap(new WeakHashMap<>());
 
     public RebuildHandler(
-            CassandraConnections connections, RebuildSettings settings, RebuildStreamThrottle streamThrottle) {
+            CassandraConnections connections,
+            RebuildSettings settings,
+            RebuildStreamThrottle streamThrottle,
+            WithdrawnReplicas withdrawnReplicas) {
+        this.withdrawnReplicas = withdrawnReplicas;
         this.connections = connections;
         this.settings = settings;
         this.streamThrottle = streamThrottle;
@@ -82,17 +89,21 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             ClusterConnections clusterConnections = connections.forCluster(context.cluster());
             RebuildClusterCache cache =
                     cachesByCluster.computeIfAbsent(clusterConnections, ignored -> new RebuildClusterCache());
-            Outcome outcome = pollRebuild(step, clusterConnections, cache, context, memory);
+            TableChangeRecovery recovery =
+                    new TableChangeRecovery(connections, cache, step, context, withdrawnReplicas);
+            Outcome outcome = recovery.advance(memory, false)
+                    .orElseGet(() -> pollRebuild(step, clusterConnections, cache, recovery, context, memory));
             if (!isFinal(outcome)) {
                 return outcome;
             }
             // The cached ring may be outdated. Before ending the step, confirm the outcome with a freshly read ring.
             cache.invalidateRing();
-            Outcome confirmedOutcome = pollRebuild(step, clusterConnections, cache, context, memory);
+            Outcome confirmedOutcome = recovery.advance(memory, true)
+                    .orElseGet(() -> pollRebuild(step, clusterConnections, cache, recovery, context, memory));
             if (isFinal(confirmedOutcome)) {
                 streamThrottle.restoreAllSettings(context.cluster());
             }
-            return confirmedOutcome instanceof Outcome.Done done
+            return recovery.addEvidence(confirmedOutcome) instanceof Outcome.Done done
                     ? qualifyEvidence(done, step, clusterConnections, cache)
                     : confirmedOutcome;
         } catch (UnreachableException | UnreachableClusterException e) {
@@ -127,6 +138,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             RebuildDatacenter step,
             ClusterConnections clusterConnections,
             RebuildClusterCache cache,
+            TableChangeRecovery recovery,
             StepContext context,
             StepMemory<RebuildMemory> memory) {
         Instant now = context.now();
@@ -152,10 +164,12 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         reports.results().forEach((target, report) -> state.applyReport(target, report, now));
         boolean anyCallCompleted = reports.results().values().stream()
                 .anyMatch(report -> !report.completedCalls().isEmpty());
+        RebuildPlan remainingPlan = anyCallCompleted ? planRemainingWork(snapshot, state) : plan;
+        recovery.recordProgress(remainingPlan.incompleteKeyspaces());
         Outcome outcome = new RebuildPollResult(
                         snapshot,
                         state,
-                        anyCallCompleted ? planRemainingWork(snapshot, state) : plan,
+                        remainingPlan,
                         reports,
                         cache.backlogMonitor().findBackloggedNodes(activeNodes))
                 .toOutcome(step, settings, now);

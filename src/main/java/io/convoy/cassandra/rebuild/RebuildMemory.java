@@ -73,4 +73,15 @@ record RebuildMemory(
     RebuildMemory withoutFailures() {
         return new RebuildMemory(streamed, Map.of(), ranges, calls);
     }
+
+    /** Returns a copy in which nothing of the keyspace counts as streamed, and none of its calls is open. */
+    RebuildMemory withoutProgressOf(String keyspace) {
+        return new RebuildMemory(
+                streamed.stream()
+                        .filter(legacy -> legacy.keyspaces().noneMatch(keyspace::equals))
+                        .toList(),
+                backoffByNode,
+                ranges.map(stored -> stored.withoutProgressOf(keyspace)),
+                calls);
+    }
 }

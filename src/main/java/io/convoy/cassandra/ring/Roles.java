@@ -15,6 +15,8 @@ import java.util.TreeSet;
 /** The roles of a Cassandra cluster. A role is a superuser either directly or through a role that is granted to it. */
 public record Roles(Map<String, Role> byName) {
 
+    private static final String SELECT_ROLES = "SELECT role, is_superuser, can_login, member_of FROM system_auth.roles";
+
     public Roles {
         byName = Map.copyOf(byName);
     }
@@ -33,10 +35,17 @@ public record Roles(Map<String, Role> byName) {
     }
 
     public static Roles read(CqlNode node) {
+        return of(node.queryRows(SELECT_ROLES));
+    }
+
+    /** Reads the roles for a decision that must not rest on one replica, which may lack a role. */
+    static Roles readAtLocalQuorum(CqlNode node) {
+        return of(node.queryRowsAtLocalQuorum(SELECT_ROLES));
+    }
+
+    private static Roles of(List<Row> rows) {
         Map<String, Role> roles = new HashMap<>();
-        node.queryRows("SELECT role, is_superuser, can_login, member_of FROM system_auth.roles").stream()
-                .map(Role::of)
-                .forEach(role -> roles.put(role.name(), role));
+        rows.stream().map(Role::of).forEach(role -> roles.put(role.name(), role));
         return new Roles(roles);
     }
 

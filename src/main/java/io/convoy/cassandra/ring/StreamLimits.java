@@ -5,6 +5,7 @@ import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.NodeRefusedException;
 import io.convoy.cassandra.link.NodeResponses;
 import io.convoy.cassandra.link.StorageService;
+import io.convoy.cassandra.model.NodeFeature;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -24,13 +25,16 @@ final class StreamLimits {
             "InterDCStreamThroughputMebibytesPerSecAsDouble",
             "EntireSSTableStreamThroughputMebibytesPerSecAsDouble",
             "EntireSSTableInterDCStreamThroughputMebibytesPerSecAsDouble");
+    private static final List<String> MEGABIT_ATTRIBUTES =
+            List.of("StreamThroughputMbPerSec", "InterDCStreamThroughputMbPerSec");
+    private static final double MEGABIT = 1_000_000 / 8.0;
     private static final double MEBIBYTE = 1024 * 1024;
 
     private StreamLimits() {}
 
     /**
      * Returns the lowest limit of these nodes in bytes per second. The result is empty if no node is limited or none
-     * reports its limits, as before Cassandra 4.1.
+     * reports its limits.
      */
     static Optional<ByteSize> readLowestLimit(
             Collection<String> nodes, ClusterConnections clusterConnections, Executor executor) {
@@ -47,14 +51,17 @@ final class StreamLimits {
     }
 
     private static OptionalDouble readNodeLimit(String node, ClusterConnections clusterConnections) {
+        boolean isInMebibytes = clusterConnections.capabilities(node).has(NodeFeature.ENTIRE_SSTABLE_LIMITS);
         try {
-            return LIMIT_ATTRIBUTES.stream()
-                    .mapToDouble(limit -> ((Number) clusterConnections
-                                    .jmxNode(node)
-                                    .call(beans -> beans.getAttribute(STORAGE_SERVICE, limit)))
-                            .doubleValue())
-                    .filter(limit -> limit > 0)
-                    .min();
+            return (isInMebibytes ? LIMIT_ATTRIBUTES : MEGABIT_ATTRIBUTES)
+                    .stream()
+                            .mapToDouble(limit -> ((Number) clusterConnections
+                                            .jmxNode(node)
+                                            .call(beans -> beans.getAttribute(STORAGE_SERVICE, limit)))
+                                    .doubleValue())
+                            .map(limit -> isInMebibytes ? limit : limit * MEGABIT / MEBIBYTE)
+                            .filter(limit -> limit > 0)
+                            .min();
         } catch (NodeRefusedException e) {
             return OptionalDouble.empty();
         }

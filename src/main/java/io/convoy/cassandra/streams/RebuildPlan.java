@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The token ranges that are still to be streamed into a new datacenter. The plan is deterministic: the same rings, live
@@ -62,6 +63,15 @@ public final class RebuildPlan {
     /** Returns the new nodes that still have ranges to stream from source nodes that are up. */
     public Set<String> incompleteTargets() {
         return Collections.unmodifiableSet(incompleteTargets);
+    }
+
+    /** Returns the keyspaces of which a new node still lacks a range. */
+    public Set<String> incompleteKeyspaces() {
+        return keyspaces.stream()
+                .filter(keyspace -> !keyspace.incompleteTargets().isEmpty()
+                        || !keyspace.uncoveredRanges().isEmpty())
+                .map(keyspace -> keyspace.keyspaceToRebuild().keyspace())
+                .collect(Collectors.toSet());
     }
 
     public List<UncoveredRange> uncoveredRanges() {

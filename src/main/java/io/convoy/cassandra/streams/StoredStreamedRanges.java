@@ -1,6 +1,7 @@
 package io.convoy.cassandra.streams;
 
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * The stored form of {@link StreamedRanges}, which is compact enough to be written at every poll because it refers to
@@ -11,6 +12,16 @@ import java.util.Map;
  * @param nodes the ranges that each new node has streamed, by address
  */
 public record StoredStreamedRanges(Map<String, String> keyspaces, Map<String, StoredNodeRanges> nodes) {
+
+    /**
+     * Returns a copy whose ranges and calls of this keyspace are discarded when they are read. The keyspace keeps its
+     * entry with an impossible digest, because the other keyspaces are stored by their position.
+     */
+    public StoredStreamedRanges withoutProgressOf(String keyspace) {
+        Map<String, String> digests = new TreeMap<>(keyspaces);
+        digests.replace(keyspace, "");
+        return new StoredStreamedRanges(digests, nodes);
+    }
 
     /**
      * The ranges that one new node has streamed.

@@ -1,5 +1,6 @@
 package io.convoy.cassandra.watch;
 
+import io.convoy.cassandra.leases.WithdrawnReplicas;
 import io.convoy.cassandra.link.CassandraConnections;
 import io.convoy.cassandra.link.ClusterConnections;
 import io.convoy.cassandra.link.CqlNode;
@@ -33,8 +34,10 @@ import java.util.stream.Stream;
 final class CassandraChangeProbe implements DriftProbe {
 
     private final CassandraConnections connections;
+    private final WithdrawnReplicas withdrawnReplicas;
 
-    public CassandraChangeProbe(CassandraConnections connections) {
+    public CassandraChangeProbe(CassandraConnections connections, WithdrawnReplicas withdrawnReplicas) {
+        this.withdrawnReplicas = withdrawnReplicas;
         this.connections = connections;
     }
 
@@ -56,7 +59,8 @@ final class CassandraChangeProbe implements DriftProbe {
         Map<String, Replication> keyspaces = SchemaReader.readReplications(node);
         return Stream.of(
                         new ExpectedRing(position).findDifferences(ring.peers()),
-                        new ExpectedKeyspaces(position).findDifferences(keyspaces),
+                        new ExpectedKeyspaces(position, withdrawnReplicas.listDatacentersByKeyspace(cluster.name()))
+                                .findDifferences(keyspaces),
                         findExternalRepairs(clusterConnections, ring, position))
                 .flatMap(List::stream)
                 .toList();

@@ -38,6 +38,15 @@ final class ExpectedKeyspaces {
     private final Map<String, Set<String>> allowedReplications = new TreeMap<>();
 
     ExpectedKeyspaces(Position position) {
+        this(position, Map.of());
+    }
+
+    /**
+     * Computes the allowed replications.
+     *
+     * @param withdrawals for each keyspace that a rebuild is about to copy again, the datacenter that may lack its replicas
+     */
+    ExpectedKeyspaces(Position position, Map<String, String> withdrawals) {
         PlanFacts.extractReplications(position.plan().facts()).forEach(this::allowOnly);
         position.completedSteps(SetReplication.class)
                 .forEach(step -> allowOnly(step.keyspace(), describeReplication(step)));
@@ -47,6 +56,12 @@ final class ExpectedKeyspaces {
         undoneReplications.forEach(this::allowAlso);
         position.currentSteps(SetReplication.class)
                 .forEach(step -> allowAlso(step.keyspace(), describeReplication(step)));
+        withdrawals.forEach((keyspace, datacenter) -> position.startedSteps(SetReplication.class)
+                .filter(step ->
+                        step.keyspace().equals(keyspace) && step.replication().replicasIn(datacenter) > 0)
+                .forEach(step -> allowAlso(
+                        keyspace,
+                        step.replication().withoutDatacenter(datacenter).toString())));
         if (position.startedSteps(ApplyCluster.class).findAny().isPresent()
                 || position.undoneSteps(DeleteCluster.class).findAny().isPresent()) {
             allowOperatorChanges(position.plan());

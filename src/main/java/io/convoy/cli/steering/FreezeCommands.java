@@ -36,7 +36,7 @@ final class FreezeCommands {
 
     @Command(
             name = "freeze",
-            description = "Refuse permits, drops and truncations on a cluster for a limited time.",
+            description = "Refuse permits on a cluster for a limited time, and drops and truncations where it can.",
             mixinStandardHelpOptions = true)
     static int freeze(
             @Parameters(paramLabel = "CLUSTER", description = "The cluster's name.") String cluster,
@@ -65,6 +65,10 @@ final class FreezeCommands {
     }
 
     private static String describeEnforcement(SchemaFreezeBody freeze) {
+        if (freeze.effect() != null) {
+            return "No permit is open, and " + freeze.effect() + ".";
+        }
+        // A server of an earlier release sends no effect.
         if (freeze.enforcedAt() != null) {
             return "No permit is open, and every node refuses drops and truncations.";
         }
@@ -72,7 +76,7 @@ final class FreezeCommands {
         return openPermits > 0
                 ? Plurals.format(openPermits, "permit is", "permits are")
                         + " still open. Repeat this command until none is, then start your work."
-                : "No permit is open, but a node does not answer or has no guardrail against drops. Convoy keeps trying.";
+                : "No permit is open, but a node does not answer or still allows drops. Convoy keeps trying.";
     }
 
     @Command(name = "unfreeze", description = "End an operator's schema freeze early.", mixinStandardHelpOptions = true)

@@ -6,6 +6,7 @@ import io.convoy.base.ClusterName;
 import io.convoy.base.Refusal;
 import io.convoy.base.RunId;
 import io.convoy.hooks.permits.ClusterLock;
+import io.convoy.hooks.permits.FreezeProtection;
 import io.convoy.hooks.permits.FreezeState;
 import io.convoy.hooks.permits.FreezeStore;
 import io.convoy.hooks.permits.OperatorFreezeStore;
@@ -103,12 +104,16 @@ class FreezeLedger {
     }
 
     @Transactional(TxType.REQUIRES_NEW)
-    void markEnforced(ClusterName cluster, RunId run, int nodeCount) {
+    void markEnforced(ClusterName cluster, RunId run, int nodeCount, FreezeProtection protection) {
         lock.lockPermits(cluster);
         SchemaFreeze freeze = requireFreeze(cluster, run);
         if (freeze.state() == FreezeState.REQUESTED) {
             freezes.updateState(freeze.asEnforced(now()));
-            recordAudit("schema-freeze.enforced", cluster, run, Map.of("nodes", nodeCount));
+            recordAudit(
+                    "schema-freeze.enforced",
+                    cluster,
+                    run,
+                    Map.of("nodes", nodeCount, "protection", protection.word()));
         }
     }
 

@@ -2,6 +2,7 @@ package io.convoy.hooks.freeze;
 
 import io.convoy.base.DurationText;
 import io.convoy.base.Plurals;
+import io.convoy.hooks.permits.FreezeProtection;
 import io.convoy.hooks.permits.Permit;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -53,7 +54,7 @@ public sealed interface FreezeProgress {
         }
     }
 
-    /** The freeze is in effect: every node refuses to drop or truncate tables. */
+    /** The freeze is in effect: every node refuses what its Cassandra version can refuse. */
     record Enforced(List<NodeGuardrails> nodes) implements FreezeProgress {
         public Enforced {
             nodes = List.copyOf(nodes);
@@ -66,6 +67,10 @@ public sealed interface FreezeProgress {
 
         @Override
         public String describe() {
+            FreezeProtection protection = NodeGuardrails.findWeakestProtection(nodes);
+            if (protection != FreezeProtection.GUARDRAILS) {
+                return "No permit is open, and " + protection.effect() + ". Nodes: " + describeNodes(nodes);
+            }
             return Plurals.format(nodes.size(), "node refuses", "nodes refuse") + " drops and truncations: "
                     + describeNodes(nodes);
         }
@@ -91,8 +96,14 @@ public sealed interface FreezeProgress {
      *
      * @param unreachableNodes the nodes that could not be restored; a restart clears their freeze, and any that
      *     reappear without a restart are restored later
+     * @param restoredGrants the number of revoked DROP permissions that were granted again
      */
-    record Released(List<NodeGuardrails> unreachableNodes) implements FreezeProgress {
+    record Released(List<NodeGuardrails> unreachableNodes, int restoredGrants) implements FreezeProgress {
+
+        public Released(List<NodeGuardrails> unreachableNodes) {
+            this(unreachableNodes, 0);
+        }
+
         public Released {
             unreachableNodes = List.copyOf(unreachableNodes);
         }
@@ -105,9 +116,15 @@ public sealed interface FreezeProgress {
         @Override
         public String describe() {
             return unreachableNodes.isEmpty()
-                    ? "Every node has its original settings again"
+                    ? "Every node has its original settings again" + describeGrants()
                     : "Every reachable node has its original settings again; not reachable: "
-                            + describeNodes(unreachableNodes);
+                            + describeNodes(unreachableNodes) + describeGrants();
+        }
+
+        private String describeGrants() {
+            return restoredGrants == 0
+                    ? ""
+                    : ". Convoy has restored " + Plurals.format(restoredGrants, "DROP permission");
         }
     }
 

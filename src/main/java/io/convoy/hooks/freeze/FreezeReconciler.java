@@ -93,7 +93,8 @@ public class FreezeReconciler {
         if (!guardedNodes.isEmpty()) {
             ledger.recordReapplied(cluster, freeze.run(), guardedNodes);
             LOG.infof(
-                    "Froze the schema of cluster %s again on %s, which had restarted or joined", cluster, guardedNodes);
+                    "Froze the schema of cluster %s again on %s, after a restart, a join or a new DROP permission",
+                    cluster, guardedNodes);
         }
         if (!stillUnguardedNodes.isEmpty()) {
             LOG.errorf("The schema of cluster %s is frozen, but %s do not refuse drops", cluster, stillUnguardedNodes);

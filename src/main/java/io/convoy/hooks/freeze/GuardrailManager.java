@@ -9,7 +9,8 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 
 /**
- * Sets and restores the Cassandra guardrails that implement a schema freeze, and saves their original values. Callers
+ * Sets and restores the Cassandra guardrails that implement a schema freeze, or the DROP permissions that take their
+ * place before Cassandra 4.1, and saves their original values. Callers
  * must hold the lock that {@code ClusterLock.withNodeLock} takes for the cluster.
  */
 @ApplicationScoped
@@ -17,10 +18,12 @@ class GuardrailManager {
 
     private final List<SchemaGuard> guards;
     private final OriginalGuardrailStore originals;
+    private final RevokedGrantStore revokedGrants;
 
-    GuardrailManager(@All List<SchemaGuard> guards, OriginalGuardrailStore originals) {
+    GuardrailManager(@All List<SchemaGuard> guards, OriginalGuardrailStore originals, RevokedGrantStore revokedGrants) {
         this.guards = guards;
         this.originals = originals;
+        this.revokedGrants = revokedGrants;
     }
 
     List<GuardrailSetting> listOriginals(ClusterName cluster) {
@@ -42,7 +45,26 @@ class GuardrailManager {
                 .flatMap(node -> node.settings().stream())
                 .toList();
         originals.saveIfAbsent(cluster.name(), run, currentSettings);
+        List<DropGrant> grants = guard.listDropGrants(cluster);
+        if (!grants.isEmpty()) {
+            revokedGrants.save(cluster.name(), grants);
+            guard.revoke(cluster, grants);
+        }
         return guard.enforce(cluster);
+    }
+
+    /**
+     * Grants the revoked DROP permissions again and returns their number. Unlike a guardrail, a revoked permission
+     * survives a restart, so this method throws, and the freeze remains, until all are restored.
+     */
+    int restoreDropGrants(Cluster cluster) {
+        List<DropGrant> grants = revokedGrants.listByCluster(cluster.name());
+        if (grants.isEmpty()) {
+            return 0;
+        }
+        List<DropGrant> restored = requireGuard(cluster).grantAgain(cluster, grants);
+        revokedGrants.deleteAll(cluster.name(), restored);
+        return restored.size();
     }
 
     /** Restores the nodes' original settings. If none are stored, the cluster is not contacted. */

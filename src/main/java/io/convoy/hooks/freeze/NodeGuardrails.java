@@ -1,5 +1,7 @@
 package io.convoy.hooks.freeze;
 
+import io.convoy.hooks.permits.FreezeProtection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -7,15 +9,32 @@ import java.util.Optional;
  * The state of the schema guardrails on one node.
  *
  * @param node the node's address
- * @param enforced whether the node refuses drops and truncations
+ * @param enforced whether the node refuses all that its {@code protection} can refuse
  * @param settings each guardrail with its current value; empty if the node is unreachable
  * @param unreachableReason why the node could not be read; empty if it was read
  */
 public record NodeGuardrails(
-        String node, boolean enforced, List<GuardrailSetting> settings, Optional<String> unreachableReason) {
+        String node,
+        boolean enforced,
+        List<GuardrailSetting> settings,
+        Optional<String> unreachableReason,
+        FreezeProtection protection) {
 
     public NodeGuardrails {
         settings = List.copyOf(settings);
+    }
+
+    /** Creates the state of a node that has guardrails or is unreachable. */
+    public NodeGuardrails(
+            String node, boolean enforced, List<GuardrailSetting> settings, Optional<String> unreachableReason) {
+        this(node, enforced, settings, unreachableReason, FreezeProtection.GUARDRAILS);
+    }
+
+    static FreezeProtection findWeakestProtection(List<NodeGuardrails> nodes) {
+        return nodes.stream()
+                .map(NodeGuardrails::protection)
+                .max(Comparator.naturalOrder())
+                .orElse(FreezeProtection.GUARDRAILS);
     }
 
     /** Returns whether the node is reachable and does not refuse drops. */

@@ -4,6 +4,7 @@ import io.convoy.audit.AuditLog;
 import io.convoy.base.Actor;
 import io.convoy.base.ClusterName;
 import io.convoy.hooks.permits.ClusterLock;
+import io.convoy.hooks.permits.FreezeProtection;
 import io.convoy.hooks.permits.OperatorFreeze;
 import io.convoy.hooks.permits.OperatorFreezeStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -51,10 +52,15 @@ class OperatorFreezeLedger {
      */
     OperatorFreeze setFreeze(ClusterName cluster, String reason, Instant until, Actor actor) {
         lock.lockPermits(cluster);
-        Optional<Instant> enforcedAt = store.findByCluster(cluster)
-                .filter(existing -> !existing.isExpired(now()))
-                .flatMap(OperatorFreeze::enforcedAt);
-        OperatorFreeze freeze = new OperatorFreeze(cluster, reason, until, actor, now(), enforcedAt);
+        Optional<OperatorFreeze> existing = store.findByCluster(cluster).filter(stored -> !stored.isExpired(now()));
+        OperatorFreeze freeze = new OperatorFreeze(
+                cluster,
+                reason,
+                until,
+                actor,
+                now(),
+                existing.flatMap(OperatorFreeze::enforcedAt),
+                existing.flatMap(OperatorFreeze::protection));
         store.save(freeze);
         audit.record(
                 actor,
@@ -64,14 +70,17 @@ class OperatorFreezeLedger {
         return freeze;
     }
 
-    void markEnforced(ClusterName cluster, int nodeCount) {
+    void markEnforced(ClusterName cluster, int nodeCount, FreezeProtection protection) {
         lock.lockPermits(cluster);
         store.findByCluster(cluster)
-                .filter(freeze -> freeze.enforcedAt().isEmpty())
+                .filter(freeze -> !freeze.protection().equals(Optional.of(protection)))
                 .ifPresent(freeze -> {
-                    store.save(freeze.withEnforcedAt(now()));
+                    store.save(freeze.withProtection(protection, now()));
                     audit.record(
-                            Actor.CONVOY, "operator-freeze.enforced", "cluster:" + cluster, Map.of("nodes", nodeCount));
+                            Actor.CONVOY,
+                            "operator-freeze.enforced",
+                            "cluster:" + cluster,
+                            Map.of("nodes", nodeCount, "protection", protection.word()));
                 });
     }
 

@@ -142,27 +142,29 @@ public class OperatorFreezes {
      */
     private boolean reconcile(Cluster cluster) {
         return find(cluster.name())
-                .map(freeze -> freeze.isExpired(clock.instant()) ? endFreeze(cluster) : enforceFreeze(cluster))
+                .map(freeze -> freeze.isExpired(clock.instant()) ? endFreeze(cluster) : enforceFreeze(cluster, freeze))
                 .orElse(true);
     }
 
-    private boolean enforceFreeze(Cluster cluster) {
+    private boolean enforceFreeze(Cluster cluster, OperatorFreeze freeze) {
         if (!permits.listOpen(cluster.name()).isEmpty()) {
             return false;
         }
         List<NodeGuardrails> nodeStates = guardrails.readGuardrails(cluster);
-        if (nodeStates.stream().anyMatch(NodeGuardrails::allowsDrops)) {
+        // Nodes can appear frozen before their permissions caches are cleared, if Convoy crashed in between.
+        if (freeze.protection().isEmpty() || nodeStates.stream().anyMatch(NodeGuardrails::allowsDrops)) {
             nodeStates = guardrails.enforceFreeze(cluster, NO_RUN);
         }
         boolean isEnforced = !nodeStates.isEmpty() && nodeStates.stream().allMatch(NodeGuardrails::enforced);
         if (isEnforced) {
-            ledger.markEnforced(cluster.name(), nodeStates.size());
+            ledger.markEnforced(cluster.name(), nodeStates.size(), NodeGuardrails.findWeakestProtection(nodeStates));
         }
         return isEnforced;
     }
 
     private boolean endFreeze(Cluster cluster) {
         if (runFreezes.findFreeze(cluster.name()).isEmpty()) {
+            guardrails.restoreDropGrants(cluster);
             GuardrailRestoreResult result = guardrails.restoreOriginals(cluster);
             if (!result.unrestored().isEmpty()) {
                 return false;

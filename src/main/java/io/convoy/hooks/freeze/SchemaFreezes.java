@@ -28,6 +28,8 @@ import java.util.Optional;
  * <li>On release, each node's original guardrails are restored and verified, and the freeze is deleted.
  * </ol>
  *
+ * <p>On a cluster without guardrails, the roles' DROP permissions are stored, revoked and restored instead.
+ *
  * <p>Every call can be repeated by any instance, even after a crash in the middle of it. The methods use their own
  * transactions and contact the cluster, so never call them inside a transaction.
  */
@@ -104,7 +106,7 @@ public class SchemaFreezes {
         if (nodeStates.isEmpty() || !unguardedNodes.isEmpty()) {
             return new NotEnforced(unguardedNodes);
         }
-        ledger.markEnforced(cluster.name(), run, nodeStates.size());
+        ledger.markEnforced(cluster.name(), run, nodeStates.size(), NodeGuardrails.findWeakestProtection(nodeStates));
         return new Enforced(nodeStates);
     }
 
@@ -132,11 +134,12 @@ public class SchemaFreezes {
             ledger.handOverToOperator(cluster.name(), run, reason);
             return new FreezeProgress.HandedOver();
         }
+        int restoredGrants = guardrails.restoreDropGrants(cluster);
         GuardrailRestoreResult result = guardrails.restoreOriginals(cluster);
         if (!result.unrestored().isEmpty()) {
             return new NotReleased(result.unrestored());
         }
         ledger.completeRelease(cluster.name(), run, result.unreachableNames(), reason);
-        return new Released(result.unreachable());
+        return new Released(result.unreachable(), restoredGrants);
     }
 }

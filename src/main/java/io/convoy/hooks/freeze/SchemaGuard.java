@@ -20,4 +20,20 @@ public interface SchemaGuard {
 
     /** Returns the current guardrails of every node, without changing them. */
     List<NodeGuardrails> readGuardrails(Cluster cluster);
+
+    /** Returns the permissions that a freeze must revoke because the cluster has no guardrails; otherwise none. */
+    default List<DropGrant> listDropGrants(Cluster cluster) {
+        return List.of();
+    }
+
+    /** Revokes exactly these permissions. The nodes may use cached ones until {@link #enforce} is called. */
+    default void revoke(Cluster cluster, List<DropGrant> grants) {}
+
+    /**
+     * Grants revoked permissions again, and returns those that were not obsolete. It throws unless all of them have been
+     * granted.
+     */
+    default List<DropGrant> grantAgain(Cluster cluster, List<DropGrant> grants) {
+        return List.of();
+    }
 }

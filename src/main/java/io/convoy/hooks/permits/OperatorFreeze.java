@@ -12,20 +12,36 @@ import java.util.Optional;
  * @param until the end of the freeze; permits to change tables are refused slightly longer, until the nodes' original
  *     guardrails are restored
  * @param enforcedAt when the freeze took full effect: no job held a permit any more, and every node refused to drop
- *     tables
+ *     tables. It stays empty if only permits protect the cluster.
+ * @param protection how the nodes enforce the freeze; empty until every node has been reached
  */
 public record OperatorFreeze(
-        ClusterName cluster, String reason, Instant until, Actor setBy, Instant setAt, Optional<Instant> enforcedAt) {
+        ClusterName cluster,
+        String reason,
+        Instant until,
+        Actor setBy,
+        Instant setAt,
+        Optional<Instant> enforcedAt,
+        Optional<FreezeProtection> protection) {
 
     public boolean isExpired(Instant now) {
         return !until.isAfter(now);
     }
 
-    public OperatorFreeze withEnforcedAt(Instant now) {
-        return new OperatorFreeze(cluster, reason, until, setBy, setAt, Optional.of(now));
+    public OperatorFreeze withProtection(FreezeProtection reachedProtection, Instant now) {
+        return new OperatorFreeze(
+                cluster,
+                reason,
+                until,
+                setBy,
+                setAt,
+                reachedProtection == FreezeProtection.PERMITS_ONLY
+                        ? Optional.empty()
+                        : enforcedAt.or(() -> Optional.of(now)),
+                Optional.of(reachedProtection));
     }
 
     public OperatorFreeze endingAt(Instant end) {
-        return new OperatorFreeze(cluster, reason, end, setBy, setAt, enforcedAt);
+        return new OperatorFreeze(cluster, reason, end, setBy, setAt, enforcedAt, protection);
     }
 }

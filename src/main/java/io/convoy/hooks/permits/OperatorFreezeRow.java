@@ -37,6 +37,10 @@ class OperatorFreezeRow {
     @Nullable
     Instant enforcedAt;
 
+    @Column
+    @Nullable
+    String protection;
+
     protected OperatorFreezeRow() {}
 
     OperatorFreezeRow(OperatorFreeze freeze) {
@@ -46,10 +50,17 @@ class OperatorFreezeRow {
         setBy = freeze.setBy().name();
         setAt = freeze.setAt();
         enforcedAt = freeze.enforcedAt().orElse(null);
+        protection = freeze.protection().map(FreezeProtection::name).orElse(null);
     }
 
     OperatorFreeze toFreeze() {
         return new OperatorFreeze(
-                new ClusterName(cluster), reason, endsAt, new Actor(setBy), setAt, Optional.ofNullable(enforcedAt));
+                new ClusterName(cluster),
+                reason,
+                endsAt,
+                new Actor(setBy),
+                setAt,
+                Optional.ofNullable(enforcedAt),
+                Optional.ofNullable(protection).map(FreezeProtection::valueOf));
     }
 }

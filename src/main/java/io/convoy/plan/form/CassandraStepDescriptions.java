@@ -246,22 +246,23 @@ final class CassandraStepDescriptions {
                     ResidualRisk.NONE),
             new StepDescription<>(
                     FreezeSchema.class,
-                    s -> "No table can be dropped or truncated on any node of " + codes(s.datacenters())
-                            + ", and no permit to do so is open.",
+                    s -> "No permit is open, and every node of " + codes(s.datacenters())
+                            + " refuses drops and truncations as far as its version can.",
                     s -> "JMX org.apache.cassandra.db:type=Guardrails DropTruncateTableEnabled=false, on every node"
-                            + " (Cassandra 4.1 and later)",
+                            + " (before Cassandra 4.1: REVOKE DROP from every role)",
                     new ClientImpact(
-                            "DROP and TRUNCATE are refused until the schema is released, and on 5.0 so is ALTER TABLE."
+                            "DROP is refused until the schema is released. From 4.1 so is TRUNCATE, and on 5.0 ALTER TABLE."
                                     + " Reads, writes and CREATE TABLE keep"
                                     + " working. Jobs that ask Convoy for a permit wait automatically."),
                     new ResidualRisk(
                             "Drops by superusers during the freeze, and by any client where there is no authentication: Cassandra's"
-                                    + " guardrails do not apply to them.")),
+                                    + " guardrails do not apply to them. Before 4.1, also every TRUNCATE.")),
             new StepDescription<>(
                     ReleaseSchema.class,
-                    s -> "DROP, TRUNCATE and ALTER TABLE are allowed again, with each node's original settings.",
+                    s ->
+                            "DROP, TRUNCATE and ALTER TABLE are allowed again, with each node's original settings and each role's permissions.",
                     s -> "JMX org.apache.cassandra.db:type=Guardrails DropTruncateTableEnabled=true, on every node"
-                            + " (Cassandra 4.1 and later)",
+                            + " (before Cassandra 4.1: GRANT DROP as it was)",
                     ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(

@@ -60,6 +60,7 @@ final class FakeClients implements ClientSampler {
         final Map<String, Long> writes = new HashMap<>();
         final Map<String, Long> prepares = new HashMap<>();
         final Map<String, ConnectedClient> clients = new TreeMap<>();
+        Optional<Long> ambiguousWrites = Optional.empty();
         long conditionalWrites;
         long startMillis;
         Optional<String> failure = Optional.empty();
@@ -110,7 +111,8 @@ final class FakeClients implements ClientSampler {
                 node.writes,
                 node.conditionalWrites,
                 node.prepares,
-                List.copyOf(node.clients.values()));
+                List.copyOf(node.clients.values()),
+                node.ambiguousWrites);
         return new ClientSample(sampledAt, Map.of("n1", sample), Map.of(), Set.of());
     }
 

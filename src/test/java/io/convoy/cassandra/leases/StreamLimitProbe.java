@@ -13,7 +13,7 @@ public final class StreamLimitProbe {
     /** Returns the limits, keyed by the node's address and the setting's name, separated by a space. */
     public static Map<String, Double> readLimits(CassandraRig rig, List<String> nodes) {
         Map<String, Double> limits = new TreeMap<>();
-        nodes.forEach(node -> new NodeStreamLimits(rig.clusterConnections().jmxNode(node))
+        nodes.forEach(node -> new NodeStreamLimits(rig.clusterConnections(), node)
                 .readLimits()
                 .forEach((setting, limit) -> limits.put(node + " " + setting, limit)));
         return limits;

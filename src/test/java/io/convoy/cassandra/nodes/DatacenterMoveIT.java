@@ -16,6 +16,7 @@ import io.convoy.cassandra.guards.FastClock;
 import io.convoy.cassandra.leases.InMemoryLeases;
 import io.convoy.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.cassandra.leases.StreamLimitProbe;
+import io.convoy.cassandra.leases.WithdrawnReplicas;
 import io.convoy.cassandra.link.DamagedFile;
 import io.convoy.cassandra.link.PlainRebuild;
 import io.convoy.cassandra.link.RebuildStreams;
@@ -593,7 +594,10 @@ class DatacenterMoveIT {
                 }
             };
 
-            convoy.completeStep(new RebuildHandler(convoy.connections(), RebuildSettings.DEFAULT, watched), step);
+            convoy.completeStep(
+                    new RebuildHandler(
+                            convoy.connections(), RebuildSettings.DEFAULT, watched, new WithdrawnReplicas(LEASES)),
+                    step);
         }
 
         assertThat(meanwhile).anySatisfy(limits -> assertThat(limits)
@@ -761,7 +765,10 @@ class DatacenterMoveIT {
 
     private static RebuildHandler rebuildHandler(CassandraRig convoy) {
         return new RebuildHandler(
-                convoy.connections(), RebuildSettings.DEFAULT, new RebuildStreamThrottle(LEASES, convoy.connections()));
+                convoy.connections(),
+                RebuildSettings.DEFAULT,
+                new RebuildStreamThrottle(LEASES, convoy.connections()),
+                new WithdrawnReplicas(LEASES));
     }
 
     private static VerifyDatacenterHandler verifyHandler() {

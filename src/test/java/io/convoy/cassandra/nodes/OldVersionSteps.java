@@ -9,6 +9,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.uuid.Uuids;
 import io.convoy.cassandra.leases.InMemoryLeases;
 import io.convoy.cassandra.leases.RebuildStreamThrottle;
+import io.convoy.cassandra.leases.WithdrawnReplicas;
 import io.convoy.cassandra.link.NodeCapabilities;
 import io.convoy.cassandra.link.RequestKind;
 import io.convoy.cassandra.link.StreamPlan;
@@ -312,7 +313,8 @@ abstract class OldVersionSteps {
         return new RebuildHandler(
                 rig.connections(),
                 RebuildSettings.DEFAULT,
-                new RebuildStreamThrottle(new InMemoryLeases(), rig.connections()));
+                new RebuildStreamThrottle(new InMemoryLeases(), rig.connections()),
+                new WithdrawnReplicas(new InMemoryLeases()));
     }
 
     private void replicate(String keyspace, Map<String, Integer> factors) {

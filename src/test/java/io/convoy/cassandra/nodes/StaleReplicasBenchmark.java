@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import io.convoy.cassandra.leases.InMemoryLeases;
 import io.convoy.cassandra.leases.RebuildStreamThrottle;
+import io.convoy.cassandra.leases.WithdrawnReplicas;
 import io.convoy.cassandra.link.PlainRebuild;
 import io.convoy.cassandra.link.RebuildTableFixture;
 import io.convoy.cassandra.link.StorageService;
@@ -70,7 +71,11 @@ class StaleReplicasBenchmark {
         } else {
             RebuildStreamThrottle throttle = new RebuildStreamThrottle(new InMemoryLeases(), rig.connections());
             rig.completeStep(
-                    new RebuildHandler(rig.connections(), RebuildSettings.DEFAULT, throttle),
+                    new RebuildHandler(
+                            rig.connections(),
+                            RebuildSettings.DEFAULT,
+                            throttle,
+                            new WithdrawnReplicas(new InMemoryLeases())),
                     new RebuildDatacenter(NEW, OLD, List.of(keyspace), 3));
         }
     }

@@ -5,26 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.convoy.PostgresForTests;
 import io.convoy.base.Actor;
 import io.convoy.base.ByteSize;
-import io.convoy.cassandra.model.RingMember;
 import io.convoy.cassandra.model.TestClusters;
-import io.convoy.cassandra.ring.Topology;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.file.Fleet2023;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
-import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Fleet;
-import io.convoy.inventory.model.Node;
 import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.plan.form.PlanSerializer;
 import io.convoy.plan.model.ChangePlan;
-import io.convoy.plan.model.Replication;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -42,8 +35,6 @@ class FleetBench {
 
     private static final Actor BENCH = new Actor("bench");
     private static final ByteSize LARGEST = ByteSize.parse("64MiB");
-    private static final List<String> KEYSPACES =
-            List.of("system_auth", "system_distributed", "system_traces", "orders", "customers", "archive");
 
     private final InventoryImporter imports;
 
@@ -95,7 +86,8 @@ class FleetBench {
         long steps = 0;
         for (Cluster cluster : fleet.clusters()) {
             if (cluster instanceof CassandraCluster cassandra && isMovedOneByOne(cassandra)) {
-                ChangePlan plan = planner.buildPlan(fleet.name(), cassandra, Optional.of(ring(cassandra)));
+                ChangePlan plan = planner.buildPlan(
+                        fleet.name(), cassandra, Optional.of(SampleFleetPlanTest.createRing(cassandra)));
                 PlanSerializer.digestOf(plan);
                 steps += plan.steps().size();
             }
@@ -106,30 +98,6 @@ class FleetBench {
     /** The planner refuses two target datacenters at once. */
     private static boolean isMovedOneByOne(CassandraCluster cluster) {
         return cluster.target().stream().anyMatch(target -> target.datacenters().size() == 1);
-    }
-
-    private static Topology ring(CassandraCluster cluster) {
-        List<RingMember> members = new ArrayList<>();
-        Map<String, Integer> factors = new TreeMap<>();
-        for (Datacenter datacenter : cluster.datacenters()) {
-            factors.put(datacenter.name(), 3);
-            for (Node node : datacenter.nodes(cluster.name())) {
-                String address = "10.0." + members.size() / 250 + "." + (members.size() % 250 + 1);
-                members.add(TestClusters.member(datacenter.name(), address, node.rack()));
-            }
-        }
-        return new Topology(
-                cluster.name().value(),
-                "Murmur3Partitioner",
-                "GossipingPropertyFileSnitch",
-                members,
-                KEYSPACES.stream()
-                        .map(name -> TestClusters.keyspace(name, Replication.perDatacenter(factors)))
-                        .toList(),
-                Map.of("v1", members.stream().map(RingMember::address).toList()),
-                List.of("cassandra", "operator"),
-                List.of(),
-                TestClusters.NO_CLIENT_USAGE);
     }
 
     private static <T> T timed(Map<String, Duration> took, String what, Supplier<T> work) {

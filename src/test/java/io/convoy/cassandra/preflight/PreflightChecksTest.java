@@ -293,8 +293,8 @@ class PreflightChecksTest {
                         Severity.WARNING,
                         "role loader",
                         "Clients are connected as this superuser. Guardrails do not apply to superusers, and neither"
-                                + " does REVOKE. A DROP TABLE by them during the freeze makes the rebuild"
-                                + " fail; a TRUNCATE brings truncated rows back.",
+                                + " does REVOKE. A DROP TABLE by them during the freeze makes streams"
+                                + " fail; after a TRUNCATE Convoy must copy the whole keyspace again.",
                         "Give these clients a role without SUPERUSER"),
                 spoiled(
                         "clients use QUORUM",

@@ -107,6 +107,20 @@ class ChangedClusterTest {
     }
 
     @Test
+    void replicasThatTheRebuildHasWithdrawnAreExpectedAlsoInTheRollback() {
+        ChangePlan plan = plan(TestClusters.ring());
+        int rebuild = first(plan, RebuildDatacenter.class);
+        ModelCluster cluster = reached(plan, rebuild);
+        cluster.keyspaces.computeIfPresent("shop", (name, replication) -> replication.withoutDatacenter("dc_new"));
+
+        for (Direction direction : Direction.values()) {
+            assertThat(new ExpectedKeyspaces(new Position(plan, rebuild, direction), Map.of("shop", "dc_new"))
+                            .findDifferences(cluster.keyspaces))
+                    .isEmpty();
+        }
+    }
+
+    @Test
     void aReplicationThatTheNextStepButOneWouldMakeIsTold() {
         ChangePlan plan = plan(TestClusters.ring());
         int join = first(plan, JoinDatacenter.class);

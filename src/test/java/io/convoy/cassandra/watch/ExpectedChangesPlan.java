@@ -1,6 +1,8 @@
 package io.convoy.cassandra.watch;
 
 import io.convoy.base.StepId;
+import io.convoy.cassandra.leases.InMemoryLeases;
+import io.convoy.cassandra.leases.WithdrawnReplicas;
 import io.convoy.cassandra.preflight.CassandraRig;
 import io.convoy.cassandra.preflight.DatacenterMigration;
 import io.convoy.cassandra.ring.Topology;
@@ -49,7 +51,8 @@ public record ExpectedChangesPlan(CassandraRig rig, ChangePlan plan) {
     /** Returns the drift that would be reported once all steps of the plan are done. */
     public List<Difference> findDrift() {
         Position lastPosition = new Position(plan, plan.steps().size() - 1, Direction.FORWARD);
-        return new CassandraChangeProbe(rig.connections()).findDrift(rig.cluster(), lastPosition);
+        return new CassandraChangeProbe(rig.connections(), new WithdrawnReplicas(new InMemoryLeases()))
+                .findDrift(rig.cluster(), lastPosition);
     }
 
     private static Fact bindingFact(String name, String value) {

@@ -2,6 +2,7 @@ package io.convoy.hooks.freeze;
 
 import io.convoy.base.ClusterName;
 import io.convoy.hooks.freeze.NodeGuardrails.GuardrailSetting;
+import io.convoy.hooks.permits.FreezeProtection;
 import io.convoy.inventory.model.Cluster;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -22,6 +23,53 @@ public class FakeGuard implements SchemaGuard {
 
     private final Map<ClusterName, Map<String, String>> dropSettings = new ConcurrentHashMap<>();
     private final Set<String> downNodes = ConcurrentHashMap.newKeySet();
+
+    private final Map<ClusterName, Set<DropGrant>> dropGrants = new ConcurrentHashMap<>();
+    private final Map<ClusterName, FreezeProtection> protections = new ConcurrentHashMap<>();
+    private final Set<ClusterName> failingClusters = ConcurrentHashMap.newKeySet();
+
+    /** Makes the cluster one without guardrails. */
+    public void setProtection(ClusterName cluster, FreezeProtection protection) {
+        protections.put(cluster, protection);
+    }
+
+    /** Returns the cluster's current DROP permissions, which the test may change. */
+    public Set<DropGrant> dropGrantsOf(ClusterName cluster) {
+        return dropGrants.computeIfAbsent(cluster, name -> ConcurrentHashMap.newKeySet());
+    }
+
+    /** Makes REVOKE lose its response after it has taken effect, and makes GRANT fail. */
+    public void setFailing(ClusterName cluster, boolean isFailing) {
+        if (isFailing) {
+            failingClusters.add(cluster);
+        } else {
+            failingClusters.remove(cluster);
+        }
+    }
+
+    @Override
+    public List<DropGrant> listDropGrants(Cluster cluster) {
+        return List.copyOf(dropGrantsOf(cluster.name()));
+    }
+
+    @Override
+    public void revoke(Cluster cluster, List<DropGrant> grants) {
+        grants.forEach(dropGrantsOf(cluster.name())::remove);
+        throwIfFailing(cluster);
+    }
+
+    @Override
+    public List<DropGrant> grantAgain(Cluster cluster, List<DropGrant> grants) {
+        throwIfFailing(cluster);
+        dropGrantsOf(cluster.name()).addAll(grants);
+        return grants;
+    }
+
+    private void throwIfFailing(Cluster cluster) {
+        if (failingClusters.contains(cluster.name())) {
+            throw new IllegalStateException("connection lost");
+        }
+    }
 
     /** Adds a node with the given original guardrail setting. */
     public void addNode(ClusterName cluster, String node, boolean dropsAllowed) {
@@ -70,6 +118,13 @@ public class FakeGuard implements SchemaGuard {
 
     @Override
     public List<NodeGuardrails> readGuardrails(Cluster cluster) {
+        FreezeProtection protection = protections.get(cluster.name());
+        if (protection != null) {
+            return settingsByNode(cluster.name()).keySet().stream()
+                    .map(node -> new NodeGuardrails(
+                            node, dropGrantsOf(cluster.name()).isEmpty(), List.of(), Optional.empty(), protection))
+                    .toList();
+        }
         List<NodeGuardrails> guardrails = new ArrayList<>();
         new TreeMap<>(settingsByNode(cluster.name())).forEach((node, value) -> guardrails.add(readNode(node, value)));
         return guardrails;

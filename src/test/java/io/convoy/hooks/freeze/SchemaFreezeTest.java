@@ -21,6 +21,7 @@ import io.convoy.hooks.freeze.FreezeProgress.Enforced;
 import io.convoy.hooks.freeze.FreezeProgress.NotEnforced;
 import io.convoy.hooks.freeze.FreezeProgress.Released;
 import io.convoy.hooks.freeze.FreezeProgress.WaitingForPermits;
+import io.convoy.hooks.permits.FreezeProtection;
 import io.convoy.hooks.permits.OperatorFreeze;
 import io.convoy.hooks.permits.Permit;
 import io.convoy.hooks.permits.SchemaFreeze;
@@ -131,6 +132,55 @@ class SchemaFreezeTest {
         assertThat(permissions.permissionFor(name)).isEqualTo(SchemaPermission.ALLOWED);
         assertThat(originals.listByCluster(name)).isEmpty();
         assertThat(freezes.release(cluster, run)).isEqualTo(new Released(List.of()));
+    }
+
+    @Test
+    void revokedPermissionsAreStoredFirstAndTheFreezeLastsUntilAllAreBack() {
+        DropGrant owner = new DropGrant("owner", "data/shop", true);
+        DropGrant creator = new DropGrant("job", "data/shop/new", true);
+        guard.setProtection(name, FreezeProtection.REVOKED_PERMISSIONS);
+        guard.dropGrantsOf(name).add(owner);
+        guard.setFailing(name, true);
+        assertThatThrownBy(() -> freezes.advance(cluster, run, "rebuild")).hasMessage("connection lost");
+        guard.setFailing(name, false);
+        assertThat(freezes.advance(cluster, run, "rebuild").describe()).contains("TRUNCATE is not refused");
+
+        guard.dropGrantsOf(name).add(creator);
+        reconciler.reconcile(freezeLeases, cluster);
+        assertThat(guard.dropGrantsOf(name)).isEmpty();
+
+        guard.setFailing(name, true);
+        assertThatThrownBy(() -> freezes.release(cluster, run)).hasMessage("connection lost");
+        assertThat(permissions.permissionFor(name).allowed()).isFalse();
+        guard.setFailing(name, false);
+        assertThat(freezes.release(cluster, run)).isEqualTo(new Released(List.of(), 2));
+        assertThat(guard.dropGrantsOf(name)).containsExactlyInAnyOrder(owner, creator);
+    }
+
+    @Test
+    void revokedPermissionsComeBackOnlyWhenTheOperatorsFreezeHasEndedToo() {
+        DropGrant owner = new DropGrant("owner", "data", false);
+        guard.setProtection(name, FreezeProtection.REVOKED_PERMISSIONS);
+        guard.dropGrantsOf(name).add(owner);
+        freezes.advance(cluster, run, "rebuild");
+        assertThat(freezeForAnHour().protection()).contains(FreezeProtection.REVOKED_PERMISSIONS);
+
+        freezes.release(cluster, run);
+        assertThat(guard.dropGrantsOf(name)).isEmpty();
+
+        assertThat(operatorFreezes.liftFreeze(cluster, OPERATOR)).isTrue();
+        assertThat(guard.dropGrantsOf(name)).containsExactly(owner);
+    }
+
+    @Test
+    void aFreezeThatOnlyStopsPermitsLetsTheRunContinueButIsNotReportedAsEnforced() {
+        guard.setProtection(name, FreezeProtection.PERMITS_ONLY);
+
+        assertThat(freezes.advance(cluster, run, "rebuild").isComplete()).isTrue();
+        assertThat(freezeForAnHour()).satisfies(freeze -> {
+            assertThat(freeze.protection()).contains(FreezeProtection.PERMITS_ONLY);
+            assertThat(freeze.enforcedAt()).isEmpty();
+        });
     }
 
     @Test

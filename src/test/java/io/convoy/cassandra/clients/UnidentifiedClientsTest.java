@@ -1,0 +1,62 @@
+package io.convoy.cassandra.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.cassandra.model.ClientName;
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.plan.model.CassandraStep.CheckEmptyDatacenter;
+import io.convoy.plan.model.CassandraStep.ProveNoClients;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests the checks for clients on nodes that only count their connections and writes, as those of Cassandra 3.11 do. */
+class UnidentifiedClientsTest {
+
+    private static final ProveNoClients PROOF =
+            new ProveNoClients(FakeClients.OLD_DATACENTER, Duration.ofSeconds(10), Optional.of(true));
+
+    private final FakeClients clients = new FakeClients();
+    private final ProveNoClientsHandler handler = new ProveNoClientsHandler(clients);
+
+    @BeforeEach
+    void countTheNodesOwnWrites() {
+        clients.oldNode.ambiguousWrites = Optional.of(40L);
+        clients.newNode.ambiguousWrites = Optional.of(40L);
+    }
+
+    @Test
+    void anUnidentifiedConnectionIsNeverAnIdlePool() {
+        clients.oldNode.clients.put(ClientName.UNIDENTIFIED, ConnectedClient.unidentified(2));
+        clients.newNode.clients.put(ClientName.UNIDENTIFIED, ConnectedClient.unidentified(2));
+
+        assertThat(StepObjections.listIn(clients.poll(handler, PROOF, 0)))
+                .extracting(StepObjection::name)
+                .containsExactly("client:unidentified");
+    }
+
+    @Test
+    void aWriteThatMayBeCassandrasOwnRestartsTheQuietTime() {
+        clients.poll(handler, PROOF, 0);
+        clients.oldNode.ambiguousWrites = Optional.of(41L);
+
+        assertThat(clients.poll(handler, PROOF, 11)).isNotInstanceOf(Outcome.Done.class);
+        assertThat(clients.poll(handler, PROOF, 11)).isInstanceOf(Outcome.Done.class);
+        assertThat(clients.notes.listMeasurements().get(0).unobserved()).contains(ClientMessages.TOTALS_BLIND_SPOT);
+    }
+
+    @Test
+    void theRepairsOfANewNodeAreNoClientButAWriteAtALocalLevelIs() {
+        CheckEmptyDatacenterHandler check = new CheckEmptyDatacenterHandler(clients, Duration.ZERO);
+        CheckEmptyDatacenter step = new CheckEmptyDatacenter(FakeClients.NEW_DATACENTER, true, false);
+        assertThat(check.advance(step, clients.contextAfter(0))).isInstanceOf(Outcome.Done.class);
+
+        clients.newNode.writes.put(NodeSample.ANY_TABLE, 1L);
+
+        assertThat(StepObjections.listIn(check.advance(step, clients.contextAfter(5))))
+                .isNotEmpty();
+    }
+}
