@@ -27,6 +27,9 @@
     <zookeeper.version>3.9.5</zookeeper.version>
     <mima.version>2.4.45</mima.version>
     <httpclient.version>5.6.5</httpclient.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <!-- The deployment artifact of this extension does not resolve at the version of Quarkus. -->
+    <logging-json.version>3.34.1</logging-json.version>
     <picocli.version>4.7.7</picocli.version>
     <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <fastcsv.version>3.7.0</fastcsv.version>
@@ -81,6 +84,16 @@
         <version>${postgres-binaries.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-logging-json</artifactId>
+        <version>${logging-json.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.quarkus</groupId>
+        <artifactId>quarkus-logging-json-deployment</artifactId>
+        <version>${logging-json.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -240,6 +253,38 @@
       <groupId>org.apache.httpcomponents.client5</groupId>
       <artifactId>httpclient5</artifactId>
       <version>${httpclient.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <version>${aws-sdk.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sts</artifactId>
+      <version>${aws-sdk.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <!-- It accepts the resolver that restricts outbound addresses. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>apache5-client</artifactId>
+      <version>${aws-sdk.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.quarkus</groupId>
+      <artifactId>quarkus-logging-json</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -498,7 +543,12 @@
             <!-- Tests may keep secrets anywhere; SecretRulesTest has the usual rules. -->
             <convoy.secrets.environment>*</convoy.secrets.environment>
             <convoy.secrets.directories>/</convoy.secrets.directories>
+            <aws.disableEc2Metadata>true</aws.disableEc2Metadata>
           </systemPropertyVariables>
+          <!-- Child processes inherit this, so that no test asks a cloud's metadata service for credentials. -->
+          <environmentVariables>
+            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+          </environmentVariables>
           <trimStackTrace>true</trimStackTrace>
         </configuration>
       </plugin>
@@ -520,12 +570,17 @@
             <!-- Tests may keep secrets anywhere; SecretRulesTest has the usual rules. -->
             <convoy.secrets.environment>*</convoy.secrets.environment>
             <convoy.secrets.directories>/</convoy.secrets.directories>
+            <aws.disableEc2Metadata>true</aws.disableEc2Metadata>
             <convoy.jar>${project.build.directory}/quarkus-app/quarkus-run.jar</convoy.jar>
             <convoy.archive>${project.build.directory}/${project.build.finalName}.tar.gz</convoy.archive>
             <convoy.version>${project.version}</convoy.version>
             <convoy.lab.crds>${convoy.lab.crds}</convoy.lab.crds>
             <it.directory>${it.directory}</it.directory>
           </systemPropertyVariables>
+          <!-- Child processes inherit this, so that no test asks a cloud's metadata service for credentials. -->
+          <environmentVariables>
+            <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
+          </environmentVariables>
           <reportsDirectory>${it.reports}</reportsDirectory>
           <summaryFile>${it.reports}/failsafe-summary.xml</summaryFile>
           <trimStackTrace>true</trimStackTrace>

@@ -100,6 +100,9 @@ class ArchitectureTest {
                             "people",
                             "provision")),
             Map.entry("customer", Set.of("base", "inventory", "plan", "execution", "wave", "notify")),
+            Map.entry(
+                    "export",
+                    Set.of("base", "database", "audit", "inventory", "hooks", "execution", "program", "wave")),
             Map.entry("chart", Set.of("base", "program", "simulation", "wave")),
             Map.entry("provision", Set.of("base", "inventory", "plan", "execution")),
             Map.entry(
@@ -147,6 +150,7 @@ class ArchitectureTest {
                     "api",
                     Set.of(
                             "base",
+                            "export",
                             "aftercare",
                             "customer",
                             "readiness",
@@ -171,6 +175,7 @@ class ArchitectureTest {
                     "ui",
                     Set.of(
                             "base",
+                            "export",
                             "aftercare",
                             "customer",
                             "readiness",
@@ -196,6 +201,7 @@ class ArchitectureTest {
                     "cli",
                     Set.of(
                             "base",
+                            "export",
                             "customer",
                             "cost",
                             "database",
@@ -230,10 +236,11 @@ class ArchitectureTest {
             Map.entry("biweekly..", Set.of("program", "wave")),
             Map.entry("com.github.difflib..", Set.of("program")),
             Map.entry("org.snakeyaml..", Set.of("inventory")),
-            Map.entry("org.apache.hc..", Set.of("hooks", "lab")),
+            Map.entry("org.apache.hc..", Set.of("export", "hooks", "lab")),
             Map.entry("io.cloudevents..", Set.of("hooks")),
             Map.entry("eu.maveniverse..", Set.of("lab")),
-            Map.entry("org.apache.kafka..", Set.of("kafka", "lab")),
+            Map.entry("software.amazon..", Set.of("export")),
+            Map.entry("org.apache.kafka..", Set.of("export", "kafka", "lab")),
             Map.entry("org.apache.zookeeper..", Set.of("kafka")),
             Map.entry("io.fabric8..", Set.of("kubernetes", "lab")));
 

@@ -1,5 +1,7 @@
 package io.convoy;
 
+import io.agroal.api.AgroalDataSource;
+import io.agroal.api.configuration.supplier.AgroalDataSourceConfigurationSupplier;
 import io.convoy.execution.scheduler.QuartzTables;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -41,6 +43,13 @@ public final class OldDatabase {
         PGSimpleDataSource timedDataSource = new PGSimpleDataSource();
         timedDataSource.setUrl(url + "&socketTimeout=" + timeoutSeconds);
         return timedDataSource;
+    }
+
+    /** Returns a pool, for tests with so many statements that connecting would dominate their time. */
+    public DataSource createPool() throws SQLException {
+        return AgroalDataSource.from(
+                new AgroalDataSourceConfigurationSupplier().connectionPoolConfiguration(pool -> pool.maxSize(5)
+                        .connectionFactoryConfiguration(factory -> factory.jdbcUrl(url))));
     }
 
     /** Applies the remaining migrations, as Convoy does at startup. */

@@ -69,6 +69,9 @@ final class PackageRules {
             notify.routing            model
             notify.outbox             model format routing
             notify.watch              outbox
+            export.format
+            export.destination        format
+            export.service            format destination
             cost.prices
             cost.sizing               prices
             cost.estimate             prices sizing
@@ -144,6 +147,7 @@ final class PackageRules {
             api.scim                  http
             api.aftercare             http inventory
             api.customer              http
+            api.export                http
             api.description
             api.metrics               inventory
             api.audit                 http
@@ -160,6 +164,7 @@ final class PackageRules {
             ui.runs                   page
             ui.program                page
             ui.plans                  page
+            ui.export                 page
             ui.proof                  page
             ui.cost                   page
             ui.readiness              page
@@ -178,8 +183,9 @@ final class PackageRules {
             cli.cost                  client output
             cli.readiness             client output
             cli.aftercare             client output
+            cli.export                client output
             cli.backup                server
-            cli.commands              client output server demo steering provisioning backup cost readiness aftercare
+            cli.commands              client output server demo steering provisioning backup cost readiness aftercare export
             """;
 
     static final Map<String, Set<String>> ALLOWED_IMPORTS = IMPORT_TABLE

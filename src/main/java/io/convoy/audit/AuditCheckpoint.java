@@ -1,14 +1,8 @@
 package io.convoy.audit;
 
 import io.convoy.base.Digest;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyFactory;
-import java.security.Signature;
-import java.security.spec.X509EncodedKeySpec;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.Base64;
 
 /**
  * A signed record of the audit log's head at one instant. If it is stored out of reach of the database's
@@ -51,16 +45,7 @@ public record AuditCheckpoint(long sequence, Digest hash, Instant signedAt, Stri
     }
 
     private boolean hasValidSignature() {
-        try {
-            Signature verifier = Signature.getInstance(ALGORITHM);
-            verifier.initVerify(KeyFactory.getInstance(ALGORITHM)
-                    .generatePublic(new X509EncodedKeySpec(Base64.getDecoder().decode(publicKey))));
-            verifier.update(
-                    formatSignedText(sequence, hash, signedAt, publicKey).getBytes(StandardCharsets.UTF_8));
-            return verifier.verify(Base64.getDecoder().decode(signature));
-        } catch (GeneralSecurityException e) {
-            return false;
-        }
+        return Signatures.isValid(formatSignedText(sequence, hash, signedAt, publicKey), publicKey, signature);
     }
 
     @Override

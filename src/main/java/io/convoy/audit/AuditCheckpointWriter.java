@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 @ApplicationScoped
 public class AuditCheckpointWriter {
 
-    private static final String CHECKPOINT_ACTION = "audit.checkpoint";
+    public static final String CHECKPOINT_ACTION = "audit.checkpoint";
     private static final String SUBJECT = "audit";
 
     private final AuditLog auditLog;
@@ -47,7 +47,8 @@ public class AuditCheckpointWriter {
         return loadKey().signHead(auditLog.readHead(), clock.instant().truncatedTo(ChronoUnit.SECONDS));
     }
 
-    private CheckpointSigningKey loadKey() {
+    /** Reads the key anew, so that a rotation takes effect at once. */
+    public CheckpointSigningKey loadKey() {
         if (keyReference.isPresent()) {
             return CheckpointSigningKey.parse(
                     keyReference.get().readAsConfigured(System.getenv()),

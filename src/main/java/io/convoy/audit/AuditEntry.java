@@ -1,6 +1,7 @@
 package io.convoy.audit;
 
 import io.convoy.base.Digest;
+import java.util.Optional;
 
 /**
  * One entry of the audit log's hash chain.
@@ -10,4 +11,13 @@ import io.convoy.base.Digest;
  * @param previous the hash of the previous entry; 64 zeros for the first entry
  * @param hash the hash over the sequence number, the action and the previous hash
  */
-public record AuditEntry(long sequence, AuditAction act, Digest previous, Digest hash) {}
+public record AuditEntry(long sequence, AuditAction act, Digest previous, Digest hash) {
+
+    /** The value of {@code previous} in the first entry. */
+    public static final Digest NO_PREVIOUS = AuditChainHead.EMPTY.hash();
+
+    /** Returns why this entry is not the unaltered successor of the given one, or empty if it is. */
+    public Optional<String> findBreakAfter(long previousSequence, Digest previousHash) {
+        return new AuditChainHead(previousSequence, previousHash).findBreak(this);
+    }
+}

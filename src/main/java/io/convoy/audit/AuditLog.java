@@ -96,6 +96,12 @@ public class AuditLog {
         return store.readHead().sequence();
     }
 
+    /** Waits for the transaction that is appending, if any, and returns the last sequence number. No entry with a higher number has a time before this call. */
+    @Transactional(TxType.REQUIRES_NEW)
+    public long awaitLastSequence() {
+        return store.lockHead().sequence();
+    }
+
     @Transactional
     AuditChainHead readHead() {
         return store.readHead();

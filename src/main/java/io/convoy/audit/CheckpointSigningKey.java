@@ -20,10 +20,10 @@ import java.util.Base64;
 import java.util.List;
 
 /**
- * The Ed25519 key pair that signs audit checkpoints. Its file has two Base64 lines: the private key and the public key.
+ * The Ed25519 key pair that signs audit checkpoints and exports. Its file has two Base64 lines: the private key and the public key.
  * A missing file is replaced by a new key pair.
  */
-final class CheckpointSigningKey {
+public final class CheckpointSigningKey {
 
     private final PrivateKey privateKey;
     private final String publicKey;
@@ -33,7 +33,7 @@ final class CheckpointSigningKey {
         this.publicKey = publicKey;
     }
 
-    static CheckpointSigningKey loadOrCreate(Path file) {
+    public static CheckpointSigningKey loadOrCreate(Path file) {
         try {
             if (Files.notExists(file)) {
                 generateKeyFile(file);
@@ -98,19 +98,24 @@ final class CheckpointSigningKey {
     }
 
     AuditCheckpoint signHead(AuditChainHead head, Instant signedAt) {
+        String signature = sign(AuditCheckpoint.formatSignedText(head.sequence(), head.hash(), signedAt, publicKey));
+        return new AuditCheckpoint(head.sequence(), head.hash(), signedAt, publicKey, signature);
+    }
+
+    /** Returns the public key in X.509 form and Base64. */
+    public String publicKey() {
+        return publicKey;
+    }
+
+    /** Returns the signature in Base64. The text must start with the name of its format, so that it cannot pass for a text of another format. */
+    public String sign(String text) {
         try {
             Signature signature = Signature.getInstance(AuditCheckpoint.ALGORITHM);
             signature.initSign(privateKey);
-            signature.update(AuditCheckpoint.formatSignedText(head.sequence(), head.hash(), signedAt, publicKey)
-                    .getBytes(StandardCharsets.UTF_8));
-            return new AuditCheckpoint(
-                    head.sequence(),
-                    head.hash(),
-                    signedAt,
-                    publicKey,
-                    Base64.getEncoder().encodeToString(signature.sign()));
+            signature.update(text.getBytes(StandardCharsets.UTF_8));
+            return Base64.getEncoder().encodeToString(signature.sign());
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("The audit log's checkpoint cannot be signed", e);
+            throw new IllegalStateException("The audit key cannot sign", e);
         }
     }
 }

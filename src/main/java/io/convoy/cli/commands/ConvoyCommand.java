@@ -10,6 +10,7 @@ import io.convoy.cli.backup.RestoreCommand;
 import io.convoy.cli.cost.CostCommand;
 import io.convoy.cli.cost.PricesCommand;
 import io.convoy.cli.cost.SizeCommand;
+import io.convoy.cli.export.ExportCommand;
 import io.convoy.cli.provisioning.OrdersCommand;
 import io.convoy.cli.provisioning.ProvisionerCommand;
 import io.convoy.cli.readiness.ControlsCommand;
@@ -61,6 +62,7 @@ import picocli.CommandLine.Model.CommandSpec;
             EvidenceCommand.class,
             DiffCommand.class,
             AuditCommand.class,
+            ExportCommand.class,
             SimulateCommand.class,
             LoginCommand.class,
             LogoutCommand.class,

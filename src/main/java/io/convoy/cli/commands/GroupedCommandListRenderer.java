@@ -16,7 +16,17 @@ final class GroupedCommandListRenderer implements IHelpSectionRenderer {
             Map.entry("To start", List.of("sandbox", "demo", "up", "import", "simulate")),
             Map.entry(
                     "To see the state",
-                    List.of("today", "open", "status", "explain", "forecast", "get", "events", "evidence", "audit")),
+                    List.of(
+                            "today",
+                            "open",
+                            "status",
+                            "explain",
+                            "forecast",
+                            "get",
+                            "events",
+                            "evidence",
+                            "audit",
+                            "export")),
             Map.entry("Telling people", List.of("people", "notify", "my-clusters")),
             Map.entry("Backups", List.of("backup", "restore")),
             Map.entry("Plans", List.of("plan", "review", "approve", "approval", "comment", "diff")),

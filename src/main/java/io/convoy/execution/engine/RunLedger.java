@@ -13,6 +13,7 @@ import io.convoy.execution.store.ConfirmationStore;
 import io.convoy.execution.store.JsonNotes;
 import io.convoy.execution.store.JsonStepMemory;
 import io.convoy.execution.store.NoteStore;
+import io.convoy.execution.store.RunLogLine;
 import io.convoy.execution.store.RunPlanSource;
 import io.convoy.execution.store.RunStore;
 import io.convoy.execution.triggers.FiredTrigger;
@@ -195,6 +196,10 @@ public class RunLedger {
             store.saveMemory(
                     claimedStep.run().id(), claimedStep.plannedStep().id(), claimedStep.direction(), memoryJson);
         }
+    }
+
+    void appendLog(RunLogLine line) {
+        store.appendLog(line);
     }
 
     private void scheduleNextPoll(RunId id, RunState state, Instant now) {

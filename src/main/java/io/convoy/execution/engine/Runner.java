@@ -10,17 +10,21 @@ import io.convoy.execution.run.Position;
 import io.convoy.execution.run.RequiresOperatorAction;
 import io.convoy.execution.run.StaleEpochException;
 import io.convoy.execution.run.StepContext;
+import io.convoy.execution.store.RunLogLine;
 import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.quarkus.arc.All;
+import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jboss.logging.Logger;
+import org.jboss.logging.MDC;
 
 /**
  * Executes one poll of a run.
@@ -73,16 +77,39 @@ public class Runner {
     public void poll(FiredTrigger trigger) {
         try {
             Optional<ClaimedStep> claimed = ledger.claim(trigger, clock.instant());
-            if (claimed.isPresent()) {
-                ClaimedStep claimedStep = claimed.get();
-                Outcome outcome = callHandler(claimedStep);
-                Instant now = clock.instant();
-                ledger.settle(claimedStep, outcome, now);
-                stepLog.logOutcome(claimedStep, outcome, now);
-            }
+            claimed.ifPresent(this::pollStep);
         } catch (StaleEpochException e) {
             LOG.infof("%s", e.getMessage());
         }
+    }
+
+    /** Calls the handler and settles its outcome. Everything that is logged meanwhile carries the ids in JSON logs. */
+    private void pollStep(ClaimedStep claimedStep) {
+        Map<String, String> ids = Map.of(
+                "cluster", claimedStep.run().cluster().value(),
+                "run", claimedStep.run().id().toString(),
+                "step", claimedStep.plannedStep().id().value());
+        ids.forEach(MDC::put);
+        try {
+            settle(claimedStep, callHandler(claimedStep));
+        } finally {
+            ids.keySet().forEach(MDC::remove);
+        }
+    }
+
+    private void settle(ClaimedStep claimedStep, Outcome outcome) {
+        Instant now = clock.instant();
+        Optional<RunLogLine> line = stepLog.describeOutcome(claimedStep, outcome, now);
+        if (line.isEmpty()) {
+            ledger.settle(claimedStep, outcome, now);
+            return;
+        }
+        // One transaction stores both, so that a crash neither loses the line nor repeats it.
+        QuarkusTransaction.joiningExisting().run(() -> {
+            ledger.appendLog(line.get());
+            ledger.settle(claimedStep, outcome, now);
+        });
+        StepLog.writeToServerLog(line.get());
     }
 
     /**

@@ -3,53 +3,65 @@ package io.convoy.execution.engine;
 import io.convoy.base.RunId;
 import io.convoy.execution.run.Attempt;
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.store.RunLogLine;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** Logs how steps end, and what long-running steps are waiting for. */
+/** Writes the log lines that say how steps end, and what long-running steps are waiting for. */
 final class StepLog {
 
     private static final Logger LOG = Logger.getLogger(StepLog.class);
 
     private final Map<RunId, WaitLogBackoff> backoffs = new ConcurrentHashMap<>();
 
-    void logOutcome(ClaimedStep claimedStep, Outcome outcome, Instant now) {
-        if (outcome instanceof Outcome.Waiting waiting) {
-            logWaitIfDue(claimedStep, waiting.progress().detail(), now);
-        } else if (outcome instanceof Outcome.Blocked blocked) {
-            logWaitIfDue(claimedStep, blocked.reason(), now);
-        } else if (outcome instanceof Outcome.NeedsOperator needsOperator) {
-            logWaitIfDue(claimedStep, needsOperator.progress().detail(), now);
-        } else if (outcome instanceof Outcome.PollFailed pollFailure) {
-            LOG.warnf(
-                    "%s: checking step %s of run %s failed: %s",
-                    claimedStep.run().cluster(),
-                    claimedStep.plannedStep().id(),
-                    claimedStep.run().id(),
-                    firstLine(pollFailure.reason()));
-        } else {
-            backoffs.remove(claimedStep.run().id());
-            logEnd(claimedStep, outcome);
-        }
+    /** Returns the line for an outcome. A wait gets one only at growing intervals. */
+    Optional<RunLogLine> describeOutcome(ClaimedStep claimedStep, Outcome outcome, Instant now) {
+        return describe(claimedStep, outcome, now)
+                .map(message -> new RunLogLine(
+                        now,
+                        claimedStep.run().cluster(),
+                        claimedStep.run().id(),
+                        claimedStep.plannedStep().id(),
+                        outcome instanceof Outcome.PollFailed || outcome instanceof Outcome.Failed,
+                        message));
     }
 
-    private void logWaitIfDue(ClaimedStep claimedStep, String reason, Instant now) {
+    static void writeToServerLog(RunLogLine line) {
+        LOG.logf(line.isWarning() ? Logger.Level.WARN : Logger.Level.INFO, "%s: %s", line.cluster(), line.message());
+    }
+
+    private Optional<String> describe(ClaimedStep claimedStep, Outcome outcome, Instant now) {
+        if (outcome instanceof Outcome.Waiting waiting) {
+            return describeWaitIfDue(claimedStep, waiting.progress().detail(), now);
+        }
+        if (outcome instanceof Outcome.Blocked blocked) {
+            return describeWaitIfDue(claimedStep, blocked.reason(), now);
+        }
+        if (outcome instanceof Outcome.NeedsOperator needsOperator) {
+            return describeWaitIfDue(claimedStep, needsOperator.progress().detail(), now);
+        }
+        if (outcome instanceof Outcome.PollFailed pollFailure) {
+            return Optional.of("checking step %s of run %s failed: %s"
+                    .formatted(
+                            claimedStep.plannedStep().id(), claimedStep.run().id(), firstLine(pollFailure.reason())));
+        }
+        backoffs.remove(claimedStep.run().id());
+        return describeEnd(claimedStep, outcome);
+    }
+
+    private Optional<String> describeWaitIfDue(ClaimedStep claimedStep, String reason, Instant now) {
         WaitLogBackoff backoff = backoffs.compute(
                 claimedStep.run().id(), (run, existing) -> backoffFor(claimedStep.attempt(), existing));
-        if (backoff.isLogDue(now)) {
-            backoffs.put(claimedStep.run().id(), backoff.afterLogging(now));
-            LOG.infof(
-                    "%s: step %s (%s) of run %s has been running for %d s: %s",
-                    claimedStep.run().cluster(),
-                    claimedStep.plannedStep().id(),
-                    claimedStep.direction(),
-                    claimedStep.run().id(),
-                    backoff.elapsed(now).toSeconds(),
-                    firstLine(reason));
+        if (!backoff.isLogDue(now)) {
+            return Optional.empty();
         }
+        backoffs.put(claimedStep.run().id(), backoff.afterLogging(now));
+        return Optional.of("%s has been running for %s s: %s"
+                .formatted(describeStep(claimedStep), backoff.elapsed(now).toSeconds(), firstLine(reason)));
     }
 
     private static WaitLogBackoff backoffFor(Attempt attempt, @Nullable WaitLogBackoff existing) {
@@ -58,24 +70,27 @@ final class StepLog {
                 : WaitLogBackoff.startingAt(attempt.startedAt());
     }
 
-    private static void logEnd(ClaimedStep claimedStep, Outcome outcome) {
+    private static Optional<String> describeEnd(ClaimedStep claimedStep, Outcome outcome) {
         if (outcome instanceof Outcome.Done done) {
-            LOG.infof(
-                    "%s: step %s (%s) of run %s done: %s",
-                    claimedStep.run().cluster(),
-                    claimedStep.plannedStep().id(),
-                    claimedStep.direction(),
-                    claimedStep.run().id(),
-                    done.evidence());
-        } else if (outcome instanceof Outcome.Failed failed) {
-            LOG.warnf(
-                    "%s: step %s of run %s, attempt %d failed: %s",
-                    claimedStep.run().cluster(),
-                    claimedStep.plannedStep().id(),
-                    claimedStep.run().id(),
-                    claimedStep.attempt().number(),
-                    firstLine(failed.reason()));
+            return Optional.of(describeStep(claimedStep) + " done: " + done.evidence());
         }
+        if (outcome instanceof Outcome.Failed failed) {
+            return Optional.of("step %s of run %s, attempt %s failed: %s"
+                    .formatted(
+                            claimedStep.plannedStep().id(),
+                            claimedStep.run().id(),
+                            claimedStep.attempt().number(),
+                            firstLine(failed.reason())));
+        }
+        return Optional.empty();
+    }
+
+    private static String describeStep(ClaimedStep claimedStep) {
+        return "step %s (%s) of run %s"
+                .formatted(
+                        claimedStep.plannedStep().id(),
+                        claimedStep.direction(),
+                        claimedStep.run().id());
     }
 
     /**

@@ -41,10 +41,12 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
             """;
 
     private final Sql sql;
+    private final RunLog log;
     private final StepTables steps;
 
     RunStore(DataSource database, AttemptJsonCodec attemptCodec) {
         this.sql = new Sql(database);
+        this.log = new RunLog(database);
         this.steps = new StepTables(sql, attemptCodec);
     }
 
@@ -229,5 +231,9 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
     public void saveMemory(RunId run, StepId step, Direction direction, Optional<String> memory) {
         memory.ifPresentOrElse(
                 json -> steps.saveMemory(run, step, direction, json), () -> steps.deleteMemory(run, step, direction));
+    }
+
+    public void appendLog(RunLogLine line) {
+        log.append(line);
     }
 }

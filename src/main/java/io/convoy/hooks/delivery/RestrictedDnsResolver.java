@@ -13,8 +13,8 @@ import org.apache.hc.client5.http.DnsResolver;
  * therefore always rejected, and so is loopback unless it is allowed. If {@code convoy.hooks.addresses} is set, only
  * the listed ranges are allowed.
  */
-record RestrictedDnsResolver(List<AddressRange> allowedRanges, boolean allowLoopback) implements DnsResolver {
-    static RestrictedDnsResolver of(HooksConfig config) {
+public record RestrictedDnsResolver(List<AddressRange> allowedRanges, boolean allowLoopback) implements DnsResolver {
+    public static RestrictedDnsResolver of(HooksConfig config) {
         return new RestrictedDnsResolver(
                 config.addresses().stream()
                         .flatMap(List::stream)

@@ -28,6 +28,7 @@ public enum Permission {
     MOVE_OVERRIDE("move.override", "override steps, waive checks and abandon runs"),
     GATE_ANSWER("gate.answer", "answer steps that wait for a person"),
     AUDIT_READ("audit.read", "read and verify the audit record, follow events"),
+    EXPORT_MANAGE("export.manage", "add, check and remove exports of the audit record"),
     HOOK_READ("hook.read", "read what webhooks answered"),
     TOKEN_READ("token.read", "see who has tokens"),
     TOKEN_MANAGE("token.manage", "create, rotate and revoke tokens"),

@@ -3,6 +3,7 @@ package io.convoy.identity.roles;
 import static io.convoy.identity.roles.Permission.AUDIT_READ;
 import static io.convoy.identity.roles.Permission.CALENDAR_READ;
 import static io.convoy.identity.roles.Permission.DIRECTORY_MANAGE;
+import static io.convoy.identity.roles.Permission.EXPORT_MANAGE;
 import static io.convoy.identity.roles.Permission.FLEET_READ;
 import static io.convoy.identity.roles.Permission.GATE_ANSWER;
 import static io.convoy.identity.roles.Permission.INVENTORY_IMPORT;
@@ -71,6 +72,8 @@ public enum Role {
      */
     AUTOMATION(ME_READ, STATUS_READ, PERMIT_TAKE),
     AUDITOR(ME_READ, STATUS_READ, FLEET_READ, CALENDAR_READ, AUDIT_READ, TOKEN_READ),
+    /** The role with which a customer's security team opts in to the export of its records. */
+    EXPORTER(ME_READ, STATUS_READ, FLEET_READ, CALENDAR_READ, AUDIT_READ, EXPORT_MANAGE),
     /**
      * The role for the token in a calendar subscription URL. It has minimal rights, because the URL ends up in other
      * programs and in logs.

@@ -47,6 +47,7 @@ public class InventoryImporter {
     private final InventoryStore inventory;
     private final FleetStore fleetStore;
     private final ClusterHistory history;
+    private final TenantHistory tenants;
     private final MigratedClusterStore migratedClusters;
     private final AuditLog audit;
     private final SandboxMode sandbox;
@@ -57,6 +58,7 @@ public class InventoryImporter {
             InventoryStore inventory,
             FleetStore fleetStore,
             ClusterHistory history,
+            TenantHistory tenants,
             MigratedClusterStore migratedClusters,
             AuditLog audit,
             @Any Instance<ClusterUsageCheck> usageChecks,
@@ -66,6 +68,7 @@ public class InventoryImporter {
         this.inventory = inventory;
         this.fleetStore = fleetStore;
         this.history = history;
+        this.tenants = tenants;
         this.migratedClusters = migratedClusters;
         this.audit = audit;
         this.usageChecks = usageChecks;
@@ -125,13 +128,36 @@ public class InventoryImporter {
         ImportResult result = buildResult(update, buildReport(readResult, reconciled), removal, false);
         removal.requireConfirmation(result.removed().size(), update.previousSize());
         if (!result.changesNothing()) {
+            if (!result.changed().isEmpty() || !result.removed().isEmpty()) {
+                recordMissingTenants();
+            }
             fleetStore.deleteClusters(result.removed());
             fleetStore.applyUpdate(update);
             migratedClusters.forgetMigrationsOfRetargeted(update);
             result.changed().forEach(changed -> history.recordChange(changed, actor));
             audit.record(actor, "inventory.imported", "fleet:" + result.fleet(), auditDetails(result, sources));
+            tenants.recordImport(
+                    Stream.concat(update.added().stream(), update.changed().stream())
+                            .map(PendingCluster::cluster)
+                            .toList(),
+                    result.removed(),
+                    this::writeAuditEntry);
         }
         return result;
+    }
+
+    /** Completes the {@link TenantHistory} with the clusters that an earlier release has imported. */
+    @Transactional
+    public void recordMissingTenants() {
+        fleetStore.lockTable();
+        tenants.recordMissing(inventory.listClusters(), audit::lastSequence);
+    }
+
+    /** Writes the import's audit entry before the commit, and returns its sequence number. The clusters' rows come first in the order of locks. */
+    private long writeAuditEntry() {
+        fleetStore.flush();
+        audit.flush();
+        return audit.lastSequence();
     }
 
     /** Imports one file of a known format, without removing any cluster. */

@@ -57,7 +57,7 @@ public record ActionItem(
          * limit.
          */
         PROGRAM,
-        /** Events cannot be delivered to a webhook. */
+        /** Events, notices or exports cannot be delivered. */
         WEBHOOK
     }
 

@@ -35,6 +35,7 @@ public enum Remedy {
     /** A moved cluster's aftercare is overdue. */
     FINISH_AFTERCARE(Kind.ACT),
     SYNCHRONISE_CLOCKS(Kind.PROGRAM),
+    REPAIR_EXPORT(Kind.WEBHOOK),
     REPAIR_RECEIVER(Kind.WEBHOOK),
     REPAIR_NOTIFICATION_ROUTE(Kind.WEBHOOK);
 

@@ -1,0 +1,24 @@
+package io.convoy.export.destination;
+
+/** Thrown when a destination cannot be reached, refuses an operation, or holds something unexpected. The message is shown to the export's tenant. */
+public final class DestinationException extends IllegalStateException {
+
+    DestinationException(String message) {
+        super(message);
+    }
+
+    static DestinationException ofConflict(String path) {
+        return new DestinationException(
+                path + " already exists with other content. The destination was changed, or Convoy's database was"
+                        + " restored from a backup. Remove the export and add it again: it then starts anew under another id");
+    }
+
+    /** Returns the message of the innermost cause, which is the only one that libraries keep short. */
+    static String describeRootCause(Throwable failure) {
+        Throwable cause = failure;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+    }
+}

@@ -1,0 +1,36 @@
+package io.convoy.export.service;
+
+import io.convoy.base.Refusal;
+import io.convoy.export.destination.ExportTarget;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request to export to a destination, or to test it. Empty texts count as absent, because forms send them.
+ *
+ * @param fleet true to export the whole fleet; required without a tenant, so that an omission cannot send every tenant's records to one of them
+ */
+public record ExportRequest(
+        @Nullable String tenant,
+        @Nullable Boolean fleet,
+        @Nullable String store,
+        @Nullable String location,
+        @Nullable String role,
+        @Nullable String region) {
+
+    public ExportTarget toTarget() {
+        if (nonBlank(tenant).isPresent() == Boolean.TRUE.equals(fleet)) {
+            throw Refusal.invalidAt("/tenant", "Name either a tenant, or the whole fleet");
+        }
+        return new ExportTarget(
+                nonBlank(tenant),
+                nonBlank(store).orElse(""),
+                nonBlank(location).orElse("").replaceFirst("/$", ""),
+                nonBlank(role),
+                nonBlank(region));
+    }
+
+    private static Optional<String> nonBlank(@Nullable String text) {
+        return Optional.ofNullable(text).map(String::strip).filter(stripped -> !stripped.isEmpty());
+    }
+}

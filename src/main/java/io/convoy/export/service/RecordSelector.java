@@ -1,0 +1,144 @@
+package io.convoy.export.service;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.convoy.audit.AuditAction;
+import io.convoy.audit.AuditCheckpointWriter;
+import io.convoy.audit.AuditEntry;
+import io.convoy.execution.store.RunLog;
+import io.convoy.execution.store.RunLogLine;
+import io.convoy.inventory.store.TenantHistory;
+import io.convoy.inventory.store.TenantTimeline;
+import io.convoy.program.decide.WithholdReason;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Decides which audit entries and log lines belong in an export, and formats them as JSON lines. A tenant gets what concerned a cluster
+ * while it was the tenant's, and the entries about the tenant's own exports.
+ */
+final class RecordSelector {
+
+    static final String EXPORT_SUBJECT_PREFIX = "export:";
+
+    private static final String CLUSTER_PREFIX = "cluster:";
+    private static final String REDACTED = "(A reason that concerns other clusters)";
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final Optional<String> tenant;
+    private final Optional<TenantTimeline> timeline;
+
+    /** Create the selector after reading the records, so that it knows every change of tenant before them. */
+    RecordSelector(Optional<String> tenant, TenantHistory history) {
+        this.tenant = tenant;
+        this.timeline = tenant.map(history::loadTimeline);
+    }
+
+    List<String> selectLines(AuditEntry entry) {
+        List<String> lines = new ArrayList<>();
+        if (tenant.isEmpty() || belongsToTenant(entry)) {
+            lines.add(formatEntry(entry));
+        }
+        if (entry.act().act().equals(AuditCheckpointWriter.CHECKPOINT_ACTION)) {
+            lines.add(createLine("checkpoint")
+                    .put("checkpoint", parseDetails(entry).path("checkpoint").asText())
+                    .toString());
+        }
+        return lines;
+    }
+
+    Optional<String> selectLine(RunLog.Entry entry) {
+        RunLogLine line = entry.line();
+        if (tenant.isPresent() && !ownsCluster(line.cluster().value(), entry.auditSequence() + 1)) {
+            return Optional.empty();
+        }
+        return Optional.of(createLine("log")
+                .put("position", entry.position())
+                .put("at", line.at().toString())
+                .put("level", line.isWarning() ? "WARN" : "INFO")
+                .put("cluster", line.cluster().value())
+                .put("run", line.run().toString())
+                .put("step", line.step().value())
+                .put("message", mustRedact(line.message()) ? REDACTED : line.message())
+                .toString());
+    }
+
+    private boolean belongsToTenant(AuditEntry entry) {
+        String subject = entry.act().subject();
+        if (subject.startsWith(CLUSTER_PREFIX)) {
+            return ownsCluster(subject.substring(CLUSTER_PREFIX.length()), entry.sequence());
+        }
+        if (subject.startsWith("evidence:")) {
+            return ownsCluster(parseDetails(entry).path("cluster").asText(), entry.sequence());
+        }
+        if (subject.startsWith(EXPORT_SUBJECT_PREFIX)) {
+            return tenant.equals(
+                    Optional.ofNullable(parseDetails(entry).path("tenant").textValue()));
+        }
+        return ownsCluster(subject, entry.sequence()) && isAboutCluster(entry);
+    }
+
+    /** A subject without a prefix can also be a wave, {@code program}, {@code audit} or {@code access}, and a cluster can have any of these names. */
+    private static boolean isAboutCluster(AuditEntry entry) {
+        String action = entry.act().act();
+        return action.startsWith("cluster.")
+                || action.equals("inventory.moved")
+                || parseDetails(entry).has("run");
+    }
+
+    private boolean ownsCluster(String cluster, long sequence) {
+        return timeline.flatMap(known -> known.findTenant(cluster, sequence)).equals(tenant);
+    }
+
+    private String formatEntry(AuditEntry entry) {
+        AuditAction action = entry.act();
+        ObjectNode line = createLine("audit")
+                .put("sequence", entry.sequence())
+                .put("at", action.at().toString())
+                .put("actor", action.actor().name())
+                .put("act", action.act())
+                .put("subject", action.subject());
+        if (mustRedact(action.details())) {
+            line.put("redacted", true).set("details", redact(parseDetails(entry)));
+        } else {
+            // The entry's hash covers the exact text of its details.
+            line.putRawValue("details", new RawValue(action.details()));
+        }
+        return line.put("previous", entry.previous().value())
+                .put("hash", entry.hash().value())
+                .toString();
+    }
+
+    /** Applies the rule by which the API hides reasons from tenants. */
+    private boolean mustRedact(String text) {
+        return tenant.isPresent() && WithholdReason.revealsOtherClusters(text);
+    }
+
+    private JsonNode redact(JsonNode node) {
+        if (node instanceof ObjectNode object) {
+            object.properties().forEach(property -> property.setValue(redact(property.getValue())));
+        } else if (node instanceof ArrayNode array) {
+            return JSON.createArrayNode()
+                    .addAll(array.valueStream().map(this::redact).toList());
+        }
+        return node.isTextual() && mustRedact(node.asText()) ? TextNode.valueOf(REDACTED) : node;
+    }
+
+    private static ObjectNode createLine(String type) {
+        return JSON.createObjectNode().put("type", type);
+    }
+
+    private static JsonNode parseDetails(AuditEntry entry) {
+        try {
+            return JSON.readTree(entry.act().details());
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("The details of audit entry " + entry.sequence() + " are not JSON", e);
+        }
+    }
+}
