@@ -35,23 +35,11 @@ public record KubernetesSecretName(String namespace, String name, Optional<Strin
         return selectValue(StoreHolder.STORE.read(namespace, name));
     }
 
-    /**
-     * Selects the referenced value from a Secret's data. If the reference names no key, a Secret with {@code username}
-     * and {@code password} yields {@code username:password}, and any other Secret must have exactly one key.
-     */
     String selectValue(Map<String, String> data) {
-        if (key.isPresent() && data.containsKey(key.get())) {
-            return data.get(key.get()).strip();
-        }
-        if (key.isEmpty() && data.containsKey("username") && data.containsKey("password")) {
-            return data.get("username").strip() + ":" + data.get("password").strip();
-        }
-        if (key.isEmpty() && data.size() == 1) {
-            return data.values().iterator().next().strip();
-        }
-        throw new IllegalStateException(
-                "The Secret " + namespace + "/" + name + " has the keys " + new TreeSet<>(data.keySet())
-                        + ": name one of them, as in kubernetes:" + namespace + "/" + name + "/KEY");
+        return SecretValues.select(data, key)
+                .orElseThrow(() -> new IllegalStateException(
+                        "The Secret " + namespace + "/" + name + " has the keys " + new TreeSet<>(data.keySet())
+                                + ": name one of them, as in kubernetes:" + namespace + "/" + name + "/KEY"));
     }
 
     /**
@@ -64,15 +52,7 @@ public record KubernetesSecretName(String namespace, String name, Optional<Strin
             return false;
         }
         String namePattern = pattern.substring(namespace.length() + 1);
-        int star = namePattern.indexOf('*');
-        if (star < 0) {
-            return namePattern.equals(name);
-        }
-        String prefix = namePattern.substring(0, star);
-        String suffix = namePattern.substring(star + 1);
-        return name.length() >= prefix.length() + suffix.length()
-                && name.startsWith(prefix)
-                && name.endsWith(suffix)
-                && (!name.startsWith("convoy") || prefix.startsWith("convoy"));
+        return SecretValues.matches(namePattern, name)
+                && (!name.startsWith("convoy") || namePattern.startsWith("convoy"));
     }
 }

@@ -10,20 +10,22 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reference to a secret, which never contains the secret itself: {@code env:NAME}, {@code file:/path} or {@code
- * kubernetes:namespace/name[/key]}.
+ * A reference to a secret, which never contains the secret itself: {@code env:NAME}, {@code file:/path}, {@code
+ * kubernetes:namespace/name[/key]} or {@code vault:mount/path[#key]}.
  */
 public record SecretReference(@JsonValue String value) {
 
     private static final Pattern FORMAT =
-            Pattern.compile("env:[A-Za-z_][A-Za-z0-9_]*|file:[^\\p{Cntrl}]+|kubernetes:[^/]+/.+");
+            Pattern.compile("env:[A-Za-z_][A-Za-z0-9_]*|file:[^\\p{Cntrl}]+|kubernetes:[^/]+/.+|vault:[^/]+/.+");
 
     /** The maximum number of bytes read from a secret file. A key store password or PEM key is far shorter. */
     private static final int MAX_SECRET_BYTES = 65_536;
@@ -32,8 +34,8 @@ public record SecretReference(@JsonValue String value) {
     public SecretReference {
         if (!isValid(value)) {
             // The text may be the secret itself, so the message must not repeat it.
-            throw new IllegalArgumentException("This is not a reference to a secret: write env:NAME, file:/path or"
-                    + " kubernetes:namespace/name, never the secret itself");
+            throw new IllegalArgumentException("This is not a reference to a secret: write env:NAME, file:/path,"
+                    + " kubernetes:namespace/name or vault:mount/path, never the secret itself");
         }
     }
 
@@ -56,7 +58,7 @@ public record SecretReference(@JsonValue String value) {
     /**
      * Reads the secret like {@link #read}, but returns empty if it is not set or not allowed.
      *
-     * @throws IllegalStateException if an allowed Kubernetes Secret cannot be read: a failed request must not count as
+     * @throws IllegalStateException if an allowed secret of Kubernetes or Vault cannot be read: a failed request must not count as
      *     "not set"
      */
     public Optional<String> findSecret(UnaryOperator<@Nullable String> environment) {
@@ -73,6 +75,11 @@ public record SecretReference(@JsonValue String value) {
      * secret reference.
      */
     public String describeHowToAllow() {
+        if (isVault()) {
+            return VaultSecretName.of(this)
+                    .map(secretName -> "add " + secretName.location() + " to convoy.secrets.vault")
+                    .orElse("write vault:MOUNT/PATH or vault:MOUNT/PATH#KEY, with letters, digits, '.', '_' and '-'");
+        }
         if (isKubernetes()) {
             return KubernetesSecretName.of(this)
                     .map(secretName ->
@@ -100,13 +107,24 @@ public record SecretReference(@JsonValue String value) {
         if (value.startsWith("env:")) {
             return Optional.ofNullable(environment.apply(location)).map(String::strip);
         }
+        if (isVault()) {
+            return VaultSecretName.of(this).map(VaultSecretName::read);
+        }
         return isKubernetes()
                 ? KubernetesSecretName.of(this).map(KubernetesSecretName::read)
                 : readFile(Path.of(location));
     }
 
-    /** Returns whether the reference names a Kubernetes Secret. */
-    public boolean isKubernetes() {
+    /** Returns whether the secret is read from another server. Such a reference is refused by its text alone, so saying why reveals nothing. */
+    public boolean isRemote() {
+        return isKubernetes() || isVault();
+    }
+
+    boolean isVault() {
+        return value.startsWith("vault:");
+    }
+
+    private boolean isKubernetes() {
         return value.startsWith("kubernetes:");
     }
 
@@ -119,7 +137,7 @@ public record SecretReference(@JsonValue String value) {
     }
 
     private IllegalStateException createUnavailableError() {
-        if (isKubernetes()) {
+        if (isRemote()) {
             return new IllegalStateException("This server may not read " + value + ": " + describeHowToAllow());
         }
         return new IllegalStateException(value + " has no value that this server can use: check that it is set,"
@@ -142,12 +160,14 @@ public record SecretReference(@JsonValue String value) {
      * @param forbiddenFiles the files that are never allowed, because they grant access to Convoy itself
      * @param kubernetesPatterns the allowed Kubernetes Secrets, see {@link KubernetesSecretName#matches}; none by
      *     default
+     * @param vaultPatterns the allowed Vault secrets, see {@link VaultSecretName#matches}; none by default
      */
     record SecretAccessRules(
             List<String> variablePatterns,
             List<Path> directories,
             List<Path> forbiddenFiles,
-            List<String> kubernetesPatterns) {
+            List<String> kubernetesPatterns,
+            List<String> vaultPatterns) {
 
         /** The environment variables that users may reference if {@code convoy.secrets.environment} is not set. */
         private static final List<String> DEFAULT_VARIABLE_PATTERNS =
@@ -160,6 +180,7 @@ public record SecretReference(@JsonValue String value) {
             directories = List.copyOf(directories);
             forbiddenFiles = List.copyOf(forbiddenFiles);
             kubernetesPatterns = List.copyOf(kubernetesPatterns);
+            vaultPatterns = List.copyOf(vaultPatterns);
         }
 
         /** Reads the rules from the {@code convoy.secrets} settings. */
@@ -174,17 +195,37 @@ public record SecretReference(@JsonValue String value) {
                             .stream()
                             .map(Path::of)
                             .toList(),
-                    config.getOptionalValue("convoy.tokens.file", String.class).stream()
-                            .map(Path::of)
-                            .toList(),
+                    listOwnFiles(config),
                     config.getOptionalValues("convoy.secrets.kubernetes", String.class)
+                            .orElse(List.of()),
+                    config.getOptionalValues("convoy.secrets.vault", String.class)
                             .orElse(List.of()));
+        }
+
+        /** Lists the files that grant access to Convoy, that sign for it, or with which it logs in to Vault. */
+        private static List<Path> listOwnFiles(Config config) {
+            Function<String, Stream<String>> readSetting = name -> config.getOptionalValue(name, String.class).stream();
+            Stream<String> referenced = Stream.of("convoy.audit.key", "convoy.vault.secret-id")
+                    .flatMap(readSetting)
+                    .filter(reference -> reference.startsWith("file:"))
+                    .map(reference -> reference.substring("file:".length()));
+            return Stream.concat(
+                            Stream.of("convoy.tokens.file", "convoy.vault.token-file")
+                                    .flatMap(readSetting),
+                            referenced)
+                    .map(Path::of)
+                    .toList();
         }
 
         boolean isReferenceAllowed(SecretReference reference) {
             String location = reference.value().substring(reference.value().indexOf(':') + 1);
             if (reference.value().startsWith("env:")) {
                 return variablePatterns.stream().anyMatch(pattern -> matchesPattern(pattern, location));
+            }
+            if (reference.isVault()) {
+                return VaultSecretName.of(reference)
+                        .filter(secretName -> vaultPatterns.stream().anyMatch(secretName::matches))
+                        .isPresent();
             }
             if (reference.isKubernetes()) {
                 return KubernetesSecretName.of(reference)
@@ -219,17 +260,11 @@ public record SecretReference(@JsonValue String value) {
         }
 
         private static boolean matchesPattern(String pattern, String name) {
-            int star = pattern.indexOf('*');
-            if (star < 0) {
-                return pattern.equals(name);
-            }
-            String prefix = pattern.substring(0, star);
-            String suffix = pattern.substring(star + 1);
-            boolean isServerVariable = name.startsWith("CONVOY_") || name.startsWith("QUARKUS_");
-            return name.length() >= prefix.length() + suffix.length()
-                    && name.startsWith(prefix)
-                    && name.endsWith(suffix)
-                    && (!isServerVariable || prefix.startsWith("CONVOY_") || prefix.startsWith("QUARKUS_"));
+            return SecretValues.matches(pattern, name) && (!isServerVariable(name) || isServerVariable(pattern));
+        }
+
+        private static boolean isServerVariable(String name) {
+            return name.startsWith("CONVOY_") || name.startsWith("QUARKUS_");
         }
     }
 }

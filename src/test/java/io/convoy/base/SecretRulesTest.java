@@ -22,8 +22,8 @@ class SecretRulesTest {
 
     @Test
     void onlyNamesThatAreForClustersAreRead() {
-        SecretReference.SecretAccessRules rules =
-                new SecretReference.SecretAccessRules(List.of("*_CQL", "SHARED"), List.of(), List.of(), List.of());
+        SecretReference.SecretAccessRules rules = new SecretReference.SecretAccessRules(
+                List.of("*_CQL", "SHARED"), List.of(), List.of(), List.of(), List.of());
 
         assertThat(rules.isReferenceAllowed(new SecretReference("env:ORDERS_CQL")))
                 .isTrue();
@@ -36,10 +36,11 @@ class SecretRulesTest {
 
     @Test
     void aPatternNeverCoversConvoysOwnVariables() {
-        assertThat(new SecretReference.SecretAccessRules(List.of("*"), List.of(), List.of(), List.of())
+        assertThat(new SecretReference.SecretAccessRules(List.of("*"), List.of(), List.of(), List.of(), List.of())
                         .isReferenceAllowed(new SecretReference("env:CONVOY_CASSANDRA_PASSWORD")))
                 .isFalse();
-        assertThat(new SecretReference.SecretAccessRules(List.of("CONVOY_SHARED_CQL"), List.of(), List.of(), List.of())
+        assertThat(new SecretReference.SecretAccessRules(
+                                List.of("CONVOY_SHARED_CQL"), List.of(), List.of(), List.of(), List.of())
                         .isReferenceAllowed(new SecretReference("env:CONVOY_SHARED_CQL")))
                 .isTrue();
     }
@@ -51,8 +52,8 @@ class SecretRulesTest {
         Path tokens = Files.writeString(secrets.resolve("tokens"), "token");
         Path outside = Files.writeString(directory.resolve("shadow"), "root:hash");
         Path link = Files.createSymbolicLink(secrets.resolve("link"), outside);
-        SecretReference.SecretAccessRules rules =
-                new SecretReference.SecretAccessRules(List.of(), List.of(secrets), List.of(tokens), List.of());
+        SecretReference.SecretAccessRules rules = new SecretReference.SecretAccessRules(
+                List.of(), List.of(secrets), List.of(tokens), List.of(), List.of());
 
         assertThat(rules.isReferenceAllowed(new SecretReference("file:" + allowed)))
                 .isTrue();
@@ -83,7 +84,8 @@ class SecretRulesTest {
                 List.of("*"),
                 List.of(Path.of("/")),
                 List.of(),
-                List.of("orders/cql", "fleet/*", "fleet/convoy-hook", "*", "*/*"));
+                List.of("orders/cql", "fleet/*", "fleet/convoy-hook", "*", "*/*"),
+                List.of());
 
         assertThat(rules.isReferenceAllowed(new SecretReference("kubernetes:" + place)))
                 .isEqualTo(isAllowed);
@@ -125,5 +127,33 @@ class SecretRulesTest {
                 .isInstanceOf(IllegalStateException.class)
                 .satisfies(thrown -> complaints.add(String.valueOf(thrown.getMessage())));
         return complaints.get(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kv/orders/cql, true",
+        "kv/orders/cql#password, true",
+        "kv/orders/cql2, false",
+        "kv/fleet/clicks/login, true",
+        "kv/fleet/../orders/root, false",
+        "kv/fleet/%2e%2e/root, false",
+        "kv/fleet/a?version=1, false",
+        "kv/fleet//a, false",
+        "kv/fleet/convoy-tokens, false",
+        "kv/fleet/own/convoy/key, false",
+        "kv/convoy/clusters/orders, true",
+        "kv/convoy/audit-key, false",
+        "other/fleet/a, false"
+    })
+    void onlyListedVaultSecretsAreRead(String location, boolean isAllowed) {
+        SecretReference.SecretAccessRules rules = new SecretReference.SecretAccessRules(
+                List.of("*"),
+                List.of(directory),
+                List.of(),
+                List.of(),
+                List.of("kv/orders/cql", "kv/fleet/*", "kv/convoy/clusters/*"));
+
+        assertThat(rules.isReferenceAllowed(new SecretReference("vault:" + location)))
+                .isEqualTo(isAllowed);
     }
 }

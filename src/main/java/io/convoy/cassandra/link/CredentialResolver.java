@@ -38,7 +38,7 @@ public final class CredentialResolver {
         String secret = resolve(reference, false)
                 .orElseThrow(() -> new UnreadableSecretException(
                         reference,
-                        reference.isKubernetes() && !reference.isAllowed()
+                        reference.isRemote() && !reference.isAllowed()
                                 ? reference.describeHowToAllow()
                                 : "it is not set, not readable, or not allowed by the server's convoy.secrets"));
         try {

@@ -2,6 +2,7 @@ package io.convoy.kafka.twoclusters;
 
 import io.convoy.base.KubernetesSecretName;
 import io.convoy.base.SecretReference;
+import io.convoy.base.VaultSecretName;
 import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.inventory.model.KafkaSecurity.Store;
 import io.convoy.inventory.model.OAuthLogin;
@@ -41,7 +42,17 @@ record MirrorSecuritySettings(KafkaConnection connection) {
         static ConfigVariable of(SecretReference reference, String suffix) {
             Optional<KubernetesSecretName> secret = KubernetesSecretName.of(reference);
             if (secret.isPresent()) {
-                return ofMountedSecret(secret.get(), suffix);
+                return ofMountedSecret(
+                        secret.get().namespace() + "/" + secret.get().name(),
+                        secret.get().key(),
+                        suffix);
+            }
+            Optional<VaultSecretName> vaultSecret = VaultSecretName.of(reference);
+            if (vaultSecret.isPresent()) {
+                return ofMountedSecret(
+                        "vault/" + vaultSecret.get().location(),
+                        vaultSecret.get().key(),
+                        suffix);
             }
             String location = reference.value().substring(reference.value().indexOf(':') + 1);
             if (reference.value().startsWith("env:")) {
@@ -56,12 +67,11 @@ record MirrorSecuritySettings(KafkaConnection connection) {
         }
 
         /**
-         * Creates the variable for a Kubernetes Secret. MirrorMaker does not call the Kubernetes API, so it reads the
-         * Secret's keys as files from a mounted volume.
+         * Creates the variable for a secret in Kubernetes or Vault. MirrorMaker calls neither, so it reads the secret's keys as files.
          */
-        private static ConfigVariable ofMountedSecret(KubernetesSecretName secret, String suffix) {
-            String directory = "/etc/convoy/" + secret.namespace() + "/" + secret.name();
-            String file = secret.key()
+        private static ConfigVariable ofMountedSecret(String location, Optional<String> secretKey, String suffix) {
+            String directory = "/etc/convoy/" + location;
+            String file = secretKey
                     .map(key -> key + suffix.replace('_', '.'))
                     .orElse(suffix.equals("_user") ? "username" : "password");
             return new ConfigVariable(

@@ -1,5 +1,6 @@
 package io.convoy.kubernetes.client;
 
+import io.convoy.base.CachingSecretReader;
 import io.convoy.base.KubernetesSecretStore;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.client.Config;

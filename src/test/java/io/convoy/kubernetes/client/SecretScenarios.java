@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.convoy.base.CachingSecretReader;
 import io.convoy.base.SecretReference;
 import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.model.Login;

@@ -1,4 +1,4 @@
-package io.convoy.kubernetes.client;
+package io.convoy.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

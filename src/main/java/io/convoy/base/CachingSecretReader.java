@@ -1,4 +1,4 @@
-package io.convoy.kubernetes.client;
+package io.convoy.base;
 
 import java.time.Duration;
 import java.util.Map;
@@ -8,18 +8,18 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches Kubernetes Secrets briefly, because Convoy needs their credentials for every connection to a cluster. The
- * rotation or deletion of a Secret, or a loss of access to it, takes effect when its cache entry expires. While the API
- * server does not answer, the last value stays in use, as it would for a Secret that is mounted as a volume.
+ * Caches the secrets of Kubernetes or Vault briefly, because Convoy needs their credentials for every connection to a cluster. The
+ * rotation or deletion of a secret, or a loss of access to it, takes effect when its cache entry expires. While the server does not
+ * answer, the last value stays in use, as it would for a secret that is mounted as a file.
  */
-final class CachingSecretReader {
+public final class CachingSecretReader {
 
-    static final Duration VALUE_LIFETIME = Duration.ofSeconds(30);
+    public static final Duration VALUE_LIFETIME = Duration.ofSeconds(30);
     static final Duration FAILURE_LIFETIME = Duration.ofSeconds(5);
 
-    /** Thrown when the API server does not answer a request for a Secret. */
-    static final class NoAnswerException extends IllegalStateException {
-        NoAnswerException(String message) {
+    /** Thrown when the server does not answer a request for a secret. */
+    public static final class NoAnswerException extends IllegalStateException {
+        public NoAnswerException(String message) {
             super(message);
         }
     }
@@ -31,14 +31,14 @@ final class CachingSecretReader {
     /**
      * Creates the cache.
      *
-     * @param source reads a Secret by its namespace and name
+     * @param source reads a secret by its namespace and name, or by its mount and path
      */
-    CachingSecretReader(BiFunction<String, String, Map<String, String>> source, LongSupplier nanoTime) {
+    public CachingSecretReader(BiFunction<String, String, Map<String, String>> source, LongSupplier nanoTime) {
         this.source = source;
         this.nanoTime = nanoTime;
     }
 
-    Map<String, String> read(String namespace, String name) {
+    public Map<String, String> read(String namespace, String name) {
         return entries.computeIfAbsent(namespace + "/" + name, key -> new Entry(namespace, name))
                 .read();
     }
