@@ -29,6 +29,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
@@ -227,8 +228,10 @@ public final class KafkaDestination implements Destination {
             call.run();
         } catch (KafkaException | ExecutionException e) {
             close();
-            throw new DestinationException(
-                    "Topic " + partition.topic() + " cannot be used: " + DestinationException.describeRootCause(e));
+            throw new DestinationException("Topic " + partition.topic()
+                    + (e.getCause() instanceof UnknownTopicOrPartitionException
+                            ? " does not exist. Create it"
+                            : " cannot be used: " + DestinationException.describeRootCause(e)));
         } catch (InterruptedException e) {
             close();
             Thread.currentThread().interrupt();

@@ -21,7 +21,7 @@ public final class CliRunner {
     }
 
     /** Runs a command without adding the test server's URL. */
-    static CommandOutput runWithoutServer(String... arguments) {
+    public static CommandOutput runWithoutServer(String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int exitCode = ConvoyCommand.createCommandLineFor(arguments)

@@ -19,6 +19,7 @@ import io.convoy.execution.run.RunRig;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.StaleEpochException;
+import io.convoy.execution.store.RunLog;
 import io.convoy.plan.model.ChangePlan;
 import io.convoy.plan.model.GeneralStep.Gate;
 import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
@@ -41,9 +42,11 @@ import org.junit.jupiter.api.Test;
 class RunnerTest {
 
     private final RunRig.Factory parts;
+    private final RunLog runLog;
     private RunRig rig;
 
-    RunnerTest(RunRig.Factory parts) {
+    RunnerTest(RunRig.Factory parts, RunLog runLog) {
+        this.runLog = runLog;
         this.parts = parts;
     }
 
@@ -203,6 +206,18 @@ class RunnerTest {
         assertThat(abandoned.attempt().number()).isEqualTo(1);
         assertThat(rig.scripts.lastContext().attempt()).isEqualTo(1);
         assertThat(rig.listAttempts("first", Direction.FORWARD)).hasSize(1);
+    }
+
+    @Test
+    void theEndOfAStepIsKeptInTheRunLog() {
+        rig.pollOnce();
+
+        runLog.assignPositions();
+        assertThat(runLog.listEntries(0, Integer.MAX_VALUE))
+                .map(RunLog.Entry::line)
+                .filteredOn(line -> line.run().equals(rig.run))
+                .singleElement()
+                .matches(line -> line.message().contains(" done: "));
     }
 
     @Test
