@@ -4,6 +4,7 @@ import io.convoy.hooks.freeze.NodeGuardrails;
 import io.convoy.hooks.freeze.NodeGuardrails.GuardrailSetting;
 import io.convoy.hooks.freeze.SchemaFreezes;
 import io.convoy.hooks.freeze.SchemaGuard;
+import io.convoy.hooks.permits.FreezeProtection;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterKind;
 import io.convoy.nodestatus.NodeLifecycle;
@@ -11,6 +12,7 @@ import jakarta.annotation.Priority;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Simulates the Cassandra guardrail that a schema freeze uses to forbid dropping and truncating tables. This class
@@ -22,6 +24,7 @@ import java.util.Optional;
 class SimulatedSchemaGuard implements SchemaGuard {
 
     private static final String GUARDRAIL = "DropTruncateTableEnabled";
+    private static final Pattern VERSION_WITHOUT_GUARDRAILS = Pattern.compile("(3\\.11|4\\.0)(\\..*)?");
 
     private final SimulatedStatusProbe probe;
     private final SchemaFreezes freezes;
@@ -52,13 +55,18 @@ class SimulatedSchemaGuard implements SchemaGuard {
     }
 
     private List<NodeGuardrails> describeNodes(Cluster cluster, boolean isFrozen) {
+        FreezeProtection protection =
+                VERSION_WITHOUT_GUARDRAILS.matcher(cluster.version()).matches()
+                        ? FreezeProtection.REVOKED_PERMISSIONS
+                        : FreezeProtection.GUARDRAILS;
         return probe.observeNodes(cluster).stream()
                 .filter(node -> node.lifecycle() != NodeLifecycle.DELETED)
                 .map(node -> new NodeGuardrails(
                         node.address(),
                         isFrozen,
                         List.of(new GuardrailSetting(node.address(), GUARDRAIL, String.valueOf(!isFrozen))),
-                        Optional.empty()))
+                        Optional.empty(),
+                        protection))
                 .toList();
     }
 }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import javax.sql.DataSource;
+import org.jboss.logging.Logger;
 
 /**
  * Stores the DROP permissions that a schema freeze revokes, and records them in the audit log. Each method commits its
@@ -20,6 +21,8 @@ import javax.sql.DataSource;
 @ApplicationScoped
 @Transactional(TxType.REQUIRES_NEW)
 class RevokedGrantStore {
+
+    private static final Logger LOG = Logger.getLogger(RevokedGrantStore.class);
 
     private static final String UPSERT = """
             insert into revoked_drop_grant as stored (cluster, role, resource, has_other_permissions) values (?, ?, ?, ?)
@@ -43,6 +46,8 @@ class RevokedGrantStore {
             }
         }
         if (!newGrants.isEmpty()) {
+            // The log keeps the permissions even if the database is restored from an older backup.
+            LOG.infof("The schema freeze of cluster %s revokes %s", cluster, newGrants);
             audit.record(
                     Actor.CONVOY,
                     "schema-freeze.permissions-revoked",

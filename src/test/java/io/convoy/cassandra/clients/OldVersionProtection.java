@@ -2,6 +2,7 @@ package io.convoy.cassandra.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
@@ -25,6 +26,7 @@ import io.convoy.cassandra.ring.Ring;
 import io.convoy.cassandra.ring.SchemaAgreement;
 import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.cassandra.watch.CassandraSchemaGuard;
+import io.convoy.cassandra.watch.CassandraStatusProbe;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
@@ -42,6 +44,8 @@ import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.lab.servers.LabCassandraProbe;
+import io.convoy.nodestatus.NodeLifecycle;
+import io.convoy.nodestatus.ObservedNode;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
 import io.convoy.plan.model.CassandraStep.RebuildDatacenter;
 import java.time.Duration;
@@ -142,6 +146,9 @@ abstract class OldVersionProtection {
                 "ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1, 'dc_new': 1}");
         awaitSchemaAgreement();
         startSlowRebuild();
+        assertThat(observeNodes())
+                .extracting(ObservedNode::lifecycle, ObservedNode::fullyAvailable)
+                .containsExactly(tuple(NodeLifecycle.RUNNING, false), tuple(NodeLifecycle.REBUILDING, false));
 
         execute("DROP TABLE shop.staging");
         limitStreams(200);
@@ -155,6 +162,8 @@ abstract class OldVersionProtection {
                 client -> false);
         assertThat(activity.requests()).isEmpty();
         assertThat(readNewNode()).hasSize(10);
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(observeNodes()).hasSize(2).allMatch(ObservedNode::fullyAvailable));
     }
 
     @Test
@@ -347,6 +356,10 @@ abstract class OldVersionProtection {
                             id,
                             Base64.getEncoder().encodeToString(value)));
         }
+    }
+
+    private List<ObservedNode> observeNodes() {
+        return new CassandraStatusProbe(rig.connections()).observeNodes(rig.cluster());
     }
 
     private Set<Integer> readNewNode() {

@@ -43,26 +43,23 @@ class SampleFleetPlanTest {
                 .toList();
         assertThat(clusters).extracting(Cluster::version).contains("3.11.19", "4.0.17", "4.1.10", "5.0.6");
 
-        assertThat(clusters)
-                .filteredOn(cluster -> cluster.target().isPresent())
-                .isNotEmpty()
-                .allSatisfy(cluster -> {
-                    ChangePlan plan = new AddDatacenterPlanBuilder(TestClusters.POLICY)
-                            .buildPlan(fleet.name(), cluster, Optional.of(createRing(cluster)));
-                    List<String> subjects =
-                            plan.findings().stream().map(Finding::subject).toList();
-                    boolean isOld = CassandraVersion.parse(cluster.version()).isBefore(4, 1);
+        assertThat(clusters).allSatisfy(cluster -> {
+            ChangePlan plan = new AddDatacenterPlanBuilder(TestClusters.POLICY)
+                    .buildPlan(fleet.name(), cluster, Optional.of(createRing(cluster)));
+            List<String> subjects =
+                    plan.findings().stream().map(Finding::subject).toList();
+            boolean isOld = CassandraVersion.parse(cluster.version()).isBefore(4, 1);
 
-                    assertThat(plan.findings())
-                            .as("%s", cluster.name())
-                            .noneMatch(finding -> finding.severity() == Finding.Severity.BLOCKER);
-                    assertThat(subjects.contains("schema freeze"))
-                            .as("%s", cluster.name())
-                            .isEqualTo(isOld);
-                    assertThat(subjects.contains("client detection"))
-                            .as("%s", cluster.name())
-                            .isEqualTo(isOld);
-                });
+            assertThat(plan.findings())
+                    .as("%s", cluster.name())
+                    .noneMatch(finding -> finding.severity() == Finding.Severity.BLOCKER);
+            assertThat(subjects.contains("schema freeze"))
+                    .as("%s", cluster.name())
+                    .isEqualTo(isOld);
+            assertThat(subjects.contains("client detection"))
+                    .as("%s", cluster.name())
+                    .isEqualTo(isOld);
+        });
     }
 
     static Topology createRing(CassandraCluster cluster) {
