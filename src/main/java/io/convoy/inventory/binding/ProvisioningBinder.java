@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
 final class ProvisioningBinder {
 
     /** Matches a setting's name. The prefix {@code zoo.cfg/} marks a setting for ZooKeeper rather than the brokers. */
-    private static final Pattern KEY = Pattern.compile("(zoo\\.cfg/)?[A-Za-z0-9_-][A-Za-z0-9._>-]{0,249}");
+    private static final Pattern KEY =
+            Pattern.compile("(zoo\\.cfg/)?(jaas\\.conf/)?[A-Za-z0-9_-][A-Za-z0-9._>-]{0,249}");
 
     /** Matches a literal password, as opposed to a reference, inside a JAAS line or a serialized collection. */
     private static final Pattern EMBEDDED_SECRET = Pattern.compile(

@@ -1,6 +1,7 @@
 package io.convoy.kafka.sharedcluster;
 
 import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.KafkaSecurity;
 import io.convoy.kafka.model.MigrationNodes;
 import io.convoy.plan.model.Finding;
@@ -22,6 +23,9 @@ public final class AccessFindings {
      * @param accessFailure the reason, if it is known
      */
     public static Finding unobservedCluster(MigrationNodes nodes, Optional<String> accessFailure) {
+        boolean usesZooKeeper = nodes.cluster().match(cassandra -> false, kafka -> kafka.metadata()
+                .filter(metadata -> metadata.mode() == KafkaMetadata.Mode.ZOOKEEPER)
+                .isPresent());
         return new Finding(
                 Severity.BLOCKER,
                 "cluster",
@@ -30,7 +34,9 @@ public final class AccessFindings {
                         .orElse("Convoy could not observe the cluster."),
                 "Check that Convoy can reach access.contactPoints, that they use "
                         + securityOf(nodes).protocol()
-                        + " (access.securityProtocol) and that the login is correct. Then plan again.");
+                        + " (access.securityProtocol) and that the login is correct."
+                        + (usesZooKeeper ? " If the reason names ZooKeeper, check 'metadata' instead." : "")
+                        + " Then plan again.");
     }
 
     /** Returns a warning if the inventory names credentials although its security protocol does not use SASL. */

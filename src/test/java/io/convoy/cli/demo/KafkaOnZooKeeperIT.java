@@ -79,6 +79,7 @@ class KafkaOnZooKeeperIT {
             access: {contactPoints: ["127.39.1.1:9092"], jmx: {port: 7199}}
             target:
               strategy: kafka-shared-cluster
+              throttle: 20MiB
               zookeeperServers: %s
               settings: {%s}
               datacenters: [{name: new, replaces: old, nodes: %s}]
@@ -242,7 +243,7 @@ class KafkaOnZooKeeperIT {
                             describeNodes(target))
                     .getBytes(StandardCharsets.UTF_8));
 
-            RunFollower first = RunFollower.start(convoy, 1);
+            RunOperator first = RunOperator.start(convoy, 1);
             first.followTo("move-partitions");
             first.killAndRestartConvoy();
             first.followTo("cutover");
@@ -252,7 +253,7 @@ class KafkaOnZooKeeperIT {
                     .extracting(node -> node.description().datacenter())
                     .containsOnly("old");
 
-            RunFollower second = RunFollower.start(convoy, 2);
+            RunOperator second = RunOperator.start(convoy, 2);
             second.followTo("cutover");
             witness.cutOver(target.bootstrapServers());
             second.followTo("(fork|promote)-zookeeper");

@@ -43,6 +43,9 @@ class ProvisioningBinderTest {
 
         assertThat(read("kafka", "{sasl.jaas.config: '" + line + "'}").settings())
                 .containsEntry("sasl.jaas.config", line);
+        assertThat(read("kafka", "{jaas.conf/Client: '%1$s', zoo.cfg/jaas.conf/Server: '%1$s'}".formatted(line))
+                        .settings())
+                .containsOnlyKeys("jaas.conf/Client", "zoo.cfg/jaas.conf/Server");
     }
 
     @ParameterizedTest
@@ -52,6 +55,7 @@ class ProvisioningBinderTest {
             kafka     | {sasl.jaas.config: 'Module required user_app="hunter2";'}   | holds a secret
             cassandra | {server_encryption_options: {keystore_password: hunter2}}   | holds a secret
             cassandra | {key_provider: [{parameters: [{key_password: hunter2}]}]}   | holds a secret
+            kafka     | {jaas.conf/Client: 'Module required token="hunter2";'}      | holds a secret
             cassandra | {a: {b: 1}, a.b: 2}                                         | given twice
             cassandra | {zoo.cfg/dataDir: /zk}                                      | for kafka clusters
             kafka     | {log.dirs: }                                                | has no value

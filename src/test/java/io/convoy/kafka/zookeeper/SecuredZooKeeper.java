@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,14 @@ public record SecuredZooKeeper(Path directory) {
         try (OutputStream file = Files.newOutputStream(keyStore())) {
             store.store(file, password);
         }
+        String encoded = Base64.getMimeEncoder()
+                .encodeToString(store.getCertificate("trusted").getEncoded());
+        Files.writeString(
+                certificateFile(), "-----BEGIN CERTIFICATE-----\n" + encoded + "\n-----END CERTIFICATE-----\n");
+    }
+
+    private Path certificateFile() {
+        return directory.resolve("certificate.pem");
     }
 
     public Path keyStore() {
@@ -97,7 +106,11 @@ public record SecuredZooKeeper(Path directory) {
         Optional<KafkaSecurity.Store> store = Optional.of(new KafkaSecurity.Store(
                 new SecretReference("file:" + keyStore()),
                 Optional.of(writeSecret("store-password", LabTlsKey.PASSWORD))));
-        return new NodeRoute.Tls(store, store, true);
+        return new NodeRoute.Tls(
+                Optional.of(
+                        new KafkaSecurity.Store(new SecretReference("file:" + certificateFile()), Optional.empty())),
+                store,
+                true);
     }
 
     public SecretReference writeSecret(String name, String secret) {

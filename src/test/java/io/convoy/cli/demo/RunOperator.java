@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Follows a run in either direction as its operator: it confirms every gate on the way and logs the progress. */
-final class RunFollower {
+final class RunOperator {
 
     private static final Set<String> CONFIRMED_KINDS = Set.of("gate", "leave-clients", "point-of-no-return");
 
@@ -23,19 +23,19 @@ final class RunFollower {
     private boolean isRollingBack;
     private String lastProgress = "";
 
-    private RunFollower(TestConvoy convoy, String runId) {
+    private RunOperator(TestConvoy convoy, String runId) {
         this.convoy = convoy;
         this.runId = runId;
     }
 
     /** Plans and approves the cluster's migration, and starts it as the run with the given number. */
-    static RunFollower start(TestConvoy convoy, int number) {
+    static RunOperator start(TestConvoy convoy, int number) {
         JsonNode plan = convoy.createPlan();
         assertThat(plan.findParents("severity"))
                 .noneMatch(finding -> finding.path("severity").asText().equalsIgnoreCase("blocker"));
         convoy.approvePlan(plan);
         convoy.startWave("wave-" + number);
-        return new RunFollower(convoy, convoy.awaitRunId(number));
+        return new RunOperator(convoy, convoy.awaitRunId(number));
     }
 
     void rollBack() {
@@ -71,13 +71,14 @@ final class RunFollower {
                     String position =
                             step.path("id").asText() + " " + step.path("status").asText();
                     String progress =
-                            position + " " + step.at("/progress/detail").asText() + " "
-                                    + run.path("reason").asText();
+                            position + " " + step.at("/progress/detail").asText();
                     if (!progress.equals(lastProgress)) {
                         System.out.println(LocalTime.now(ZoneOffset.UTC) + " " + progress);
                     }
                     lastProgress = progress;
-                    assertThat(run.path("state").asText()).as(progress).isNotEqualTo("NEEDS_ATTENTION");
+                    assertThat(run.path("state").asText())
+                            .as("%s: %s", position, run.path("reason"))
+                            .isNotEqualTo("NEEDS_ATTENTION");
                     if (isReached.test(run) || TestConvoy.isStopped(run)) {
                         return true;
                     }
