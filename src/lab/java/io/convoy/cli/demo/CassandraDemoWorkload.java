@@ -29,7 +29,7 @@ final class CassandraDemoWorkload implements DemoWorkload {
      * The rate of both writes and reads. It is high enough to notice every outage and low enough for two cores that run
      * eight servers.
      */
-    private static final int REQUESTS_PER_SECOND = 15;
+    static final int REQUESTS_PER_SECOND = 15;
 
     /** The time between table drops. It is long, because each drop makes every node flush every table. */
     private static final Duration DROP_INTERVAL = Duration.ofSeconds(12);
@@ -66,7 +66,16 @@ final class CassandraDemoWorkload implements DemoWorkload {
             ClusterName cluster,
             CqlClientConfig sourceConfig,
             Supplier<CqlClientConfig> targetConfig) {
-        CassandraWitness witness = CassandraWitness.start(sourceConfig, REQUESTS_PER_SECOND);
+        return start(client, cluster, sourceConfig, targetConfig, REQUESTS_PER_SECOND);
+    }
+
+    static CassandraDemoWorkload start(
+            ConvoyClient client,
+            ClusterName cluster,
+            CqlClientConfig sourceConfig,
+            Supplier<CqlClientConfig> targetConfig,
+            int requestsPerSecond) {
+        CassandraWitness witness = CassandraWitness.start(sourceConfig, requestsPerSecond);
         witness.beginPhase(ClientImpact.BASELINE_PHASE);
         String permitsPath = "/clusters/" + cluster + "/schema-permits";
         TableDropper dropper = TableDropper.start(

@@ -129,7 +129,10 @@ public final class K8ssandraDemoCluster implements DemoCluster {
                 client,
                 CLUSTER,
                 applicationClientConfig(SOURCE_DATACENTER),
-                () -> applicationClientConfig(TARGET_DATACENTER));
+                () -> applicationClientConfig(TARGET_DATACENTER),
+                // Every write goes to all datacenters, so the rate falls with their number to keep the load on two
+                // cores.
+                CassandraDemoWorkload.REQUESTS_PER_SECOND / layout.datacenters().size());
     }
 
     private CqlClientConfig applicationClientConfig(String datacenter) {

@@ -46,8 +46,10 @@ public final class OwnedProcess implements AutoCloseable {
         shellCommand.addAll(command);
         try {
             Files.createDirectories(log.resolveSibling("."));
-            Process shell = new ProcessBuilder(shellCommand)
-                    .redirectErrorStream(true)
+            ProcessBuilder builder = new ProcessBuilder(shellCommand);
+            // Kubernetes' servers otherwise spend much of their processor time on garbage collection.
+            builder.environment().put("GOGC", "300");
+            Process shell = builder.redirectErrorStream(true)
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .start();
             return new OwnedProcess(log, shell);
