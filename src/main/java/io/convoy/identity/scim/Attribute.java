@@ -2,7 +2,6 @@ package io.convoy.identity.scim;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -83,7 +82,7 @@ record Attribute(String name, Type type, boolean isMultiValued, boolean isReadOn
         if (!isMultiValued && elements.size() > 1) {
             throw ScimRefusal.invalidValue("'" + name + "' takes one value, not a list");
         }
-        return isMultiValued ? JsonNodeFactory.instance.arrayNode().addAll(elements) : elements.get(0);
+        return isMultiValued ? ScimJson.createObject().arrayNode().addAll(elements) : elements.get(0);
     }
 
     /** Normalizes one value of the attribute, which is one element if the attribute is multi-valued. */

@@ -23,7 +23,7 @@ public record AttributeSelection(List<String> included, List<String> excluded) {
     }
 
     private static List<String> readNames(JsonNode request, String parameter) {
-        return ScimJson.toList(ScimJson.get(request, parameter)).stream()
+        return ScimJson.toList(request.path(parameter)).stream()
                 .flatMap(names -> Arrays.stream(names.asText().split(",")))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())

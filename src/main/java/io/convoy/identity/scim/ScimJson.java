@@ -7,14 +7,18 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.unboundid.scim2.common.utils.JsonUtils;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Reads and creates the JSON documents of SCIM, whose attribute names ignore case. */
 public final class ScimJson {
 
+    /** Creates objects whose keys ignore case. */
+    private static final JsonNodeFactory NODES = JsonUtils.getJsonNodeFactory();
+
     private static final ObjectMapper JSON = JsonMapper.builder()
+            .nodeFactory(NODES)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .build();
 
@@ -36,7 +40,7 @@ public final class ScimJson {
     }
 
     public static ObjectNode createObject() {
-        return JsonNodeFactory.instance.objectNode();
+        return NODES.objectNode();
     }
 
     static ObjectNode createDocument(String schema) {
@@ -52,19 +56,6 @@ public final class ScimJson {
                 .put("itemsPerPage", page.size());
         list.putArray("Resources").addAll(page);
         return list;
-    }
-
-    /** Returns the spelling that the object uses for the name, or the name itself if the object lacks it. */
-    static String findKey(JsonNode object, String name) {
-        return object.properties().stream()
-                .map(Map.Entry::getKey)
-                .filter(name::equalsIgnoreCase)
-                .findFirst()
-                .orElse(name);
-    }
-
-    static JsonNode get(JsonNode object, String name) {
-        return object.path(findKey(object, name));
     }
 
     /** Returns whether the value is absent, null or empty, which SCIM treats alike. */

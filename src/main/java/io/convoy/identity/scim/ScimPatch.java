@@ -38,7 +38,7 @@ final class ScimPatch {
 
     /** Returns a changed copy of the resource. */
     static ObjectNode apply(ScimResourceType type, ObjectNode resource, ObjectNode request) {
-        JsonNode operations = ScimJson.get(request, "Operations");
+        JsonNode operations = request.path("Operations");
         if (!operations.isArray() || operations.isEmpty()) {
             throw ScimRefusal.invalidSyntax("Send the changes as a list in 'Operations'");
         }
@@ -48,9 +48,9 @@ final class ScimPatch {
     }
 
     private void applyOperation(JsonNode request) {
-        Operation operation = parseOperation(ScimJson.get(request, "op").asText());
-        String path = ScimJson.get(request, "path").asText("").strip();
-        JsonNode value = ScimJson.get(request, "value");
+        Operation operation = parseOperation(request.path("op").asText());
+        String path = request.path("path").asText("").strip();
+        JsonNode value = request.path("value");
         if (operation != Operation.REMOVE && value.isMissingNode()) {
             throw ScimRefusal.invalidValue("An add or replace operation needs a 'value'");
         }
@@ -92,6 +92,10 @@ final class ScimPatch {
         }
         AttributePath path = resolve(text, value);
         Attribute attribute = path.first().attribute();
+        if (operation == Operation.REMOVE && attribute.name().equals(type.nameAttribute())) {
+            throw ScimRefusal.badRequest(
+                    "mutability", "'" + attribute.name() + "' is required, so it cannot be removed");
+        }
         if (!attribute.isReadOnly()) {
             change(resource, path, operation, value);
         } else if (operation == Operation.REMOVE
@@ -108,9 +112,9 @@ final class ScimPatch {
                 && type.schemas().stream()
                         .map(schema -> schema.path("id").asText())
                         .noneMatch(id -> text.regionMatches(true, 0, id, 0, id.length()))
-                && (ScimJson.get(resource, text).isObject()
+                && (resource.path(text).isObject()
                         || (value.isObject()
-                                && !ScimJson.get(resource, text.substring(0, text.lastIndexOf(':')))
+                                && !resource.path(text.substring(0, text.lastIndexOf(':')))
                                         .isObject()));
         return isUnknownExtension
                 ? AttributePath.of(Attribute.unknown(text))
@@ -121,7 +125,7 @@ final class ScimPatch {
 
     private static void change(ObjectNode parent, AttributePath path, Operation operation, JsonNode value) {
         Segment segment = path.first();
-        String key = ScimJson.findKey(parent, segment.attribute().name());
+        String key = segment.attribute().name();
         boolean hasElements =
                 segment.attribute().isMultiValued() || parent.path(key).isArray();
         if (segment.filter().isPresent() && !hasElements && segment.attribute().type() != Attribute.Type.UNKNOWN) {
@@ -153,9 +157,7 @@ final class ScimPatch {
     }
 
     private static String identify(JsonNode element) {
-        JsonNode value = element.isObject() && !ScimJson.get(element, "value").isMissingNode()
-                ? ScimJson.get(element, "value")
-                : element;
+        JsonNode value = element.isObject() && !element.path("value").isMissingNode() ? element.path("value") : element;
         return (value.isTextual() ? value.asText() : value.toString()).toLowerCase(Locale.ROOT);
     }
 

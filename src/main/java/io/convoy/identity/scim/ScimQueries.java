@@ -46,7 +46,7 @@ public class ScimQueries {
     public ObjectNode search(List<ScimResourceType> types, JsonNode request, String baseUrl) {
         int startIndex = Math.max(1, readNumber(request, "startIndex", 1));
         int count = Math.max(0, Math.min(MAX_PAGE_SIZE, readNumber(request, "count", DEFAULT_PAGE_SIZE)));
-        Optional<Filter> filter = Optional.of(ScimJson.get(request, "filter"))
+        Optional<Filter> filter = Optional.of(request.path("filter"))
                 .filter(text -> !ScimJson.isUnassigned(text))
                 .map(text -> ScimFilters.parse(text.asText()));
         List<ObjectNode> page = new ArrayList<>();
@@ -128,7 +128,7 @@ public class ScimQueries {
     }
 
     private static int readNumber(JsonNode request, String name, int defaultValue) {
-        JsonNode value = ScimJson.get(request, name);
+        JsonNode value = request.path(name);
         try {
             return ScimJson.isUnassigned(value) ? defaultValue : Integer.parseInt(value.asText());
         } catch (NumberFormatException e) {

@@ -52,6 +52,9 @@ public final class ScimResourceType {
 
     /** Returns the type that is served at a path segment such as {@code Users}. */
     public static ScimResourceType ofEndpoint(String endpoint) {
+        if (List.of("ServiceProviderConfig", "ResourceTypes", "Schemas").contains(endpoint)) {
+            throw ScimRefusal.of(405, "/" + endpoint + " can only be read");
+        }
         return ALL.stream()
                 .filter(type -> type.endpoint().equalsIgnoreCase(endpoint))
                 .findFirst()

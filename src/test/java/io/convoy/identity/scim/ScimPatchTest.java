@@ -44,6 +44,7 @@ class ScimPatchTest {
         {'op':'remove','path':'members[value eq `a`]'} | b
         {'op':'remove','path':'members[value eq `a` or value eq `b`]'} | ""
         {'op':'remove','path':'members[value eq `absent`]'} | a b
+        {'op':'remove','path':'MEMBERS[VALUE eq `a`]'} | b
         {'op':'remove','path':'members','value':[]} | a b
         {'op':'remove','path':'members'} | ""
         {'op':'Add','path':'members','value':[{'value':'c','display':'C'},{'value':'b'}]} | a b c
@@ -58,7 +59,9 @@ class ScimPatchTest {
                         " ",
                         patch(ScimResourceType.GROUP, GROUP, operation)
                                 .path("members")
-                                .findValuesAsText("value")))
+                                .valueStream()
+                                .map(member -> member.path("value").asText())
+                                .toList()))
                 .isEqualTo(members);
     }
 
