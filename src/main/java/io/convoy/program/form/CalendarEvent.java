@@ -9,10 +9,12 @@ import biweekly.util.DateTimeComponents;
 import biweekly.util.ICalDate;
 import biweekly.util.Recurrence;
 import io.convoy.base.Refusal;
+import io.convoy.program.times.Span;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.Iterator;
 import java.util.List;
@@ -85,9 +87,33 @@ final class CalendarEvent {
         }
         for (RecurrenceDates dates : event.getRecurrenceDates()) {
             dates.getDates().forEach(date -> startTimes.add(toEventLocalTime(dates, date)));
-            dates.getPeriods().forEach(period -> startTimes.add(toEventLocalTime(dates, period.getStartDate())));
         }
         return startTimes.stream().filter(this::isNotExcluded).toList();
+    }
+
+    /** Returns the occurrences that {@code RDATE} gives as periods, each with its own length. */
+    List<Span> listPeriods() {
+        List<Span> spans = new ArrayList<>();
+        for (RecurrenceDates dates : event.getRecurrenceDates()) {
+            dates.getPeriods().stream()
+                    .filter(period -> isNotExcluded(toEventLocalTime(dates, period.getStartDate())))
+                    .forEach(period -> spans.add(toSpan(dates, period)));
+        }
+        return spans;
+    }
+
+    private Span toSpan(RecurrenceDates property, biweekly.util.Period period) {
+        Instant from = timeResolver.resolveInstant(property, period.getStartDate());
+        Instant to = period.getEndDate() == null
+                ? from.plusMillis(period.getDuration().toMillis())
+                : timeResolver.resolveInstant(property, period.getEndDate());
+        if (to.isBefore(from)) {
+            throw Refusal.invalid(
+                    "A period of the calendar's event '" + summary() + "' ends before it begins, at " + from
+                            + "; nothing was changed",
+                    List.of());
+        }
+        return new Span(from, to);
     }
 
     Instant toInstant(LocalDateTime startTime) {
@@ -95,6 +121,10 @@ final class CalendarEvent {
     }
 
     private boolean isNotExcluded(LocalDateTime startTime) {
+        if (isAllDay()) {
+            return !excluded.containsWholeDay(startTime.toLocalDate())
+                    && !overridden.containsWholeDay(startTime.toLocalDate());
+        }
         Instant instant = toInstant(startTime);
         return !excluded.contains(startTime.toLocalDate(), instant)
                 && !overridden.contains(startTime.toLocalDate(), instant);

@@ -148,8 +148,15 @@ public final class CalendarFile {
     private void addOccurrences(CalendarEvent event, VEvent source, Instant now) {
         boolean busy =
                 source.getTransparency() == null || !source.getTransparency().isTransparent();
-        for (LocalDateTime startTime : event.listStartTimes(now.plus(IMPORT_HORIZON))) {
-            Occurrence occurrence = toOccurrence(event, startTime, busy);
+        List<Span> periods = event.listPeriods();
+        List<Occurrence> candidates = new ArrayList<>();
+        event.listStartTimes(now.plus(IMPORT_HORIZON)).stream()
+                .map(startTime -> toOccurrence(event, startTime, busy))
+                .filter(occurrence -> periods.stream().noneMatch(period -> period.from()
+                        .equals(occurrence.span().from())))
+                .forEach(candidates::add);
+        periods.forEach(period -> candidates.add(new Occurrence(event.summary(), busy, period, Optional.empty())));
+        for (Occurrence occurrence : candidates) {
             boolean withinHorizon = occurrence.span().to().isAfter(now)
                     && !occurrence.span().from().isAfter(now.plus(IMPORT_HORIZON));
             if (withinHorizon && !occurrence.span().isEmpty()) {

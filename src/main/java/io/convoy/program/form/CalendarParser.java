@@ -6,9 +6,13 @@ import biweekly.io.ParseWarning;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Parses iCalendar text. Parser warnings about an event's times are treated as errors. */
 final class CalendarParser {
@@ -22,6 +26,8 @@ final class CalendarParser {
      */
     private static final Set<Integer> UNKNOWN_ZONE_WARNINGS = Set.of(5, 37, 38, 39, 43);
 
+    private static final Pattern BOUNDARY = Pattern.compile("\\uFEFF?(BEGIN|END):(VCALENDAR|VEVENT)");
+
     private CalendarParser() {}
 
     /** Returns all calendars in the text, which may contain several. */
@@ -31,6 +37,7 @@ final class CalendarParser {
         if (calendars.isEmpty()) {
             throw Refusal.invalid("This is not an iCalendar file (BEGIN:VCALENDAR …); nothing was changed", List.of());
         }
+        requireComplete(text);
         List<Problem> problems = warnings.stream()
                 .flatMap(List::stream)
                 .filter(CalendarParser::affectsEventTimes)
@@ -40,6 +47,32 @@ final class CalendarParser {
             throw Refusal.invalid("The calendar has events whose time cannot be read; nothing was changed", problems);
         }
         return calendars;
+    }
+
+    /** Refuses a file in which a calendar or event does not end, because the parser would silently drop what is missing. */
+    private static void requireComplete(String text) {
+        Map<String, Integer> openLines = new LinkedHashMap<>();
+        List<String> lines = text.lines().toList();
+        for (int index = 0; index < lines.size(); index++) {
+            Matcher boundary = BOUNDARY.matcher(lines.get(index).stripTrailing().toUpperCase(Locale.ROOT));
+            if (!boundary.matches()) {
+                continue;
+            }
+            String component = boundary.group(2);
+            if (boundary.group(1).equals("END")) {
+                openLines.remove(component);
+            } else if (openLines.putIfAbsent(component, index + 1) != null) {
+                break;
+            }
+        }
+        if (!openLines.isEmpty()) {
+            throw Refusal.invalid(
+                    "The calendar is cut off; nothing was changed",
+                    openLines.entrySet().stream()
+                            .map(open -> new Problem(
+                                    open.getValue(), 1, "", "This " + open.getKey() + " has no END:" + open.getKey()))
+                            .toList());
+        }
     }
 
     private static boolean affectsEventTimes(ParseWarning warning) {

@@ -19,6 +19,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CalendarFileTest {
 
@@ -61,6 +62,65 @@ class CalendarFileTest {
                 .containsExactly(
                         new Span(Instant.parse("2027-03-20T21:00:00Z"), Instant.parse("2027-03-21T03:00:00Z")),
                         new Span(Instant.parse("2027-03-27T21:00:00Z"), Instant.parse("2027-03-28T03:00:00Z")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                ";TZID=GMT Standard Time:20270610T000000",
+                ";TZID=Asia/Tokyo:20270610T000000",
+                ":20270609T220000Z",
+                ":20270610T070000Z",
+                ";VALUE=DATE:20270610"
+            })
+    void aMovedDayLeavesItsSeriesInWhicheverZoneItIsNamed(String originalDay) {
+        Program program = read("""
+                BEGIN:VEVENT
+                UID:upkeep
+                DTSTART;VALUE=DATE:20270603
+                RRULE:FREQ=WEEKLY;COUNT=3
+                END:VEVENT
+                BEGIN:VEVENT
+                UID:upkeep
+                RECURRENCE-ID%s
+                DTSTART;VALUE=DATE:20270611
+                END:VEVENT
+                """.formatted(originalDay)).importAsFreezes(Program.EMPTY);
+
+        assertThat(program.freezes())
+                .extracting(freeze -> freeze.from())
+                .containsExactly("2027-06-03", "2027-06-11", "2027-06-17");
+    }
+
+    @Test
+    void aPeriodHasItsOwnLength() {
+        Program program = read("""
+                BEGIN:VEVENT
+                UID:periods
+                DTSTART:20270301T100000Z
+                DTEND:20270301T110000Z
+                RDATE;VALUE=PERIOD:20270302T100000Z/20270302T180000Z,20270303T100000Z/PT30M
+                RDATE;VALUE=PERIOD;TZID=America/New_York:20270304T100000/20270304T120000
+                END:VEVENT
+                """).importAsFreezes(Program.EMPTY);
+
+        assertThat(program.freezes())
+                .extracting(freeze -> freeze.from() + "/" + freeze.to())
+                .containsExactly(
+                        "2027-03-01T10:00/2027-03-01T11:00",
+                        "2027-03-02T10:00/2027-03-02T18:00",
+                        "2027-03-03T10:00/2027-03-03T10:30",
+                        "2027-03-04T15:00/2027-03-04T17:00");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"", "BEGIN:VEVENT\nUID:b\nDTSTART:20270401T100000Z\n", "BEGIN:VEVENT\nUID:b\nEND:VCALENDAR\n"})
+    void aFileThatIsCutOffIsRefused(String rest) {
+        String text = "BEGIN:VCALENDAR\nBEGIN:VEVENT\nUID:a\nDTSTART;VALUE=DATE:20270301\nEND:VEVENT\n" + rest;
+
+        assertThatThrownBy(() -> CalendarFile.parse(text, "shop", Optional.empty(), BERLIN, NOW))
+                .hasMessageContaining("cut off");
     }
 
     @Test
