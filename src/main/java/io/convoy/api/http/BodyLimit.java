@@ -42,9 +42,16 @@ final class BodyLimit {
      * @param transferEncoding the {@code Transfer-Encoding} header, if present
      */
     static Optional<EarlyRejection> findRejection(
-            String path, @Nullable String contentLength, @Nullable String transferEncoding) {
+            String path, @Nullable String contentLength, @Nullable String transferEncoding, long maxDocumentBytes) {
         if (UNLIMITED_PATHS.stream().anyMatch(path::startsWith)) {
-            return Optional.empty();
+            return contentLength == null || isWithinLimit(contentLength, maxDocumentBytes)
+                    ? Optional.empty()
+                    : Optional.of(new EarlyRejection(
+                            413,
+                            "Content Too Large",
+                            "The upload has " + contentLength + " bytes; a request may have at most "
+                                    + (maxDocumentBytes >> 20)
+                                    + " MiB (quarkus.http.limits.max-body-size). Split the file"));
         }
         if (transferEncoding != null) {
             return Optional.of(new EarlyRejection(
@@ -70,8 +77,8 @@ final class BodyLimit {
         return isWithinLimit(contentLength, MAX_BYTES);
     }
 
-    private static boolean isWithinLimit(String contentLength, int maxBytes) {
+    private static boolean isWithinLimit(String contentLength, long maxBytes) {
         // The HTTP server has already rejected lengths that are not numbers.
-        return contentLength.length() < 10 && Integer.parseInt(contentLength) <= maxBytes;
+        return contentLength.length() < 19 && Long.parseLong(contentLength) <= maxBytes;
     }
 }

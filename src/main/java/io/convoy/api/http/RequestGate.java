@@ -1,5 +1,6 @@
 package io.convoy.api.http;
 
+import io.quarkus.runtime.configuration.MemorySize;
 import io.quarkus.vertx.http.runtime.filters.Filters;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
@@ -7,12 +8,11 @@ import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.event.Observes;
 import jakarta.ws.rs.core.MediaType;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,21 +28,19 @@ class RequestGate {
     /** Matches percent-encoded control characters. They could forge log lines, and PostgreSQL cannot store U+0000. */
     private static final Pattern CONTROL_CHARACTER = Pattern.compile("%[01][0-9a-fA-F]|%7[fF]");
 
-    /**
-     * Only one large request body is read at a time. After this timeout the next one is admitted anyway, in case the
-     * end of the previous request was missed.
-     */
-    private static final long LARGE_BODY_TIMEOUT_NANOS = Duration.ofMinutes(5).toNanos();
-
     private static final String METRICS_PATH = "/q/metrics";
 
     private final Authentication authentication;
     private final RestEndpointIndex endpoints;
 
-    /** The {@link System#nanoTime} at which the current large body was admitted, or 0 if none is being read. */
-    private final AtomicLong largeBodyStartNanos = new AtomicLong();
+    private final LargeBodySlot largeBodySlot = new LargeBodySlot();
+    private final long maxDocumentBytes;
 
-    RequestGate(Authentication authentication, RestEndpointIndex endpoints) {
+    RequestGate(
+            Authentication authentication,
+            RestEndpointIndex endpoints,
+            @ConfigProperty(name = "quarkus.http.limits.max-body-size") MemorySize maxBodySize) {
+        this.maxDocumentBytes = maxBodySize.asLongValue();
         this.endpoints = endpoints;
         this.authentication = authentication;
     }
@@ -62,7 +60,8 @@ class RequestGate {
                 .or(() -> BodyLimit.findRejection(
                         context.normalizedPath(),
                         request.getHeader("Content-Length"),
-                        request.getHeader("Transfer-Encoding")))
+                        request.getHeader("Transfer-Encoding"),
+                        maxDocumentBytes))
                 .or(() -> authentication.requiresToken() ? Optional.empty() : rejectNonLoopback(authority));
         if (rejection.isPresent()) {
             sendRejection(context, rejection.get());
@@ -93,19 +92,8 @@ class RequestGate {
         }
     }
 
-    /**
-     * Lets only one request with a large body proceed at a time, because processing one may take two fifths of the
-     * server's memory. Concurrent large requests get 503.
-     *
-     * <p>A stored start time of 0 means that no large body is being read. The lowest bit of a real start time is
-     * therefore set, so that it cannot be 0.
-     */
     private void admitLargeBody(RoutingContext context) {
-        long now = System.nanoTime() | 1;
-        long activeStartNanos = largeBodyStartNanos.get();
-        if ((activeStartNanos == 0 || now - activeStartNanos > LARGE_BODY_TIMEOUT_NANOS)
-                && largeBodyStartNanos.compareAndSet(activeStartNanos, now)) {
-            context.addEndHandler(result -> largeBodyStartNanos.compareAndSet(now, 0));
+        if (largeBodySlot.tryTake(context.response())) {
             context.next();
         } else {
             context.response().putHeader("Retry-After", "5");
@@ -185,6 +173,8 @@ class RequestGate {
     }
 
     private static void sendRejection(RoutingContext context, EarlyRejection rejection) {
+        // Discard the body, or a client that is still sending would never read the answer.
+        context.request().resume();
         context.response()
                 .setStatusCode(rejection.status())
                 .putHeader("Content-Type", ProblemResponses.MEDIA_TYPE)

@@ -39,6 +39,6 @@ class BodyLimitTest {
     }
 
     private static Optional<Integer> status(String path, @Nullable String length, @Nullable String encoding) {
-        return BodyLimit.findRejection(path, length, encoding).map(RequestGate.EarlyRejection::status);
+        return BodyLimit.findRejection(path, length, encoding, 100 << 20).map(RequestGate.EarlyRejection::status);
     }
 }
