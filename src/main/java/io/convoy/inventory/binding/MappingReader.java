@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 
 /**
  * Reads a mapping file ({@code --mapping}), in which the operator describes how to interpret imported files that are
- * not in Convoy's format. It has three sections: {@code columns} assigns table headers to inventory columns, {@code
- * clusters} renames clusters, and {@code values} gives a default for each column.
+ * not in Convoy's format. It has four sections: {@code columns} assigns table headers to inventory columns, {@code
+ * clusters} renames clusters, {@code versions} sets their versions, and {@code values} gives a default for each column.
  */
 final class MappingReader {
 
-    private static final List<String> KEYS = List.of("apiVersion", "kind", "columns", "clusters", "values");
+    private static final List<String> KEYS = List.of("apiVersion", "kind", "columns", "clusters", "versions", "values");
     private static final List<String> COLUMNS =
             Arrays.stream(Column.values()).map(Column::header).toList();
     private static final List<String> COLUMN_TARGETS = Stream.concat(
@@ -49,7 +49,8 @@ final class MappingReader {
         Map<String, String> clusters = new HashMap<>();
         reader.readScalarEntries(fields, "clusters")
                 .forEach((name, inventoryName) -> clusters.put(name, inventoryName.text()));
-        SourceMapping mapping = new SourceMapping(columns, clusters, reader.readValues(fields));
+        SourceMapping mapping = new SourceMapping(
+                columns, clusters, reader.readScalarEntries(fields, "versions"), reader.readValues(fields));
         problems.throwIfAny();
         return mapping;
     }

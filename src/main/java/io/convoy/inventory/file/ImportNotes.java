@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Collects informational notes that show the operator how the files of an import were interpreted. Duplicate notes are
@@ -15,13 +16,17 @@ public final class ImportNotes {
 
     private static final int MAX_NOTES_PER_KIND = 200;
 
+    /** The number of left-out items that are listed. Further ones are only counted. */
+    private static final int MAX_IGNORED_ITEMS = 5000;
+
     private final Set<String> formats = new LinkedHashSet<>();
     private final Set<String> summaries = new LinkedHashSet<>();
     private final Map<String, SourceLocation> guesses = new LinkedHashMap<>();
-    private final Map<String, SourceLocation> ignoredItems = new LinkedHashMap<>();
+    private final Set<String> ignoredItems = new LinkedHashSet<>();
     private final Map<String, SourceLocation> questions = new LinkedHashMap<>();
 
     private final Map<String, TableColumn> columns = new LinkedHashMap<>();
+    private int unlistedItems;
 
     /**
      * Notes a column of an imported table. If several columns have the same header, ignoring case, only the first is
@@ -51,7 +56,11 @@ public final class ImportNotes {
 
     /** Notes content that was not imported. */
     public void addIgnored(SourceLocation location, String text) {
-        add(ignoredItems, location, text);
+        if (ignoredItems.size() < MAX_IGNORED_ITEMS) {
+            ignoredItems.add(location.describeLine() + ": " + text);
+        } else {
+            unlistedItems++;
+        }
     }
 
     /** Notes missing information that only the operator can supply. */
@@ -64,7 +73,10 @@ public final class ImportNotes {
                 List.copyOf(formats),
                 List.copyOf(summaries),
                 prefixWithLocations(guesses),
-                prefixWithLocations(ignoredItems),
+                Stream.concat(
+                                ignoredItems.stream(),
+                                unlistedItems == 0 ? Stream.empty() : Stream.of("and " + unlistedItems + " more"))
+                        .toList(),
                 List.copyOf(questions.keySet()));
     }
 

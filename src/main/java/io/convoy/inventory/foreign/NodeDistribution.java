@@ -33,6 +33,9 @@ public record NodeDistribution(int nodes, List<String> racks) {
      * @param fillCommonColumns sets the row's values that are the same for all racks
      */
     public void addRows(FactCollector collector, SourceLocation location, Consumer<FactRow> fillCommonColumns) {
+        if (nodes == 0) {
+            collector.leaveOut(location, "this group of nodes: its size is 0 or not a number");
+        }
         for (int i = 0; i < racks.size(); i++) {
             int nodesInRack = nodes / racks.size() + (i < nodes % racks.size() ? 1 : 0);
             if (nodesInRack > 0) {

@@ -1,12 +1,12 @@
 package io.convoy.inventory.foreign;
 
-import io.convoy.inventory.gathering.ClusterKindDetector;
+import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.gathering.NameMeaning;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -51,24 +51,28 @@ public record ResourceTags(Map<String, DocumentNode> entries) {
                 .orElse("");
     }
 
-    /** Returns the kind of cluster, Cassandra or Kafka, that a tag's value mentions. */
-    public Optional<String> findClusterKind() {
-        return entries.values().stream()
-                .flatMap(value -> ClusterKindDetector.findInName(value.text()).stream())
-                .findFirst();
+    /** Returns the tags whose values mention Cassandra or Kafka, each with that kind. */
+    public Map<String, String> findKindsByTag() {
+        Map<String, String> kinds = new LinkedHashMap<>();
+        entries.forEach(
+                (key, value) -> NameMeaning.of(value.text()).findNodeKind().ifPresent(kind -> kinds.put(key, kind)));
+        return kinds;
+    }
+
+    public NamedValues toNamedValues() {
+        Map<String, Scalar> values = new LinkedHashMap<>();
+        entries.forEach((key, value) -> values.put(key, new Scalar(value.location(), value.text())));
+        return new NamedValues(values);
     }
 
     /**
-     * Sets the tags as properties or labels of a row that is being imported into the inventory. The {@code Name} tag
-     * and AWS's own {@code aws:} tags do not become labels.
+     * Sets the tags as properties or labels of a row whose kind is set already. The {@code Name} tag and AWS's own {@code
+     * aws:} tags do not become labels.
      */
     public void copyTo(FactRow row) {
+        toNamedValues().copyTo(row, EXCLUDED_COLUMNS);
         entries.forEach((key, value) -> {
-            Optional<Column> column =
-                    Column.findByVariableName(key).filter(candidate -> !EXCLUDED_COLUMNS.contains(candidate));
-            if (column.isPresent()) {
-                row.with(column.get(), value.location(), value.text());
-            } else if (!key.equalsIgnoreCase("name")
+            if (!key.equalsIgnoreCase("name")
                     && !key.toLowerCase(Locale.ROOT).startsWith("aws:")
                     && Column.findByVariableName(key).isEmpty()) {
                 row.withLabel(key, value.location(), value.text());

@@ -10,6 +10,7 @@ import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.model.Quoted;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -27,11 +28,11 @@ final class ClusterAssembler {
     private static final Map<String, String> COLUMN_BY_KEY =
             Map.of("name", "cluster", "kind", "kind", "version", "version");
 
-    private static final List<Column> CLUSTER_COLUMNS =
-            List.of(Column.KIND, Column.VERSION, Column.ENVIRONMENT, Column.TIER);
+    private static final List<Column> CLUSTER_COLUMNS = List.of(Column.KIND, Column.ENVIRONMENT, Column.TIER);
     private static final List<Column> OWNER_COLUMNS = List.of(Column.TEAM, Column.CONTACT);
 
     private final SourceLocation location;
+    private final String defaultKind;
     private final ProblemCollector problems;
     private final ValueNormalizer normalizer;
     private final MergedFacts clusterFacts;
@@ -54,6 +55,9 @@ final class ClusterAssembler {
     ClusterAssembler(FactRow firstRow, String name, SourceMapping mapping, ProblemCollector problems) {
         this.location = firstRow.location();
         this.problems = problems;
+        this.defaultKind = mapping.findDefault(Column.KIND)
+                .flatMap(kind -> ClusterKindDetector.parseKindName(kind.text()))
+                .orElse("");
         this.normalizer = new ValueNormalizer(problems.notes());
         String subject = "Cluster " + Quoted.of(name);
         this.clusterFacts = new MergedFacts(subject, problems);
@@ -150,6 +154,14 @@ final class ClusterAssembler {
         }
     }
 
+    String kind() {
+        return clusterFacts.has("kind") ? clusterFacts.getText("kind").toLowerCase(Locale.ROOT) : defaultKind;
+    }
+
+    void setVersion(Scalar version) {
+        clusterFacts.add("version", version);
+    }
+
     String name() {
         return clusterFacts.getText("name");
     }
@@ -182,7 +194,12 @@ final class ClusterAssembler {
                             + " 'values: {version: 1.2.3}', or import it together with a file that has the version");
         }
         if (datacenters.isEmpty()) {
-            problems.add(location, "The files list no node of " + name + ": import them together with one that does");
+            problems.add(
+                    location,
+                    datacenters.hasControllers()
+                            ? "The files list controllers but no broker of " + name
+                                    + ": import them together with the brokers, or assign them to the brokers' cluster under 'clusters' in a mapping (--mapping FILE)"
+                            : "The files list no node of " + name + ": import them together with one that does");
         }
     }
 

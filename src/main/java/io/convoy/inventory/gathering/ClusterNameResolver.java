@@ -4,17 +4,25 @@ import io.convoy.base.ClusterName;
 import io.convoy.inventory.file.ImportNotes;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.model.Quoted;
+import java.text.Normalizer;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /** Determines the inventory name of the cluster to which a row belongs. */
 final class ClusterNameResolver {
 
     private static final int MAX_NAME_LENGTH = 63;
+
+    /** Matches the words by which the names of a cluster's brokers and controllers differ. */
+    private static final Pattern ROLE_WORDS =
+            Pattern.compile("(?i)(controller|broker|server|node)s?|kafka|kraft|[^\\p{L}\\p{N}]");
 
     private final SourceMapping mapping;
     private final ImportNotes notes;
@@ -22,28 +30,62 @@ final class ClusterNameResolver {
     private final Map<String, String> resolvedNames = new HashMap<>();
     private final Map<String, String> lettersByLabel = new HashMap<>();
     private final Map<String, Set<String>> environmentsByGuessedName = new HashMap<>();
+    private final Map<String, Set<String>> kindsByName = new HashMap<>();
+
+    /** Holds one broker's row for each cluster name and environment. */
+    private final Map<List<String>, FactRow> brokerRows = new LinkedHashMap<>();
 
     ClusterNameResolver(SourceMapping mapping, List<FactRow> rows, ImportNotes notes) {
         this.mapping = mapping;
         this.notes = notes;
-        List<String> distinctNames = rows.stream()
+        List<FactRow> namedRows = rows.stream()
+                .filter(row -> !row.getText(Column.CLUSTER).isEmpty() && !needsBrokers(row))
+                .toList();
+        namedRows.forEach(this::index);
+        List<String> distinctNames = namedRows.stream()
                 .map(row -> row.getText(Column.CLUSTER))
-                .filter(name -> !name.isEmpty())
                 .distinct()
                 .limit(2)
                 .toList();
         this.soleClusterName = distinctNames.size() == 1 ? distinctNames.get(0) : "";
-        rows.stream().filter(row -> row.isGuessed(Column.CLUSTER)).forEach(row -> environmentsByGuessedName
-                .computeIfAbsent(row.getText(Column.CLUSTER), name -> new TreeSet<>())
-                .add(environmentOf(row)));
     }
 
-    /**
-     * Returns the name of the cluster to which an imported row belongs; an empty string if neither the imported files
-     * nor the operator's mapping file give one.
-     */
+    private void index(FactRow row) {
+        String name = row.getText(Column.CLUSTER);
+        if (ClusterName.isValid(name)) {
+            lettersByLabel.put(name, extractLetters(name));
+        }
+        if (row.isGuessed(Column.CLUSTER)) {
+            environmentsByGuessedName
+                    .computeIfAbsent(name, key -> new TreeSet<>())
+                    .add(environmentOf(row));
+        }
+        if (!row.isFromTable() && !row.getText(Column.KIND).isEmpty()) {
+            kindsByName.computeIfAbsent(name, key -> new TreeSet<>()).add(row.getText(Column.KIND));
+        }
+        if (row.getText(Column.KIND).equals("kafka") && !row.isController()) {
+            brokerRows.putIfAbsent(List.of(name, environmentOf(row)), row);
+        }
+    }
+
+    /** Returns the name of the row's cluster; an empty string if neither the files nor the mapping give one. */
     String resolve(FactRow row) {
-        String sourceName = row.isGuessed(Column.CLUSTER) ? qualifyGuessedName(row) : row.getText(Column.CLUSTER);
+        return findNameByIdentity(row)
+                .orElseGet(() ->
+                        resolveByName(needsBrokers(row) ? findBrokerRow(row).orElse(row) : row));
+    }
+
+    /** Returns the name that the mapping gives to the row's ARN, ring or other identity. */
+    Optional<String> findNameByIdentity(FactRow row) {
+        return row.identities().stream()
+                .flatMap(identity -> mapping.clusters().entrySet().stream()
+                        .filter(entry -> identity.values().contains(entry.getKey())))
+                .map(Map.Entry::getValue)
+                .findFirst();
+    }
+
+    private String resolveByName(FactRow row) {
+        String sourceName = qualifyName(row);
         if (sourceName.isEmpty()) {
             return mapping.findDefault(Column.CLUSTER)
                     .map(Scalar::text)
@@ -52,15 +94,55 @@ final class ClusterNameResolver {
         return resolvedNames.computeIfAbsent(sourceName, name -> toInventoryName(row, name));
     }
 
+    /** Returns whether the row is a controller whose cluster is known only by the name of its group or machine. */
+    private static boolean needsBrokers(FactRow row) {
+        return row.isController() && row.isGuessed(Column.CLUSTER);
+    }
+
+    /** Finds the brokers that are named like the controller, or the only brokers if its name says nothing but its role. */
+    private Optional<FactRow> findBrokerRow(FactRow controller) {
+        String stem = removeRoleWords(controller);
+        List<FactRow> candidates = brokerRows.values().stream()
+                .filter(broker -> removeRoleWords(broker).equals(stem))
+                .toList();
+        if (candidates.isEmpty() && stem.isEmpty()) {
+            candidates = List.copyOf(brokerRows.values());
+        }
+        if (candidates.size() > 1) {
+            candidates = candidates.stream()
+                    .filter(broker -> environmentOf(broker).equals(environmentOf(controller)))
+                    .toList();
+        }
+        return candidates.size() == 1 && !mapping.clusters().containsKey(controller.getText(Column.CLUSTER))
+                ? Optional.of(candidates.get(0))
+                : Optional.empty();
+    }
+
+    private static String removeRoleWords(FactRow row) {
+        return ROLE_WORDS.matcher(row.getText(Column.CLUSTER)).replaceAll("").toLowerCase(Locale.ROOT);
+    }
+
     /**
-     * Returns the row's guessed cluster name. If the same name was guessed for machines in several environments, such
-     * as staging and production, the environment is appended, because those machines belong to different clusters.
+     * Returns the row's cluster name. The kind is appended if a tool uses the name for both Cassandra and Kafka, and the
+     * environment if the name was guessed for machines in several, such as staging and production.
      */
-    private String qualifyGuessedName(FactRow row) {
+    private String qualifyName(FactRow row) {
         String name = row.getText(Column.CLUSTER);
-        return environmentsByGuessedName.getOrDefault(name, Set.of()).size() > 1
-                ? (name + "-" + environmentOf(row)).replaceFirst("-$", "")
-                : name;
+        String qualified = name;
+        if (!row.isFromTable() && kindsByName.getOrDefault(name, Set.of()).size() > 1) {
+            qualified += "-" + row.getText(Column.KIND);
+            notes.addGuess(
+                    row.location(),
+                    Quoted.of(name) + " has both Cassandra and Kafka nodes, so one cluster is called "
+                            + Quoted.of(qualified));
+        }
+        return row.isGuessed(Column.CLUSTER)
+                        && environmentsByGuessedName
+                                        .getOrDefault(name, Set.of())
+                                        .size()
+                                > 1
+                ? (qualified + "-" + environmentOf(row)).replaceFirst("-$", "")
+                : qualified;
     }
 
     private static String environmentOf(FactRow row) {
@@ -69,7 +151,8 @@ final class ClusterNameResolver {
     }
 
     private String useSoleClusterName(FactRow row) {
-        if (soleClusterName.isEmpty()) {
+        Set<String> kinds = kindsByName.getOrDefault(soleClusterName, Set.of());
+        if (soleClusterName.isEmpty() || (!kinds.isEmpty() && !kinds.equals(Set.of(row.getText(Column.KIND))))) {
             return "";
         }
         notes.addGuess(
@@ -94,17 +177,20 @@ final class ClusterNameResolver {
         return label;
     }
 
-    /**
-     * Returns whether the name of another imported cluster has already been converted to the same DNS label, which
-     * would merge the two clusters. This can happen because the conversion drops non-ASCII letters.
-     */
+    /** Returns whether another cluster's name gives the same DNS label, which would merge the two clusters. */
     private boolean collidesWithOtherName(String label, String sourceName) {
-        String letters = sourceName.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{M}\\p{N}]+", "");
+        String letters = extractLetters(sourceName);
         return !letters.equals(lettersByLabel.computeIfAbsent(label, key -> letters));
     }
 
+    private static String extractLetters(String name) {
+        return Normalizer.normalize(name, Normalizer.Form.NFC)
+                .toLowerCase(Locale.ROOT)
+                .replaceAll("[^\\p{L}\\p{M}\\p{N}]+", "");
+    }
+
     private static String toDnsLabel(String text) {
-        String label = text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+        String label = AsciiNames.removeAccents(text).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
         return label.substring(0, Math.min(MAX_NAME_LENGTH, label.length())).replaceAll("^-+|-+$", "");
     }
 }

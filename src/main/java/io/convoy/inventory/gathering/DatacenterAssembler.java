@@ -5,18 +5,18 @@ import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.file.SourceItem.Entry;
 import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
-import io.convoy.inventory.file.SourceItem.Sequence;
 import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.gathering.NodeAssembler.NodeDraft;
 import io.convoy.inventory.model.Quoted;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Groups the imported nodes of one cluster into datacenters and racks, and builds their part of the inventory's syntax
@@ -55,9 +55,6 @@ final class DatacenterAssembler {
     private final Map<List<String>, Scalar> nodeCountsByRack = new HashMap<>();
     private final Map<String, String> firstSpellings = new HashMap<>();
 
-    private record DatacenterDraft(
-            SourceLocation location, MergedFacts facts, List<SourceItem> racks, List<SourceItem> nodes) {}
-
     DatacenterAssembler(String subject, SourceMapping mapping, ProblemCollector problems) {
         this.subject = subject;
         this.mapping = mapping;
@@ -76,7 +73,15 @@ final class DatacenterAssembler {
     }
 
     boolean isEmpty() {
-        return datacenters.isEmpty() && nodes.drafts().isEmpty();
+        return datacenters.values().stream()
+                        .allMatch(datacenter -> datacenter.members(false).isEmpty())
+                && nodes.drafts().stream().allMatch(nodes::isController);
+    }
+
+    boolean hasControllers() {
+        return datacenters.values().stream()
+                        .anyMatch(datacenter -> !datacenter.members(true).isEmpty())
+                || nodes.drafts().stream().anyMatch(nodes::isController);
     }
 
     private void checkHostCount(FactRow row) {
@@ -105,20 +110,25 @@ final class DatacenterAssembler {
             rack.add("name", new Scalar(row.location(), UNKNOWN));
         }
         if (!isCountedElsewhere(resolveDatacenterName(row), rack, row)) {
-            datacenter.racks().add(new Mapping(row.location(), rack.entries(), RACK_COLUMNS));
+            datacenter
+                    .members(row.isController())
+                    .racks()
+                    .add(new Mapping(row.location(), rack.entries(), RACK_COLUMNS));
         }
     }
 
     /**
-     * Returns whether another file has already counted the nodes of this rack. Reports a problem if the two counts
+     * Returns whether another file or resource has already counted the nodes of this rack. Reports a problem if the two counts
      * differ.
      */
     private boolean isCountedElsewhere(String datacenter, MergedFacts rack, FactRow row) {
-        List<String> key = List.of(datacenter, rack.getText("name"), rack.getText("nodeSize"));
+        List<String> key =
+                List.of(datacenter, rack.getText("name"), rack.getText("nodeSize"), String.valueOf(row.isController()));
         Scalar nodeCount = new Scalar(row.location(), rack.getText("nodes"));
         Scalar earlierCount = nodeCountsByRack.putIfAbsent(key, nodeCount);
         if (earlierCount == null
-                || earlierCount.place().fileName().equals(row.location().fileName())) {
+                || (row.isFromTable()
+                        && earlierCount.place().fileName().equals(row.location().fileName()))) {
             return false;
         }
         if (!earlierCount.text().equals(nodeCount.text())) {
@@ -146,10 +156,7 @@ final class DatacenterAssembler {
         return datacenters.computeIfAbsent(
                 name,
                 key -> new DatacenterDraft(
-                        location,
-                        new MergedFacts("Datacenter " + Quoted.of(key) + " of " + subject, problems),
-                        new ArrayList<>(),
-                        new ArrayList<>()));
+                        location, new MergedFacts("Datacenter " + Quoted.of(key) + " of " + subject, problems)));
     }
 
     /**
@@ -163,10 +170,33 @@ final class DatacenterAssembler {
                 .collect(Collectors.toSet());
         String soleDatacenter =
                 datacenterNames.size() == 1 ? datacenterNames.iterator().next() : "";
-        nodes.drafts().forEach(node -> assignToDatacenter(node, soleDatacenter));
+        nodes.drafts().stream()
+                .filter(node -> !nodes.isController(node))
+                .forEach(node -> assignToDatacenter(node, soleDatacenter));
+        // A controller's file rarely says where it runs. If all brokers are in one datacenter, it belongs there.
+        Optional<String> brokersDatacenter =
+                datacenters.size() == 1 ? datacenters.keySet().stream().findFirst() : Optional.empty();
+        nodes.drafts().stream()
+                .filter(nodes::isController)
+                .forEach(node -> assignToDatacenter(node, brokersDatacenter.orElse(soleDatacenter)));
+        datacenters.values().removeIf(this::leaveOutIfWithoutBrokers);
         return datacenters.entrySet().stream()
                 .map(entry -> buildTree(entry.getKey(), entry.getValue(), fromTable))
                 .toList();
+    }
+
+    private boolean leaveOutIfWithoutBrokers(DatacenterDraft datacenter) {
+        DatacenterDraft.Members controllers = datacenter.members(true);
+        if (!datacenter.members(false).isEmpty() || controllers.isEmpty()) {
+            return false;
+        }
+        Stream.concat(controllers.racks().stream(), controllers.named().stream())
+                .forEach(controller -> problems.notes()
+                        .addIgnored(
+                                controller.place(),
+                                "this controller of " + subject
+                                        + ": no file puts it into a datacenter that has brokers"));
+        return true;
     }
 
     private void assignToDatacenter(NodeDraft node, String soleDatacenter) {
@@ -188,7 +218,10 @@ final class DatacenterAssembler {
         if (!node.fromTable() && !nodeFacts.has("rack")) {
             nodeFacts.add("rack", new Scalar(node.location(), UNKNOWN));
         }
-        datacenter.nodes().add(new Mapping(node.location(), nodeFacts.entries(), NODE_COLUMNS));
+        datacenter
+                .members(nodes.isController(node))
+                .named()
+                .add(new Mapping(node.location(), nodeFacts.entries(), NODE_COLUMNS));
     }
 
     private static void copyValue(Map<String, Entry> facts, Column column, MergedFacts target, String key) {
@@ -206,19 +239,7 @@ final class DatacenterAssembler {
             fillUnknownValues(name, datacenter);
         }
         Map<String, Entry> entries = new LinkedHashMap<>(datacenter.facts().entries());
-        boolean hasNamedNodes = !fromTable && !datacenter.nodes().isEmpty();
-        if (hasNamedNodes && !datacenter.racks().isEmpty()) {
-            problems.notes()
-                    .addIgnored(
-                            datacenter.racks().get(0).place(),
-                            "the numbers of nodes: other lines or files name each of them");
-        }
-        if (!datacenter.racks().isEmpty() && !hasNamedNodes) {
-            ClusterAssembler.putEntry(entries, "racks", new Sequence(datacenter.location(), datacenter.racks()));
-        }
-        if (!datacenter.nodes().isEmpty()) {
-            ClusterAssembler.putEntry(entries, "nodes", new Sequence(datacenter.location(), datacenter.nodes()));
-        }
+        datacenter.putLayout(entries, fromTable, problems);
         return new Mapping(datacenter.location(), entries, fromTable ? COLUMN_BY_KEY : Map.of());
     }
 

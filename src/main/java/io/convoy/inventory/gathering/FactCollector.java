@@ -10,12 +10,12 @@ import io.convoy.inventory.file.SourceItem.Sequence;
 import io.convoy.inventory.file.SourceLocation;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -33,7 +33,7 @@ public final class FactCollector {
     private final ProblemCollector problems;
     private final List<FactRow> rows = new ArrayList<>();
     /** The Ansible variables of each host or group, by its name. */
-    private final Map<String, Map<Column, Scalar>> variablesByOwner = new HashMap<>();
+    private final Map<String, Map<String, Scalar>> variablesByOwner = new HashMap<>();
 
     private final Set<String> clustersWithEnvironment = new HashSet<>();
 
@@ -52,7 +52,15 @@ public final class FactCollector {
 
     public void add(FactRow row) {
         problems.reserveMemory(ROW_BYTES);
+        if (!row.isFromTable()) {
+            row.withIdentity(ClusterIdentity.ofEnsemble(row.getText(Column.ZOOKEEPER), row.getText(Column.CHROOT)));
+        }
         rows.add(row);
+    }
+
+    /** Lists a host, service or line that is not imported. The note names it and gives the reason. */
+    public void leaveOut(SourceLocation location, String note) {
+        problems.notes().addIgnored(location, note);
     }
 
     public int rowCount() {
@@ -63,13 +71,13 @@ public final class FactCollector {
      * Stores the values of an Ansible variables file until the Ansible inventory that lists their host or group is
      * read.
      */
-    public void storeVariables(String hostOrGroup, Map<Column, Scalar> facts) {
+    public void storeVariables(String hostOrGroup, Map<String, Scalar> facts) {
         variablesByOwner
-                .computeIfAbsent(hostOrGroup, key -> new EnumMap<>(Column.class))
+                .computeIfAbsent(hostOrGroup, key -> new LinkedHashMap<>())
                 .putAll(facts);
     }
 
-    public Map<Column, Scalar> getVariables(String hostOrGroup) {
+    public Map<String, Scalar> getVariables(String hostOrGroup) {
         return variablesByOwner.getOrDefault(hostOrGroup, Map.of());
     }
 
@@ -147,12 +155,24 @@ public final class FactCollector {
      * missing.
      */
     public SourceItem buildDocument(String fleetName) {
-        ClusterNameResolver names = new ClusterNameResolver(mapping, rows, problems.notes());
+        Map<String, List<FactRow>> rowsByCluster = groupRowsByCluster();
         Map<String, ClusterAssembler> clusters = new LinkedHashMap<>();
-        for (FactRow row : rows) {
-            clusters.computeIfAbsent(names.resolve(row), name -> new ClusterAssembler(row, name, mapping, problems))
-                    .add(row);
-        }
+        rowsByCluster.forEach((name, clusterRows) -> {
+            ClusterAssembler cluster = new ClusterAssembler(clusterRows.get(0), name, mapping, problems);
+            clusterRows.forEach(cluster::add);
+            clusters.put(name, cluster);
+        });
+        boolean hasOneProduct = clusters.values().stream()
+                        .map(ClusterAssembler::kind)
+                        .distinct()
+                        .count()
+                == 1;
+        boolean isOneClusterOrTool = clusters.size() == 1 || rows.stream().noneMatch(FactRow::isFromTable);
+        VersionResolver versions = new VersionResolver(mapping, problems, hasOneProduct && isOneClusterOrTool);
+        rowsByCluster.forEach((name, clusterRows) -> {
+            ClusterAssembler cluster = Objects.requireNonNull(clusters.get(name));
+            versions.resolve(name, cluster.kind(), clusterRows).ifPresent(cluster::setVersion);
+        });
         int problemsBefore = problems.count();
         clusters.values().forEach(cluster -> cluster.fillMissingValues(mapping));
         clusters.values().stream()
@@ -164,6 +184,24 @@ public final class FactCollector {
         return buildDocument(
                 fleetName,
                 clusters.values().stream().map(ClusterAssembler::buildTree).toList());
+    }
+
+    /** Groups the rows by the name of their cluster, and refuses the import if that would merge different clusters. */
+    private Map<String, List<FactRow>> groupRowsByCluster() {
+        ClusterNameResolver names = new ClusterNameResolver(mapping, rows, problems.notes());
+        Map<String, List<FactRow>> rowsByCluster =
+                rows.stream().collect(Collectors.groupingBy(names::resolve, LinkedHashMap::new, Collectors.toList()));
+        int problemsBefore = problems.count();
+        rowsByCluster.forEach((name, clusterRows) -> IdentityCheck.reportConflicts(
+                name,
+                clusterRows.stream()
+                        .filter(row -> names.findNameByIdentity(row).isEmpty())
+                        .toList(),
+                problems));
+        if (problems.count() > problemsBefore) {
+            throw problems.toRefusal();
+        }
+        return rowsByCluster;
     }
 
     private SourceItem buildDocument(String fleetName, List<SourceItem> clusters) {

@@ -2,9 +2,11 @@ package io.convoy.inventory.gathering;
 
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceLocation;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +28,9 @@ public final class FactRow {
 
     /** The values for this row's datacenter under {@code access.kubernetes.datacenters}. */
     private final Map<String, Scalar> placementKeys = new LinkedHashMap<>();
+
+    private final List<ClusterIdentity> identities = new ArrayList<>();
+    private boolean isController;
 
     private FactRow(SourceLocation location, boolean fromTable) {
         this.location = location;
@@ -80,6 +85,7 @@ public final class FactRow {
         row.facts.putAll(facts);
         row.labels.putAll(labels);
         row.guessedColumns.addAll(guessedColumns);
+        row.isController = isController;
         row.facts.remove(Column.NODES);
         return row.with(host.matches("[\\d.]+") ? Column.ADDRESS : Column.HOST, host);
     }
@@ -111,6 +117,28 @@ public final class FactRow {
         cluster.forEach((key, text) -> kubernetesKeys.put(key, new Scalar(location, text)));
         placement.forEach((key, text) -> placementKeys.put(key, new Scalar(location, text)));
         return this;
+    }
+
+    /** Adds evidence of the row's cluster, unless the identity has no value. */
+    public FactRow withIdentity(ClusterIdentity identity) {
+        if (!identity.values().isEmpty()) {
+            identities.add(identity);
+        }
+        return this;
+    }
+
+    List<ClusterIdentity> identities() {
+        return identities;
+    }
+
+    /** Marks the row's nodes as dedicated KRaft controllers. */
+    public FactRow asController() {
+        isController = true;
+        return with(Column.KIND, "kafka").with(Column.METADATA, "kraft");
+    }
+
+    boolean isController() {
+        return isController;
     }
 
     Map<String, Scalar> labels() {

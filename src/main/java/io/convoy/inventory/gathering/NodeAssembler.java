@@ -3,10 +3,14 @@ package io.convoy.inventory.gathering;
 import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Collects the named nodes of one cluster. Several files may describe the same node; their values are merged and must
@@ -17,9 +21,12 @@ final class NodeAssembler {
     private static final List<Column> NODE_COLUMNS =
             List.of(Column.ADDRESS, Column.RACK, Column.NODE_SIZE, Column.DATACENTER, Column.PROVIDER, Column.REGION);
 
+    private static final Pattern NAME_FROM_ID = Pattern.compile("(broker|controller)-\\d+");
+
     private final ProblemCollector problems;
     private final ValueNormalizer normalizer;
     private final List<NodeDraft> nodes = new ArrayList<>();
+    private final Set<NodeDraft> dataNodes = new HashSet<>();
     private final Map<String, NodeDraft> nodesByNameOrAddress = new HashMap<>();
 
     /**
@@ -49,9 +56,22 @@ final class NodeAssembler {
     }
 
     void add(FactRow row) {
+        boolean isAddressTaken = isAddressTaken(row);
+        if (isAddressTaken) {
+            problems.notes()
+                    .addIgnored(
+                            row.location(),
+                            "the address of " + Quoted.of(row.getText(Column.HOST))
+                                    + ": another node has it too, and an inventory lists an address once");
+        }
         NodeDraft node = findOrCreateNode(row);
-        NODE_COLUMNS.forEach(column -> row.findValue(column)
-                .ifPresent(fact -> node.facts().add(column.header(), normalizer.normalize(column, fact))));
+        if (!row.isController()) {
+            dataNodes.add(node);
+        }
+        NODE_COLUMNS.stream()
+                .filter(column -> column != Column.ADDRESS || !isAddressTaken)
+                .forEach(column -> row.findValue(column)
+                        .ifPresent(fact -> node.facts().add(column.header(), normalizer.normalize(column, fact))));
         if (!node.facts().has(Column.HOST.header())) {
             row.findValue(Column.HOST)
                     .ifPresent(name -> node.facts().add(Column.HOST.header(), normalizer.normalize(Column.HOST, name)));
@@ -61,19 +81,42 @@ final class NodeAssembler {
     private NodeDraft findOrCreateNode(FactRow row) {
         String name = row.getText(Column.HOST);
         String address = row.getText(Column.ADDRESS);
-        NodeDraft node = nodesByNameOrAddress.getOrDefault(name, nodesByNameOrAddress.get(address));
+        NodeDraft node =
+                nodesByNameOrAddress.getOrDefault(name, isAddressTaken(row) ? null : nodesByNameOrAddress.get(address));
         if (node == null || !node.canMergeWith(row)) {
             String displayName = name.isEmpty() ? address : name;
             node = new NodeDraft(
                     row.location(), row.isFromTable(), new MergedFacts("Node '" + displayName + "'", problems));
             nodes.add(node);
         }
-        for (String key : List.of(name, address)) {
+        for (String key : List.of(name, isAddressTaken(row) ? "" : address)) {
             if (!key.isEmpty()) {
                 nodesByNameOrAddress.put(key, node);
             }
         }
         return node;
+    }
+
+    /**
+     * Returns whether a different server has the row's address, as when several brokers share a host. Different names in
+     * different files may denote one node, unless both are made from a server's id.
+     */
+    private boolean isAddressTaken(FactRow row) {
+        NodeDraft holder = nodesByNameOrAddress.get(row.getText(Column.ADDRESS));
+        String name = row.getText(Column.HOST);
+        if (holder == null || row.isFromTable() || name.isEmpty() || holder.equals(nodesByNameOrAddress.get(name))) {
+            return false;
+        }
+        String holderName = holder.getText(Column.HOST);
+        return (!holderName.isEmpty()
+                        && holder.location().fileName().equals(row.location().fileName()))
+                || (NAME_FROM_ID.matcher(name).matches()
+                        && NAME_FROM_ID.matcher(holderName).matches());
+    }
+
+    /** Returns whether every row that describes the node calls it a dedicated controller. */
+    boolean isController(NodeDraft node) {
+        return !dataNodes.contains(node);
     }
 
     List<NodeDraft> drafts() {

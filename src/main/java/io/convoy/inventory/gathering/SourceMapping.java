@@ -9,12 +9,17 @@ import java.util.Optional;
  * The operator's instructions for reading files in external formats, with the values that those files lack.
  *
  * @param columns maps a table's lower-case header to a column name, {@code label} or {@code ignore}
- * @param clusters maps a cluster's name in the files to its name in the inventory
+ * @param clusters maps a cluster's name in the files, or a value of its {@link ClusterIdentity}, to its name in the inventory
+ * @param versions maps a cluster's name in the inventory to its version, whatever the files say
  * @param values the default for each column, used when no file gives a value
  */
-public record SourceMapping(Map<String, String> columns, Map<String, String> clusters, Map<Column, Scalar> values) {
+public record SourceMapping(
+        Map<String, String> columns,
+        Map<String, String> clusters,
+        Map<String, Scalar> versions,
+        Map<Column, Scalar> values) {
 
-    public static final SourceMapping NONE = new SourceMapping(Map.of(), Map.of(), Map.of());
+    public static final SourceMapping NONE = new SourceMapping(Map.of(), Map.of(), Map.of(), Map.of());
 
     public static final String LABEL = "label";
     public static final String IGNORE = "ignore";
@@ -22,6 +27,7 @@ public record SourceMapping(Map<String, String> columns, Map<String, String> clu
     public SourceMapping {
         columns = Map.copyOf(columns);
         clusters = Map.copyOf(clusters);
+        versions = Map.copyOf(versions);
         values = Map.copyOf(values);
     }
 

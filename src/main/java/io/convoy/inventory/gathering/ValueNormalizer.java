@@ -50,7 +50,9 @@ record ValueNormalizer(ImportNotes notes) {
     }
 
     private static String toIdentifier(String text) {
-        String identifier = text.replaceAll("[^A-Za-z0-9._-]+", "-").replaceAll("^[._-]+|[._-]+$", "");
+        String identifier = AsciiNames.removeAccents(text)
+                .replaceAll("[^A-Za-z0-9._-]+", "-")
+                .replaceAll("^[._-]+|[._-]+$", "");
         return identifier.isEmpty() ? text : identifier;
     }
 }

@@ -44,15 +44,19 @@ final class RowReader {
         header.columns().forEach((column, index) -> {
             SourceLocation cell = row.locateCell(index, header.line().cells().get(index));
             String value = cellCleaner.readValue(column, cell, row.cells().get(index));
+            if (column == Column.KIND && ClusterKindDetector.isController(value)) {
+                facts.asController();
+            }
             facts.with(column, cell, amountParser.normalizeCell(column, cell, value));
         });
         String kind = facts.getText(Column.KIND);
         if (TotalRowDetector.isTotalRow(facts, row)) {
             notes.addIgnored(row.location(), "this row is a total");
-        } else if (ClusterKindDetector.isOtherSoftware(kind)) {
-            notes.addIgnored(row.location(), Quoted.of(kind) + " is neither Cassandra nor Kafka");
         } else {
-            addRow(facts, row);
+            ClusterKindDetector.describeOtherSoftware(kind)
+                    .ifPresentOrElse(
+                            reason -> notes.addIgnored(row.location(), Quoted.of(kind) + " " + reason),
+                            () -> addRow(facts, row));
         }
     }
 

@@ -1,28 +1,22 @@
 package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.SourceItem.Scalar;
-import io.convoy.inventory.foreign.ConfluentVersions;
-import io.convoy.inventory.gathering.ClusterKindDetector;
-import io.convoy.inventory.gathering.Column;
-import java.util.EnumMap;
+import io.convoy.inventory.foreign.NamedValues;
+import io.convoy.inventory.gathering.NameMeaning;
+import io.convoy.inventory.gathering.SourceMapping;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * An Ansible host group with its parent groups. Inherited values are computed once and cached.
- *
- * <p>Variables are keyed by {@code Column}, the property of Convoy's inventory that they supply. A {@code Scalar} is a
- * text value with its position in the imported file.
- */
+/** An Ansible host group with its variables and parent groups. */
 final class AnsibleGroup {
-
-    /** The inventory properties that are not taken from an Ansible variable, even if its name matches. */
-    private static final Set<Column> EXCLUDED_COLUMNS =
-            Set.of(Column.NODES, Column.HOST, Column.LOAD, Column.DATA_SIZE, Column.CONTACT_POINTS, Column.METADATA);
 
     private static final Pattern SUBGROUP_SUFFIX = Pattern.compile(
             "(?i)[_-]?((non|not|other)?[_-]?seeds?(_?nodes?)?|(dc|datacenter|data_center)[_-]?\\d+|rack[_-]?\\w{1,2}|az[_-]?\\w)$");
@@ -34,10 +28,8 @@ final class AnsibleGroup {
 
     private final String name;
     private final Set<AnsibleGroup> parents = new LinkedHashSet<>();
-    private final Map<Column, Scalar> variables = new EnumMap<>(Column.class);
-    private Optional<Map<Column, Scalar>> resolvedVariables = Optional.empty();
-    private Optional<String> kind = Optional.empty();
-    private boolean isKindResolved;
+    private final Map<String, Scalar> variables = new LinkedHashMap<>();
+    private Optional<NameMeaning> meaning = Optional.empty();
     private int depth = -1;
 
     AnsibleGroup(String name) {
@@ -56,87 +48,71 @@ final class AnsibleGroup {
         putIfRecognised(variable, value, variables);
     }
 
-    /**
-     * Adds an Ansible variable to {@code target} if its name matches a property of Convoy's inventory, as {@code
-     * kafka_version} and {@code rack} do. Values with Jinja expressions are skipped, because Convoy cannot evaluate
-     * them.
-     */
-    static void putIfRecognised(String variable, Scalar value, Map<Column, Scalar> target) {
-        if (value.text().contains("{{")) {
-            return;
-        }
-        if (variable.equals("ansible_host") || variable.equals("ansible_ssh_host")) {
-            target.put(Column.ADDRESS, value);
-            return;
-        }
-        if (variable.startsWith("confluent_") && variable.endsWith("version")) {
-            target.putIfAbsent(
-                    Column.VERSION, new Scalar(value.place(), ConfluentVersions.toKafkaVersion(value.text())));
-            return;
-        }
-        Column.findByVariableName(variable)
-                .filter(column -> !EXCLUDED_COLUMNS.contains(column))
-                .filter(column -> column != Column.KIND
-                        || ClusterKindDetector.findInName(value.text()).isPresent())
-                .ifPresent(column -> target.putIfAbsent(column, value));
+    Map<String, Scalar> variables() {
+        return variables;
     }
 
-    /** Returns the group's own variables merged with those of its ancestors. */
-    Map<Column, Scalar> resolveVariables() {
-        return resolveVariables(0);
-    }
-
-    private Map<Column, Scalar> resolveVariables(int level) {
-        if (resolvedVariables.isEmpty()) {
-            Map<Column, Scalar> merged = new EnumMap<>(Column.class);
-            merged.putAll(variables);
-            resolvedVariables = Optional.of(merged);
-            parentsWithinDepthLimit(level)
-                    .forEach(parent -> parent.resolveVariables(level + 1).forEach(merged::putIfAbsent));
+    /** Adds a variable that the import can use. A Jinja expression is skipped, because Convoy cannot evaluate it. */
+    static void putIfRecognised(String variable, Scalar value, Map<String, Scalar> target) {
+        if (!value.text().contains("{{")
+                && (AnsibleHosts.SSH_ADDRESS_VARIABLES.contains(variable) || NamedValues.isRecognised(variable))) {
+            target.put(variable, value);
         }
-        return resolvedVariables.get();
     }
 
-    /**
-     * Returns the kind of cluster, Cassandra or Kafka, that the name of this group or of an ancestor indicates; empty
-     * if none does.
-     */
-    Optional<String> resolveKind() {
-        return resolveKind(0);
-    }
-
-    private Optional<String> resolveKind(int level) {
-        if (!isKindResolved) {
-            // Set the flag before asking the parents, because a cycle may lead back to this group.
-            isKindResolved = true;
-            kind = ClusterKindDetector.isAuxiliaryService(name)
-                    ? Optional.empty()
-                    : ClusterKindDetector.findInName(name).or(() -> findParentKind(level));
+    /** Returns this group and its ancestors, nearest first. */
+    List<AnsibleGroup> listLineage() {
+        List<AnsibleGroup> lineage = new ArrayList<>(List.of(this));
+        for (int i = 0; i < lineage.size(); i++) {
+            lineage.get(i).parents.stream()
+                    .filter(parent -> !lineage.contains(parent))
+                    .limit(MAX_DEPTH - lineage.size())
+                    .toList()
+                    .forEach(lineage::add);
         }
-        return kind;
+        return lineage;
     }
 
-    private Optional<String> findParentKind(int level) {
-        return parentsWithinDepthLimit(level).stream()
-                .flatMap(parent -> parent.resolveKind(level + 1).stream())
-                .findFirst();
+    /** Returns what the group's name says. If it names no product, the nearest ancestor that does supplies it. */
+    NameMeaning resolveMeaning(SourceMapping mapping) {
+        if (meaning.isEmpty()) {
+            NameMeaning own = NameMeaning.of(name, mapping);
+            Optional<NameMeaning> inherited =
+                    own.kinds().isEmpty() && own.exclusion().isEmpty()
+                            ? listLineage().stream()
+                                    .skip(1)
+                                    .map(ancestor -> NameMeaning.of(ancestor.name, mapping))
+                                    .filter(candidate -> !candidate.kinds().isEmpty()
+                                            || candidate.exclusion().isPresent())
+                                    .min(Comparator.comparing(
+                                            candidate -> candidate.kinds().isEmpty()))
+                            : Optional.empty();
+            meaning = Optional.of(inherited
+                    .map(ancestor -> new NameMeaning(
+                            ancestor.kinds(),
+                            own.isController() || ancestor.isController(),
+                            ancestor.exclusion().map(reason -> "has a parent that " + reason)))
+                    .orElse(own));
+        }
+        return meaning.get();
     }
 
     /**
      * Derives a cluster name from the group's name, for use if no variable gives one. Suffixes for seeds, datacenters
      * and racks are removed, because such a group is only part of a cluster.
      */
-    String guessClusterName() {
-        return guessClusterName(0);
+    String guessClusterName(SourceMapping mapping) {
+        return guessClusterName(mapping, 0);
     }
 
-    private String guessClusterName(int level) {
+    private String guessClusterName(SourceMapping mapping, int level) {
         String baseName = SUBGROUP_SUFFIX.matcher(name).replaceFirst("");
         return baseName.isEmpty()
                 ? parentsWithinDepthLimit(level).stream()
-                        .filter(parent -> parent.resolveKind(level + 1).isPresent())
+                        .filter(parent ->
+                                !parent.resolveMeaning(mapping).kinds().isEmpty())
                         .findFirst()
-                        .map(parent -> parent.guessClusterName(level + 1))
+                        .map(parent -> parent.guessClusterName(mapping, level + 1))
                         .orElse(name)
                 : baseName;
     }
@@ -148,19 +124,6 @@ final class AnsibleGroup {
     String guessDatacenterName() {
         Matcher suffix = DATACENTER_SUFFIX.matcher(name);
         return suffix.find() ? suffix.group(1) : "";
-    }
-
-    /** Returns the names of this group and its ancestors. */
-    Set<String> listOwnAndAncestorNames() {
-        Set<String> names = new LinkedHashSet<>();
-        collectNames(names);
-        return names;
-    }
-
-    private void collectNames(Set<String> names) {
-        if (names.add(name) && names.size() < MAX_DEPTH) {
-            parents.forEach(parent -> parent.collectNames(names));
-        }
     }
 
     /** Returns the length of the longest chain of ancestors above this group. */

@@ -1,47 +1,63 @@
 package io.convoy.inventory.tools;
 
-import io.convoy.base.Refusal;
-import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.foreign.NamedValues;
 import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.EnvironmentNames;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.gathering.NameMeaning;
+import io.convoy.inventory.gathering.OtherProduct;
 import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The hosts, groups and variables of an Ansible inventory, independent of its file format. A host inherits the
- * variables of all its groups and their ancestors.
- *
- * <p>The format readers fill this model, and {@code addAllRows} then converts it for the import into Convoy's
- * inventory. A {@code FactRow} holds the imported values of one node, keyed by inventory property ({@code Column}).
+ * The hosts, groups and variables of an Ansible inventory, independent of its file format. The format readers fill this
+ * model, and {@link #addAllRows} converts it for the import.
  */
 final class AnsibleHosts {
+
+    /** The variables with the address at which Ansible logs in. It counts only if no other variable gives an address. */
+    static final List<String> SSH_ADDRESS_VARIABLES = List.of("ansible_host", "ansible_ssh_host");
 
     /** Ansible's implicit group that contains every host. */
     private static final String ALL_GROUP = "all";
 
+    /** The inventory properties that are not taken from an Ansible variable, even if its name matches. */
+    private static final Set<Column> EXCLUDED_COLUMNS =
+            Set.of(Column.NODES, Column.HOST, Column.LOAD, Column.DATA_SIZE, Column.CONTACT_POINTS, Column.METADATA);
+
     private final FactCollector collector;
-    private final ProblemCollector problems;
     private final Map<String, AnsibleGroup> groups = new LinkedHashMap<>();
     private final Map<String, Host> hosts = new LinkedHashMap<>();
+    private final Map<String, List<Host>> leftOutByReason = new LinkedHashMap<>();
 
-    private record Host(SourceLocation location, Set<AnsibleGroup> groups, Map<Column, Scalar> variables) {}
+    private record Host(String name, SourceLocation location, Set<AnsibleGroup> groups, Map<String, Scalar> variables) {
+
+        List<AnsibleGroup> listGroupsDeepestFirst() {
+            return groups.stream()
+                    .sorted(Comparator.comparingInt(AnsibleGroup::computeDepth)
+                            .reversed()
+                            .thenComparing(AnsibleGroup::name))
+                    .toList();
+        }
+    }
 
     AnsibleHosts(FactCollector collector) {
         this.collector = collector;
-        this.problems = collector.problems();
     }
 
     AnsibleGroup getOrCreateGroup(String name) {
@@ -52,88 +68,163 @@ final class AnsibleHosts {
     void addHosts(String pattern, AnsibleGroup group, SourceLocation location, Map<String, Scalar> variables) {
         List<String> names = HostRange.expandPattern(pattern);
         if (names.size() > HostRange.MAX_HOSTS || hosts.size() > 10 * HostRange.MAX_HOSTS) {
-            throw tooManyHosts(location);
+            throw collector
+                    .problems()
+                    .addAndReject(location, "These are more hosts than one inventory has: correct the range");
         }
-        Map<Column, Scalar> recognisedVariables = new EnumMap<>(Column.class);
-        variables.forEach((name, value) -> AnsibleGroup.putIfRecognised(name, value, recognisedVariables));
+        if (names.isEmpty()) {
+            collector.problems().add(location, "The range " + Quoted.of(pattern) + " ends before it begins");
+        }
         for (String name : names) {
             Host host = hosts.computeIfAbsent(
-                    name, key -> new Host(location, new HashSet<>(), new EnumMap<>(Column.class)));
+                    name, key -> new Host(name, location, new HashSet<>(), new LinkedHashMap<>()));
             host.groups().add(group);
-            recognisedVariables.forEach(host.variables()::putIfAbsent);
+            variables.forEach((variable, value) -> AnsibleGroup.putIfRecognised(variable, value, host.variables()));
         }
-    }
-
-    private Refusal tooManyHosts(SourceLocation location) {
-        return problems.addAndReject(location, "These are more hosts than one inventory has: correct the range");
     }
 
     void addAllRows() {
-        hosts.forEach(this::addRow);
+        hosts.values().forEach(this::addRows);
+        leftOutByReason.forEach((reason, leftOut) -> collector.leaveOut(
+                leftOut.get(0).location(),
+                reason + " (" + leftOut.stream().map(Host::name).collect(Collectors.joining(", ")) + ")"));
     }
 
-    /**
-     * Adds the import row of one host. Its cluster is guessed from the most deeply nested group that, itself or through
-     * an ancestor, is named after Cassandra or Kafka. A host with neither such a group nor a variable that names the
-     * kind of cluster is reported as ignored.
-     */
-    private void addRow(String name, Host host) {
-        List<AnsibleGroup> groupsDeepestFirst = new ArrayList<>(host.groups());
-        groupsDeepestFirst.sort(
-                Comparator.comparingInt(AnsibleGroup::computeDepth).reversed().thenComparing(AnsibleGroup::name));
-        Map<Column, Scalar> facts = resolveVariables(name, host, groupsDeepestFirst);
-        Optional<AnsibleGroup> clusterGroup = groupsDeepestFirst.stream()
-                .filter(group -> group.resolveKind().isPresent())
-                .findFirst();
-        if (clusterGroup.isEmpty() && !facts.containsKey(Column.KIND)) {
-            String groupName = groupsDeepestFirst.isEmpty()
-                    ? ALL_GROUP
-                    : groupsDeepestFirst.get(0).name();
-            problems.notes()
-                    .addIgnored(
-                            host.location(),
-                            "hosts of " + Quoted.of(groupName)
-                                    + ": none of their groups is named after cassandra or kafka");
+    /** Adds one row for each product that the host's groups, or else its variables, say that it runs. */
+    private void addRows(Host host) {
+        Set<String> kinds = new TreeSet<>();
+        host.groups().forEach(group -> findKind(group).ifPresent(kinds::add));
+        if (kinds.isEmpty()
+                && host.groups().stream()
+                        .allMatch(group -> meaningOf(group).exclusion().isEmpty())) {
+            resolveVariables(host, "").findKind().ifPresent(kinds::add);
+        }
+        if (kinds.isEmpty()) {
+            leaveOut(host, explainMissingKind(host));
+        }
+        kinds.forEach(kind -> addRow(host, kind));
+    }
+
+    private Optional<String> findKind(AnsibleGroup group) {
+        NameMeaning meaning = meaningOf(group);
+        boolean isKafkaController = meaning.isController()
+                && meaning.exclusion().isEmpty()
+                && meaning.kinds().equals(List.of("kafka"));
+        return isKafkaController ? Optional.of("kafka") : meaning.findNodeKind();
+    }
+
+    private NameMeaning meaningOf(AnsibleGroup group) {
+        return group.resolveMeaning(collector.mapping());
+    }
+
+    private String explainMissingKind(Host host) {
+        List<AnsibleGroup> hostGroups = host.listGroupsDeepestFirst();
+        AnsibleGroup group = hostGroups.stream()
+                .filter(candidate -> candidate.listLineage().stream()
+                                .anyMatch(member ->
+                                        !NameMeaning.of(member.name()).kinds().isEmpty())
+                        || OtherProduct.findIn(candidate.name()).isPresent())
+                .findFirst()
+                .orElse(null);
+        if (group == null) {
+            return "hosts of " + Quoted.of(hostGroups.get(0).name())
+                    + ": none of their groups is named after cassandra or kafka";
+        }
+        NameMeaning meaning = meaningOf(group);
+        String reason = meaning.exclusion()
+                .map(exclusion -> exclusion
+                        + (OtherProduct.findIn(group.name()).isPresent()
+                                ? ""
+                                : "; if they are nodes, list the group under 'clusters' in a mapping"))
+                .orElse(
+                        meaning.isController()
+                                ? "is named like a controller"
+                                : "is named after both cassandra and kafka");
+        return "hosts of " + Quoted.of(group.name()) + ": the group " + reason;
+    }
+
+    private void leaveOut(Host host, String reason) {
+        leftOutByReason.computeIfAbsent(reason, key -> new ArrayList<>()).add(host);
+    }
+
+    private void addRow(Host host, String kind) {
+        NamedValues variables = resolveVariables(host, kind);
+        Optional<NameMeaning> role = variables.findRole().map(NameMeaning::of);
+        Optional<String> exclusion = role.flatMap(NameMeaning::exclusion)
+                .map(reason -> "hosts whose role " + reason)
+                .or(() -> variables
+                        .findOtherProduct()
+                        .filter(product -> kind.equals("cassandra"))
+                        .map(product -> "hosts whose software " + product.describe()));
+        if (exclusion.isPresent()) {
+            leaveOut(host, exclusion.get());
             return;
         }
-        FactRow row = FactRow.fromTool(host.location());
-        facts.forEach((column, value) -> row.with(column, value.place(), value.text()));
-        clusterGroup.ifPresent(
-                group -> row.with(Column.KIND, group.resolveKind().orElse("")));
-        row.with(Column.HOST, name.replaceFirst(":\\d+$", ""));
-        if (name.matches("[0-9.]+")) {
-            row.with(Column.ADDRESS, name);
+        List<AnsibleGroup> ownGroups = host.listGroupsDeepestFirst().stream()
+                .filter(group -> findKind(group).equals(Optional.of(kind)))
+                .toList();
+        FactRow row = FactRow.fromTool(host.location())
+                .with(Column.KIND, kind)
+                .with(Column.HOST, host.name().replaceFirst(":\\d+$", ""));
+        if (kind.equals("kafka")
+                && role.map(NameMeaning::isController)
+                        .filter(isController -> isController)
+                        .orElseGet(() -> isOnlyController(ownGroups))) {
+            row.asController();
         }
-        clusterGroup.ifPresent(group -> guessFromGroups(row, group, groupsDeepestFirst));
+        variables.copyTo(row, EXCLUDED_COLUMNS);
+        SSH_ADDRESS_VARIABLES.stream()
+                .map(variables.values()::get)
+                .filter(Objects::nonNull)
+                .forEach(address -> row.with(Column.ADDRESS, address.place(), address.text()));
+        row.with(Column.ADDRESS, host.name().matches("[0-9.]+") ? host.name() : "");
+        ownGroups.stream()
+                .min(Comparator.comparing(group -> meaningOf(group).isController() != isOnlyController(ownGroups)))
+                .ifPresent(group -> guessFromGroups(row, group, host));
         Regions.inferProviderAndRegion(row.getText(Column.RACK), row);
         collector.add(row);
     }
 
-    /**
-     * Merges the variables of the host, of its groups and of the group {@code all}, in that order of precedence. At
-     * each level, separate variable files override the inventory file.
-     */
-    private Map<Column, Scalar> resolveVariables(String name, Host host, List<AnsibleGroup> groupsDeepestFirst) {
-        Map<Column, Scalar> facts = new EnumMap<>(Column.class);
-        facts.putAll(collector.getVariables(name));
-        host.variables().forEach(facts::putIfAbsent);
-        for (AnsibleGroup group : groupsDeepestFirst) {
-            group.listOwnAndAncestorNames()
-                    .forEach(groupName -> collector.getVariables(groupName).forEach(facts::putIfAbsent));
-            group.resolveVariables().forEach(facts::putIfAbsent);
-        }
-        collector.getVariables(ALL_GROUP).forEach(facts::putIfAbsent);
-        getOrCreateGroup(ALL_GROUP).resolveVariables().forEach(facts::putIfAbsent);
-        return facts;
+    /** Returns whether the host is in a group of controllers and, apart from that group's ancestors, in no group of brokers. */
+    private boolean isOnlyController(List<AnsibleGroup> kafkaGroups) {
+        List<AnsibleGroup> controllerGroups = kafkaGroups.stream()
+                .filter(group -> meaningOf(group).isController())
+                .toList();
+        return !controllerGroups.isEmpty()
+                && controllerGroups.stream()
+                        .flatMap(group -> group.listLineage().stream())
+                        .toList()
+                        .containsAll(kafkaGroups);
     }
 
-    private void guessFromGroups(FactRow row, AnsibleGroup group, List<AnsibleGroup> hostGroups) {
-        collector.guessValue(row, Column.CLUSTER, group.guessClusterName(), "inferred from a host group's name");
+    /**
+     * Merges the variables of the host, of its groups and of the group {@code all}, in that order of precedence. At each
+     * level, separate variable files override the inventory file. Groups of another product do not count.
+     */
+    private NamedValues resolveVariables(Host host, String kind) {
+        Map<String, Scalar> values = new LinkedHashMap<>(collector.getVariables(host.name()));
+        host.variables().forEach(values::putIfAbsent);
+        Stream<AnsibleGroup> ownGroups = host.listGroupsDeepestFirst().stream()
+                .filter(group -> meaningOf(group).exclusion().isEmpty()
+                        && findKind(group).orElse(kind).equals(kind))
+                .flatMap(group -> group.listLineage().stream())
+                .filter(group -> !group.name().equals(ALL_GROUP));
+        Stream.concat(ownGroups, Stream.of(getOrCreateGroup(ALL_GROUP))).forEach(group -> {
+            collector.getVariables(group.name()).forEach(values::putIfAbsent);
+            group.variables().forEach(values::putIfAbsent);
+        });
+        return new NamedValues(values);
+    }
+
+    private void guessFromGroups(FactRow row, AnsibleGroup group, Host host) {
+        collector.guessValue(
+                row, Column.CLUSTER, group.guessClusterName(collector.mapping()), "inferred from a host group's name");
         collector.guessValue(row, Column.DATACENTER, group.guessDatacenterName(), "inferred from a host group's name");
-        List<String> environments = hostGroups.stream()
-                .flatMap(entry -> entry.listOwnAndAncestorNames().stream())
-                .flatMap(entry ->
-                        EnvironmentNames.findBySynonym(entry).or(() -> EnvironmentNames.findInName(entry)).stream())
+        List<String> environments = host.groups().stream()
+                .flatMap(member -> member.listLineage().stream())
+                .map(AnsibleGroup::name)
+                .flatMap(name ->
+                        EnvironmentNames.findBySynonym(name).or(() -> EnvironmentNames.findInName(name)).stream())
                 .distinct()
                 .toList();
         if (environments.size() == 1) {

@@ -4,6 +4,7 @@ import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.foreign.TextLine;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.model.Quoted;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -14,7 +15,7 @@ final class AnsibleIniReader implements TextFormatReader {
 
     private static final Pattern SECTION = Pattern.compile("\\[([^\\[\\]:\\s]+)(?::(children|vars))?]\\s*(?:#.*)?");
     private static final Pattern VARIABLE = Pattern.compile("([A-Za-z_]\\w*)\\s*=\\s*(\"[^\"]*\"|'[^']*'|[^\\s#]*)");
-    private static final Pattern SECTION_LINE = Pattern.compile("(?m)^(" + SECTION.pattern() + ")\\s*$");
+    private static final Pattern SECTION_LINE = Pattern.compile("(?m)^[ \\t]*(" + SECTION.pattern() + ")\\s*$");
     private static final int MAX_LINE_LENGTH = 8192;
 
     @Override
@@ -35,13 +36,18 @@ final class AnsibleIniReader implements TextFormatReader {
         for (TextLine line : TextLine.splitLines(text, collector.problems())) {
             String content = line.text().strip();
             Matcher section = SECTION.matcher(content);
-            if (content.isEmpty()
-                    || content.startsWith("#")
-                    || content.startsWith(";")
-                    || content.length() > MAX_LINE_LENGTH) {
+            if (content.isEmpty() || content.startsWith("#") || content.startsWith(";")) {
                 continue;
             }
-            if (section.matches()) {
+            if (content.length() > MAX_LINE_LENGTH) {
+                collector.leaveOut(line.location(), "this line is longer than " + MAX_LINE_LENGTH + " characters");
+            } else if (content.matches("\\[[^:\\]]*(:(children|vars))?]?\\s*(#.*)?") && !section.matches()) {
+                collector
+                        .problems()
+                        .add(
+                                line.location(),
+                                Quoted.of(content) + " is not a group: write its name in brackets, without spaces");
+            } else if (section.matches()) {
                 group = hosts.getOrCreateGroup(section.group(1));
                 sectionType = section.group(2) == null ? "" : section.group(2);
             } else if (sectionType.equals("children")) {

@@ -3,9 +3,7 @@ package io.convoy.inventory.tools;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.foreign.DocumentNode;
-import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +44,7 @@ final class AnsibleVariablesReader implements DocumentFormatReader {
 
     @Override
     public void read(DocumentNode document, FactCollector collector) {
-        Map<Column, Scalar> recognisedVariables = new EnumMap<>(Column.class);
+        Map<String, Scalar> recognisedVariables = new LinkedHashMap<>();
         flattenVariables(document)
                 .forEach((name, value) -> AnsibleGroup.putIfRecognised(name, value, recognisedVariables));
         collector.storeVariables(

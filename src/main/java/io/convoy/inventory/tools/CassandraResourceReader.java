@@ -4,14 +4,18 @@ import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.foreign.NodeDistribution;
 import io.convoy.inventory.foreign.Regions;
+import io.convoy.inventory.gathering.ClusterIdentity;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.OtherProduct;
 import io.convoy.inventory.model.DatacenterPlacement;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.OperatorNames;
+import io.convoy.inventory.model.Quoted;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -21,6 +25,9 @@ import java.util.function.UnaryOperator;
 final class CassandraResourceReader implements DocumentFormatReader {
 
     private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+
+    /** The cluster to which a datacenter belongs, with the values for its {@code access.kubernetes} section. */
+    private record Owner(String cluster, List<ClusterIdentity> identities, Map<String, String> access) {}
 
     @Override
     public ImportFormat format() {
@@ -37,6 +44,7 @@ final class CassandraResourceReader implements DocumentFormatReader {
     public void read(DocumentNode document, FactCollector collector) {
         DocumentNode spec = document.get("spec");
         String resourceName = document.getPath("metadata", "name").text();
+        String namespace = document.getPath("metadata", "namespace").text();
         if (document.get("kind").text().equals("CassandraDatacenter")) {
             String clusterName = spec.get("clusterName").text();
             // Derive connection settings only from a standalone CassandraDatacenter. If a K8ssandraCluster owns it, the
@@ -44,20 +52,30 @@ final class CassandraResourceReader implements DocumentFormatReader {
             boolean isPlain = !document.getPath("metadata", "labels").has("k8ssandra.io/cluster-name");
             Map<String, String> access =
                     isPlain ? describeAccess(document, OperatorNames.toResourceName(clusterName)) : Map.of();
-            readDatacenter(clusterName, document.get("metadata"), spec, spec, access, collector);
+            DocumentNode labels = document.getPath("metadata", "labels");
+            List<ClusterIdentity> identities = List.of(
+                    isPlain
+                            ? ClusterIdentity.ofResource(namespace, clusterName)
+                            : ClusterIdentity.ofResource(
+                                    labels.get("k8ssandra.io/cluster-namespace").text(),
+                                    labels.get("k8ssandra.io/cluster-name").text()));
+            readDatacenter(new Owner(clusterName, identities, access), document.get("metadata"), spec, spec, collector);
             return;
         }
         DocumentNode cassandra = spec.get("cassandra");
         String clusterName = cassandra.get("clusterName").text();
-        for (DocumentNode datacenter : cassandra.get("datacenters").elements()) {
-            readDatacenter(
-                    clusterName.isEmpty() ? resourceName : clusterName,
-                    datacenter.get("metadata"),
-                    datacenter,
-                    cassandra,
-                    describeAccess(document, resourceName),
-                    collector);
-        }
+        Owner owner = new Owner(
+                clusterName.isEmpty() ? resourceName : clusterName,
+                List.of(
+                        ClusterIdentity.ofResource(namespace, resourceName),
+                        ClusterIdentity.of(
+                                "uid", document.getPath("metadata", "uid").text())),
+                describeAccess(document, resourceName));
+        cassandra
+                .get("datacenters")
+                .elements()
+                .forEach(datacenter ->
+                        readDatacenter(owner, datacenter.get("metadata"), datacenter, cassandra, collector));
     }
 
     /**
@@ -107,13 +125,22 @@ final class CassandraResourceReader implements DocumentFormatReader {
     }
 
     private static void readDatacenter(
-            String cluster,
+            Owner owner,
             DocumentNode metadata,
             DocumentNode datacenter,
             DocumentNode clusterDefaults,
-            Map<String, String> access,
             FactCollector collector) {
         String name = metadata.get("name").text();
+        Optional<OtherProduct> product =
+                OtherProduct.findIn(clusterDefaults.get("serverType").text());
+        if (product.isPresent()) {
+            collector.leaveOut(
+                    datacenter.location(),
+                    "datacenter " + Quoted.of(name) + " of " + Quoted.of(owner.cluster()) + " "
+                            + product.get().describe());
+            return;
+        }
+        Map<String, String> access = owner.access();
         Map<String, String> placement =
                 access.isEmpty() ? Map.of() : describePlacement(metadata, datacenter, clusterDefaults);
         String nameOverride = datacenter.get("datacenterName").text();
@@ -132,7 +159,8 @@ final class CassandraResourceReader implements DocumentFormatReader {
         // If no racks are defined, cass-operator creates one named "default".
         new NodeDistribution(datacenter.get("size").intValue(), rackNames.isEmpty() ? List.of("default") : rackNames)
                 .addRows(collector, datacenter.location(), row -> {
-                    row.with(Column.CLUSTER, cluster)
+                    owner.identities().forEach(row::withIdentity);
+                    row.with(Column.CLUSTER, owner.cluster())
                             .with(Column.KIND, "cassandra")
                             .with(Column.VERSION, version.location(), version.text())
                             .with(Column.DATACENTER, nameOverride.isEmpty() ? name : nameOverride)

@@ -3,16 +3,20 @@ package io.convoy.inventory.tools;
 import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.foreign.ResourceTags;
-import io.convoy.inventory.gathering.ClusterKindDetector;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.EnvironmentNames;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.gathering.NameMeaning;
+import io.convoy.inventory.gathering.OtherProduct;
 import io.convoy.inventory.model.Quoted;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A virtual machine as its cloud provider describes it, to be imported as a node of Convoy's inventory. Whether it is a
@@ -30,7 +34,12 @@ record CloudMachine(
         DocumentNode zone,
         DocumentNode type,
         ResourceTags tags,
-        String module) {
+        String module,
+        String state) {
+
+    /** The states of EC2 and Google Cloud in which a machine serves no cluster. */
+    private static final Set<String> NOT_RUNNING =
+            Set.of("stopping", "stopped", "shutting-down", "terminated", "suspended");
 
     /** Matches the numbered suffix that distinguishes the machines of one cluster. */
     private static final String NODE_SUFFIX = "([-_.]*(node|broker|server|host|instance|vm|member)?[-_.]*\\d+)";
@@ -40,8 +49,9 @@ record CloudMachine(
      * their addresses.
      */
     static void addRows(FactCollector collector, List<CloudMachine> machines) {
-        Map<String, Long> countsByName =
-                machines.stream().collect(Collectors.groupingBy(CloudMachine::resolveName, Collectors.counting()));
+        Map<String, Long> countsByName = machines.stream()
+                .filter(machine -> !NOT_RUNNING.contains(machine.state.toLowerCase(Locale.ROOT)))
+                .collect(Collectors.groupingBy(CloudMachine::resolveName, Collectors.counting()));
         machines.forEach(
                 machine -> machine.addRow(collector, countsByName.getOrDefault(machine.resolveName(), 0L) == 1));
     }
@@ -52,23 +62,76 @@ record CloudMachine(
 
     private void addRow(FactCollector collector, boolean hasUniqueName) {
         String machineName = resolveName();
-        Optional<String> kind = ClusterKindDetector.findInName(machineName).or(tags::findClusterKind);
-        if (kind.isEmpty()) {
+        NameMeaning meaning = NameMeaning.of(machineName, collector.mapping());
+        NameMeaning role = NameMeaning.of(tags.toNamedValues().findRole().orElse(""));
+        List<String> kinds = Stream.of(
+                        role.kinds(),
+                        meaning.kinds(),
+                        tags.findKindsByTag().values().stream().distinct().toList())
+                .filter(named -> !named.isEmpty())
+                .findFirst()
+                .orElse(List.of());
+        Optional<String> reason = findReasonToLeaveOut(meaning, role, kinds);
+        if (reason.isPresent()) {
+            collector.leaveOut(
+                    address.location(),
+                    "machine " + Quoted.of(machineName.isEmpty() ? address.text() : machineName) + ": " + reason.get());
+            return;
+        }
+        if (role.kinds().isEmpty() && meaning.kinds().isEmpty()) {
             collector
                     .problems()
                     .notes()
-                    .addIgnored(
+                    .addGuess(
                             address.location(),
-                            "machine " + Quoted.of(machineName)
-                                    + ": neither its name nor a tag mentions cassandra or kafka");
-            return;
+                            "machine " + Quoted.of(machineName) + " is a node of " + kinds.get(0) + ": only its tag "
+                                    + Quoted.of(tags.findKindsByTag()
+                                            .keySet()
+                                            .iterator()
+                                            .next()) + " says so");
         }
+        addNode(collector, kinds.get(0), meaning.isController() || role.isController(), hasUniqueName);
+    }
+
+    private Optional<String> findReasonToLeaveOut(NameMeaning meaning, NameMeaning role, List<String> kinds) {
+        if (kinds.isEmpty()) {
+            return Optional.of(OtherProduct.findIn(resolveName())
+                    .map(product -> "it " + product.describe())
+                    .or(() -> meaning.kinds().isEmpty()
+                                    && tags.entries().values().stream().anyMatch(tag -> !NameMeaning.of(tag.text())
+                                            .kinds()
+                                            .isEmpty())
+                            ? Optional.of("its tags name an auxiliary service of cassandra or kafka")
+                            : Optional.empty())
+                    .orElse("neither its name nor a tag mentions cassandra or kafka"));
+        }
+        boolean isController = meaning.isController() || role.isController();
+        return meaning.exclusion()
+                .map(reason -> "it " + reason)
+                .or(() -> role.exclusion().map(reason -> "its role " + reason))
+                .or(() -> tags.toNamedValues().findOtherProduct().map(product -> "its software " + product.describe()))
+                .or(() -> kinds.size() > 1
+                        ? Optional.of("its name or tags mention both cassandra and kafka")
+                        : Optional.empty())
+                .or(() -> isController && !kinds.contains("kafka")
+                        ? Optional.of("it is named like a controller")
+                        : Optional.empty())
+                .or(() -> NOT_RUNNING.contains(state.toLowerCase(Locale.ROOT))
+                        ? Optional.of("it is " + state.toLowerCase(Locale.ROOT))
+                        : Optional.empty())
+                .or(() -> resolveName().isEmpty() && address.text().isEmpty()
+                        ? Optional.of("it has neither a name nor an address")
+                        : Optional.empty());
+    }
+
+    private void addNode(FactCollector collector, String kind, boolean isController, boolean hasUniqueName) {
+        String machineName = resolveName();
         FactRow row = FactRow.fromTool(address.location())
-                .with(Column.KIND, kind.get())
+                .with(Column.KIND, kind)
                 .with(Column.HOST, hasUniqueName || address.text().isEmpty() ? machineName : "")
                 .with(Column.ADDRESS, address.location(), address.text())
                 .with(Column.NODE_SIZE, type.text().replaceFirst(".*/", ""));
-        tags.copyTo(row);
+        tags.copyTo(isController ? row.asController() : row);
         String zoneName = zone.text().replaceFirst(".*/", "");
         Regions.inferProviderAndRegion(zoneName, row);
         row.with(Column.PROVIDER, provider)

@@ -1,35 +1,21 @@
 package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.foreign.ConfluentVersions;
 import io.convoy.inventory.foreign.DocumentNode;
-import io.convoy.inventory.gathering.ClusterKindDetector;
+import io.convoy.inventory.gathering.ClusterIdentity;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
-import io.convoy.inventory.gathering.VersionExtractor;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/**
- * Reads the Cassandra and Kafka services of a Docker Compose file, which it recognises by their images.
- *
- * <p>Each such service becomes one row for the import into Convoy's inventory. A row keeps the first non-blank value
- * that is set for a column, so later calls of {@code with} are fallbacks.
- */
+/** Reads the Cassandra and Kafka services of a Docker Compose file, which it recognises by their images. */
 final class ComposeFileReader implements DocumentFormatReader {
 
-    /** Matches an image reference. Group 1 is the name without its registry and path, and group 2 is the tag. */
-    private static final Pattern IMAGE = Pattern.compile("(?:.*/)?([^/:@]+)(?::([^@]+))?(?:@.*)?");
-
     private static final Pattern NUMERIC_SUFFIX = Pattern.compile("[-_]?\\d+$");
-    private static final Pattern VARIABLE_WITH_DEFAULT = Pattern.compile("\\$\\{[^}:]*:?-?([^}]*)}");
 
     @Override
     public ImportFormat format() {
@@ -43,84 +29,103 @@ final class ComposeFileReader implements DocumentFormatReader {
 
     @Override
     public void read(DocumentNode document, FactCollector collector) {
-        Set<String> clusterIds = document.get("services").entries().values().stream()
-                .map(service ->
-                        readEnvironmentVariables(service.get("environment")).getOrDefault("CLUSTER_ID", ""))
-                .filter(id -> !id.isEmpty())
-                .collect(Collectors.toSet());
-        document.get("services").entries().forEach((name, service) -> {
-            Matcher image = IMAGE.matcher(
-                    VARIABLE_WITH_DEFAULT.matcher(service.get("image").text()).replaceAll("$1"));
-            Optional<String> kind = image.matches() ? detectKind(image.group(1)) : Optional.empty();
-            Map<String, String> environment = readEnvironmentVariables(service.get("environment"));
-            if (kind.isEmpty()
-                    || ClusterKindDetector.isAuxiliaryService(name)
-                    || environment.getOrDefault("KAFKA_PROCESS_ROLES", "").equals("controller")) {
-                collector.problems().notes().addIgnored(service.location(), "service '" + name + "' is not a node");
-            } else {
-                FactRow row = toNodeRow(name, service, environment)
-                        .with(Column.KIND, kind.get())
-                        .with(Column.VERSION, parseVersion(image));
-                String project = document.get("name").text();
-                String defaultClusterName = project.isEmpty() ? kind.get() : project;
-                collector.guessValue(
-                        row,
+        List<ComposeService> services = document.get("services").entries().entrySet().stream()
+                .map(entry -> ComposeService.of(entry.getKey(), entry.getValue()))
+                .toList();
+        boolean hasSeveralClusterIds = services.stream()
+                        .map(ComposeService::clusterId)
+                        .filter(id -> !id.isEmpty())
+                        .distinct()
+                        .count()
+                > 1;
+        String project = document.get("name").text();
+        for (ComposeService service : services) {
+            Optional<String> reason = service.findReasonToLeaveOut(collector.mapping());
+            if (reason.isPresent()) {
+                collector.leaveOut(
+                        service.definition().location(),
+                        "service '" + service.name() + "' is not a node: " + reason.get());
+                continue;
+            }
+            String kind = service.findKind().orElseThrow();
+            String cluster = hasSeveralClusterIds && kind.equals("kafka")
+                    ? NUMERIC_SUFFIX.matcher(service.name()).replaceFirst("")
+                    : project.isEmpty() ? kind : project;
+            for (String host : listHosts(service, collector)) {
+                FactRow row = toRow(service, kind, host);
+                row.with(
                         Column.CLUSTER,
-                        clusterIds.size() > 1 ? NUMERIC_SUFFIX.matcher(name).replaceFirst("") : defaultClusterName,
-                        "no setting names a cluster");
+                        collector.mapping().clusters().containsKey(service.name()) ? service.name() : "");
+                collector.guessValue(row, Column.CLUSTER, cluster, "no setting names a cluster");
                 collector.add(row);
             }
-        });
-    }
-
-    /**
-     * Returns whether an image runs Cassandra or Kafka; empty if neither. {@code cp-server} is Confluent's Kafka broker
-     * image.
-     */
-    private static Optional<String> detectKind(String image) {
-        return image.equals("cp-server") ? Optional.of("kafka") : ClusterKindDetector.findInName(image);
-    }
-
-    private static String parseVersion(Matcher image) {
-        String tag = VersionExtractor.extractNumber(
-                        Optional.ofNullable(image.group(2)).orElse(""))
-                .replaceFirst("-.*", "");
-        String version = image.group(1).startsWith("cp-") ? ConfluentVersions.toKafkaVersion(tag) : tag;
-        return version.matches("\\d+(\\.\\d+){1,3}") ? version : "";
-    }
-
-    private static FactRow toNodeRow(String name, DocumentNode service, Map<String, String> environment) {
-        FactRow row = FactRow.fromTool(service.location());
-        environment.forEach((key, value) -> {
-            switch (key) {
-                case "CASSANDRA_CLUSTER_NAME" -> row.with(Column.CLUSTER, value);
-                case "CASSANDRA_DC" -> row.with(Column.DATACENTER, value);
-                case "CASSANDRA_RACK", "KAFKA_BROKER_RACK", "KAFKA_CFG_BROKER_RACK" -> row.with(Column.RACK, value);
-                case "KAFKA_ZOOKEEPER_CONNECT", "KAFKA_CFG_ZOOKEEPER_CONNECT" ->
-                    ServerPropertiesReader.parseZooKeeperConnect(value, row);
-                case "KAFKA_PROCESS_ROLES", "KAFKA_CFG_PROCESS_ROLES" -> row.with(Column.METADATA, "kraft");
-                default -> {}
-            }
-        });
-        int replicas = service.getPath("deploy", "replicas").intValue();
-        if (replicas > 1) {
-            return row.with(Column.NODES, String.valueOf(replicas));
         }
-        service.get("networks").entries().values().stream()
-                .map(network -> network.get("ipv4_address").text())
-                .forEach(address -> row.with(Column.ADDRESS, address));
-        return row.with(Column.HOST, service.get("hostname").text()).with(Column.HOST, name);
     }
 
-    /** Reads a service's environment variables, written either as a mapping or as a list of {@code NAME=value}. */
-    private static Map<String, String> readEnvironmentVariables(DocumentNode environment) {
-        Map<String, String> values = new LinkedHashMap<>();
-        environment.entries().forEach((key, value) -> values.put(key, value.text()));
-        List<String> pairs = environment.texts();
-        pairs.stream()
-                .map(pair -> pair.split("=", 2))
-                .filter(pair -> pair.length == 2)
-                .forEach(pair -> values.put(pair[0], pair[1]));
-        return values;
+    /** Returns the name of each container. Compose numbers the replicas of a service. */
+    private static List<String> listHosts(ComposeService service, FactCollector collector) {
+        DocumentNode definition = service.definition();
+        DocumentNode replicas =
+                definition.has("scale") ? definition.get("scale") : definition.getPath("deploy", "replicas");
+        if (replicas.intValue() > HostRange.MAX_HOSTS) {
+            throw collector
+                    .problems()
+                    .addAndReject(
+                            replicas.location(), "These are more replicas than one cluster has: correct the number");
+        }
+        if (replicas.text().equals("0")) {
+            collector.leaveOut(replicas.location(), "service '" + service.name() + "' has no replicas");
+            return List.of();
+        }
+        return replicas.intValue() > 1
+                ? IntStream.rangeClosed(1, replicas.intValue())
+                        .mapToObj(number -> service.name() + "-" + number)
+                        .toList()
+                : List.of(
+                        definition.has("hostname") ? definition.get("hostname").text() : service.name());
+    }
+
+    private static FactRow toRow(ComposeService service, String kind, String host) {
+        FactRow row = FactRow.fromTool(service.definition().location())
+                .with(Column.KIND, kind)
+                .with(Column.VERSION, service.readVersion())
+                .with(Column.HOST, host);
+        service.definition()
+                .get("networks")
+                .entries()
+                .values()
+                .forEach(network ->
+                        row.with(Column.ADDRESS, network.get("ipv4_address").text()));
+        return kind.equals("kafka") ? addKafkaSettings(service, row) : addCassandraSettings(service, row);
+    }
+
+    private static FactRow addCassandraSettings(ComposeService service, FactRow row) {
+        String seeds = service.getVariable("CASSANDRA_SEEDS");
+        if (!seeds.isEmpty()) {
+            List<String> ownNames = List.of(
+                    service.name(),
+                    row.getText(Column.HOST),
+                    row.getText(Column.ADDRESS),
+                    service.definition().get("container_name").text());
+            row.withIdentity(ClusterIdentity.of(
+                    "ring",
+                    Stream.concat(
+                                    Stream.of(seeds.split("[,\\s]+")).map(seed -> seed.replaceFirst(":\\d+$", "")),
+                                    ownNames.stream())
+                            .toList()));
+        }
+        return row.with(Column.CLUSTER, service.getVariable("CASSANDRA_CLUSTER_NAME"))
+                .with(Column.DATACENTER, service.getVariable("CASSANDRA_DC", "CASSANDRA_DATACENTER"))
+                .with(Column.RACK, service.getVariable("CASSANDRA_RACK"));
+    }
+
+    private static FactRow addKafkaSettings(ComposeService service, FactRow row) {
+        ServerPropertiesReader.parseZooKeeperConnect(service.getKafkaSetting("ZOOKEEPER_CONNECT"), row);
+        row.with(Column.RACK, service.getKafkaSetting("BROKER_RACK"))
+                .with(Column.METADATA, service.getKafkaSetting("PROCESS_ROLES").isEmpty() ? "" : "kraft")
+                .withIdentity(ClusterIdentity.of("cluster id", service.clusterId()))
+                .withIdentity(
+                        ServerPropertiesReader.identifyQuorum(service.getKafkaSetting("CONTROLLER_QUORUM_VOTERS")));
+        return service.isController() ? row.asController() : row;
     }
 }

@@ -4,6 +4,7 @@ import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.file.SourceItem;
 import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.OtherProduct;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -81,12 +82,8 @@ public final class ExternalFormats {
             match.map(DocumentFormatReader::format).ifPresent(formats::add);
         }
         if (!formats.isEmpty()) {
-            unrecognised.forEach(document -> collector
-                    .problems()
-                    .notes()
-                    .addIgnored(
-                            document.location(),
-                            "'" + document.get("kind", "name").text() + "' describes no cluster"));
+            unrecognised.forEach(document ->
+                    collector.problems().notes().addIgnored(document.location(), describeUnrecognised(document)));
         }
         return formats;
     }
@@ -101,5 +98,13 @@ public final class ExternalFormats {
         return document.get("kind").text().endsWith("List")
                 ? document.get("items").elements()
                 : List.of(document);
+    }
+
+    private static String describeUnrecognised(DocumentNode document) {
+        String kind = document.get("kind", "name").text();
+        String name = document.getPath("metadata", "name").text();
+        return "'" + kind + "' "
+                + OtherProduct.findIn(kind).map(OtherProduct::describe).orElse("describes no cluster")
+                + (name.isEmpty() ? "" : " (" + name + ")");
     }
 }

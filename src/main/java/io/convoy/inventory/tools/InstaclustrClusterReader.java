@@ -2,11 +2,12 @@ package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.DocumentNode;
-import io.convoy.inventory.gathering.ClusterKindDetector;
+import io.convoy.inventory.gathering.ClusterIdentity;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.EnvironmentNames;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.gathering.NameMeaning;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -59,6 +60,13 @@ final class InstaclustrClusterReader implements DocumentFormatReader {
         Consumer<FactRow> fillClusterColumns = row -> {
             row.with(Column.CLUSTER, name.location(), name.text());
             row.with(Column.KIND, kind.get());
+            row.withIdentity(ClusterIdentity.of(
+                    "cluster id",
+                    (isResource ? document.get("status") : document)
+                            .get("id", "cluster_id")
+                            .text()));
+            row.withIdentity(ClusterIdentity.ofResource(
+                    document.getPath("metadata", "namespace").text(), name.text()));
             row.with(Column.VERSION, version.location(), version.text());
             collector.guessValue(row, Column.ENVIRONMENT, environment, "inferred from the SLA tier");
         };
@@ -99,7 +107,7 @@ final class InstaclustrClusterReader implements DocumentFormatReader {
 
     private static Optional<String> detectKind(DocumentNode document, DocumentNode bundle) {
         return Stream.of(document.get("kind"), document.get("bundleType"), bundle.get("bundle"))
-                .flatMap(node -> ClusterKindDetector.findInName(node.text()).stream())
+                .flatMap(node -> NameMeaning.of(node.text()).findNodeKind().stream())
                 .findFirst()
                 .or(() -> Stream.of("cassandra", "kafka")
                         .filter(kind -> !document.get(kind + "Version", kind + "_version")

@@ -7,7 +7,9 @@ import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.model.Quoted;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -30,6 +32,7 @@ record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNod
         "defaultReplicationFactor",
         "default_replication_factor"
     };
+    private static final Set<String> DATA_ROLES = Set.of("CASSANDRA", "APACHE_CASSANDRA", "KAFKA", "KAFKA_BROKER");
     private static final String[] ADDRESS_KEYS = {"privateAddress", "private_address"};
 
     /**
@@ -43,19 +46,32 @@ record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNod
             fillClusterColumns.accept(row);
             fillDatacenterColumns(row);
         };
-        List<DocumentNode> nodes = status.get("nodes").elements().stream()
-                .filter(node -> node.has(ADDRESS_KEYS))
-                .toList();
-        for (DocumentNode node : nodes) {
+        List<DocumentNode> nodes = status.get("nodes").elements();
+        if (nodes.stream().noneMatch(node -> node.has(ADDRESS_KEYS))) {
+            addRowsFromNodeCount(collector, fillCommonColumns);
+            return;
+        }
+        nodes.forEach(node -> addNode(node, collector, fillCommonColumns));
+    }
+
+    private static void addNode(DocumentNode node, FactCollector collector, Consumer<FactRow> fillCommonColumns) {
+        String address = node.get(ADDRESS_KEYS).text();
+        List<String> roles = node.get("nodeRoles", "node_roles", "roles").texts();
+        boolean isDataNode = roles.isEmpty() || roles.stream().anyMatch(DATA_ROLES::contains);
+        boolean isController = !isDataNode && roles.stream().anyMatch(role -> role.contains("CONTROLLER"));
+        if (address.isEmpty()) {
+            collector.leaveOut(
+                    node.location(), "node " + Quoted.of(node.get("id").text()) + ": it has no private address");
+        } else if (!isDataNode && !isController) {
+            collector.leaveOut(
+                    node.location(), "node " + Quoted.of(address) + ": its roles are " + String.join(", ", roles));
+        } else {
             FactRow row = FactRow.fromTool(node.location())
-                    .with(Column.ADDRESS, node.get(ADDRESS_KEYS).text())
+                    .with(Column.ADDRESS, address)
                     .with(Column.RACK, node.get("rack").text())
                     .with(Column.NODE_SIZE, node.get(NODE_SIZE_KEYS).text());
-            fillCommonColumns.accept(row);
+            fillCommonColumns.accept(isController ? row.asController() : row);
             collector.add(row);
-        }
-        if (nodes.isEmpty()) {
-            addRowsFromNodeCount(collector, fillCommonColumns);
         }
     }
 

@@ -4,6 +4,7 @@ import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.foreign.NodeDistribution;
 import io.convoy.inventory.foreign.ResourceTags;
+import io.convoy.inventory.gathering.ClusterIdentity;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
 import java.util.List;
@@ -106,6 +107,7 @@ final class MskClusterReader implements DocumentFormatReader {
             new NodeDistribution(brokers, racks.isEmpty() ? List.of("unknown") : racks)
                     .addRows(collector, name.location(), row -> {
                         row.with(Column.CLUSTER, name.text())
+                                .withIdentity(ClusterIdentity.of("ARN", arn.text()))
                                 .with(Column.KIND, "kafka")
                                 .with(Column.VERSION, version.location(), version.text())
                                 .with(Column.PROVIDER, "aws")

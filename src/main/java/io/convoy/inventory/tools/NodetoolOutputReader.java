@@ -1,38 +1,47 @@
 package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.ImportFormat;
-import io.convoy.inventory.foreign.Regions;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.foreign.TextLine;
+import io.convoy.inventory.gathering.ClusterIdentity;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.gathering.OtherProduct;
+import io.convoy.inventory.model.Quoted;
 import java.lang.module.ModuleDescriptor.Version;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Reads the output of {@code nodetool status}, {@code describecluster}, {@code info} and {@code version}, in one file
- * or in several. The output of {@code status} does not name its cluster, so its nodes are assigned to the cluster that
- * the nearest preceding {@code describecluster} output names.
+ * Reads the output of {@code nodetool status}, {@code describecluster}, {@code info} and {@code version}, in one file or in
+ * several. The output of {@code status} does not name its cluster. Its nodes belong to the {@code describecluster} output
+ * that lists one of their addresses, or else to the preceding one.
  */
 final class NodetoolOutputReader implements TextFormatReader {
 
-    private static final Pattern DATACENTER = Pattern.compile("Datacenter: (\\S+)\\s*");
-    /**
-     * Matches a node's line in {@code nodetool status}. The groups are the status, the address, the load, the load's
-     * unit and the rack.
-     */
-    private static final Pattern NODE =
-            Pattern.compile("([UD?][NLJMS?])\\s+(\\S+)\\s+(\\?|[\\d.,]+)\\s*([KMGTP]?i?B|bytes)?\\s.*?(\\S+)\\s*");
-
-    private static final Pattern NAME = Pattern.compile("\\s*Name: (.+)");
+    private static final Pattern DATACENTER = Pattern.compile("Datacenter: +(.+)");
+    private static final Pattern NAME = Pattern.compile("Name: (.+)");
     private static final String VERSION_NUMBER = "(\\d+(?:\\.\\d+){1,3}(?:-\\w+)?)";
     private static final Pattern VERSION =
-            Pattern.compile("\\s*(?:ReleaseVersion: " + VERSION_NUMBER + "|" + VERSION_NUMBER + ": \\[.*])\\s*");
-    private static final Pattern SNITCH = Pattern.compile("\\s*Snitch: .*?(Ec2|GoogleCloud|Azure)\\w*Snitch\\s*");
+            Pattern.compile("ReleaseVersion: " + VERSION_NUMBER + "|" + VERSION_NUMBER + ": \\[.*]");
+    private static final Pattern ADDRESS_LIST = Pattern.compile("\\S+: \\[(.*)]");
+    private static final Pattern SNITCH = Pattern.compile("Snitch: .*?(Ec2|GoogleCloud|Azure)\\w*Snitch");
+
+    /** Matches indentation, also with non-breaking spaces, and the marks of a quoted e-mail. */
+    private static final Pattern INDENTATION = Pattern.compile("^[\\s>]+");
+
     /** The start of a line by which the output of {@code nodetool info} is recognised. */
     private static final String INFO_MARKER = "Gossip active ";
 
@@ -53,95 +62,137 @@ final class NodetoolOutputReader implements TextFormatReader {
 
     @Override
     public void read(String text, FactCollector collector) {
-        RingParser parser = new RingParser(collector);
-        TextLine.splitLines(text, collector.problems()).stream()
-                .filter(line -> line.text().length() < MAX_LINE_LENGTH)
-                .forEach(parser::readLine);
-        parser.finishCluster();
+        OutputParser parser = new OutputParser(collector);
+        for (TextLine line : TextLine.splitLines(text, collector.problems())) {
+            parser.readLine(new TextLine(
+                    line.problems(),
+                    line.number(),
+                    INDENTATION
+                            .matcher(line.text().replace('\u00a0', ' '))
+                            .replaceFirst("")
+                            .strip()));
+        }
+        parser.addRows();
     }
 
-    /** Parses the output line by line and holds the state of the current cluster. */
-    private static final class RingParser {
-
-        private final FactCollector collector;
-        private String cluster = "";
+    /** What {@code describecluster} and {@code version} say about one cluster, and the rings that belong to it. */
+    private static final class Description {
+        private final String cluster;
+        private final List<SourceLocation> locations = new ArrayList<>();
+        private final List<Scalar> versions = new ArrayList<>();
+        private final Set<String> addresses = new HashSet<>();
+        private final List<NodetoolRing> rings = new ArrayList<>();
         private String provider = "";
-        private String datacenter = "";
-        private Optional<FactRow> oldestVersionRow = Optional.empty();
+        private Optional<OtherProduct> product = Optional.empty();
 
-        private RingParser(FactCollector collector) {
+        private Description(String cluster) {
+            this.cluster = cluster;
+        }
+
+        private FactRow createRow(SourceLocation location, ClusterIdentity identity) {
+            return FactRow.fromTool(location)
+                    .with(Column.KIND, "cassandra")
+                    .with(Column.CLUSTER, cluster)
+                    .with(Column.PROVIDER, provider)
+                    .withIdentity(identity);
+        }
+
+        /** Takes the oldest version. During an upgrade the nodes run several, and the oldest limits what the cluster can do. */
+        private void addRows(FactCollector collector) {
+            if (product.isPresent()) {
+                collector.leaveOut(
+                        locations.isEmpty() ? collector.problems().rootLocation(1, 1) : locations.get(0),
+                        "cluster " + Quoted.of(cluster) + " with all its nodes: it "
+                                + product.get().describe());
+                return;
+            }
+            List<ClusterIdentity> identities =
+                    rings.stream().map(NodetoolRing::identify).toList();
+            ClusterIdentity first = identities.isEmpty() ? ClusterIdentity.of("ring", "") : identities.get(0);
+            locations.forEach(location -> collector.add(createRow(location, first)));
+            versions.stream()
+                    .min(Comparator.comparing(version -> Version.parse(version.text())))
+                    .ifPresent(version ->
+                            collector.add(createRow(version.place(), first).with(Column.VERSION, version.text())));
+            IntStream.range(0, rings.size()).forEach(index -> rings.get(index)
+                    .addRows(collector, location -> createRow(location, identities.get(index))));
+        }
+    }
+
+    /** Splits the text into descriptions and rings. */
+    private static final class OutputParser {
+        private final FactCollector collector;
+        private final List<Description> descriptions = new ArrayList<>();
+        private final Map<NodetoolRing, Description> precedingDescriptions = new LinkedHashMap<>();
+        private Description description = new Description("");
+        private Optional<NodetoolRing> ring = Optional.empty();
+
+        private OutputParser(FactCollector collector) {
             this.collector = collector;
+            descriptions.add(description);
         }
 
         private void readLine(TextLine line) {
             Matcher name = NAME.matcher(line.text());
+            Matcher datacenter = DATACENTER.matcher(line.text());
+            if (line.text().startsWith(INFO_MARKER)) {
+                description.locations.add(line.location());
+                collector.leaveOut(line.location(), "the output of 'nodetool info' for one node");
+            } else if (name.matches()) {
+                description = new Description(name.group(1).strip());
+                description.locations.add(line.location());
+                descriptions.add(description);
+                ring = Optional.empty();
+            } else if (datacenter.matches()) {
+                if (!currentRing().tryStartDatacenter(datacenter.group(1))) {
+                    ring = Optional.empty();
+                    currentRing().tryStartDatacenter(datacenter.group(1));
+                }
+            } else if (NodetoolRing.isNodeLine(line.text()) && line.text().length() < MAX_LINE_LENGTH) {
+                currentRing().addNode(line);
+            } else {
+                readDescriptionLine(line);
+            }
+        }
+
+        private void readDescriptionLine(TextLine line) {
             Matcher snitch = SNITCH.matcher(line.text());
             Matcher version = VERSION.matcher(line.text());
-            Matcher datacenterHeading = DATACENTER.matcher(line.text());
-            Matcher node = NODE.matcher(line.text());
-            if (line.text().startsWith(INFO_MARKER)) {
-                collector.add(newRow(line));
-                collector.problems().notes().addIgnored(line.location(), "the output of 'nodetool info' for one node");
-            } else if (name.matches()) {
-                finishCluster();
-                cluster = name.group(1).strip();
-                collector.add(newRow(line));
-            } else if (snitch.matches()) {
-                provider = snitch.group(1)
+            Matcher addresses = ADDRESS_LIST.matcher(line.text());
+            if (snitch.matches()) {
+                description.provider = snitch.group(1)
                         .replace("Ec2", "aws")
                         .replace("GoogleCloud", "gcp")
                         .replace("Azure", "azure");
+            } else if (line.text().startsWith("Snitch:") || line.text().startsWith("DSE version")) {
+                OtherProduct.findIn(line.text()).ifPresent(product -> description.product = Optional.of(product));
             } else if (version.matches()) {
-                oldestVersionRow = Stream.concat(
-                                oldestVersionRow.stream(),
-                                Stream.of(newRow(line)
-                                        .with(
-                                                Column.VERSION,
-                                                version.group(1) == null ? version.group(2) : version.group(1))))
-                        .min(Comparator.comparing(row -> Version.parse(row.getText(Column.VERSION))));
-            } else if (datacenterHeading.matches()) {
-                datacenter = datacenterHeading.group(1);
-            } else if (node.matches()) {
-                addNode(line, node);
+                description.versions.add(new Scalar(line.location(), version.group(version.group(1) == null ? 2 : 1)));
+            }
+            if (addresses.matches()) {
+                Stream.of(addresses.group(1).split(","))
+                        .forEach(address ->
+                                description.addresses.add(address.strip().replaceFirst("^([\\d.]+):\\d+$", "$1")));
             }
         }
 
-        /**
-         * Sets the version of the cluster just parsed to the oldest Cassandra version among its nodes. During an
-         * upgrade the nodes run several versions, and the oldest limits what the cluster can do.
-         */
-        private void finishCluster() {
-            oldestVersionRow.ifPresent(collector::add);
-            oldestVersionRow = Optional.empty();
-        }
-
-        private FactRow newRow(TextLine line) {
-            return FactRow.fromTool(line.location())
-                    .with(Column.KIND, "cassandra")
-                    .with(Column.CLUSTER, cluster)
-                    .with(Column.PROVIDER, provider);
-        }
-
-        private void addNode(TextLine line, Matcher node) {
-            FactRow row = newRow(line)
-                    .with(Column.ADDRESS, node.group(2))
-                    .with(Column.DATACENTER, datacenter)
-                    .with(Column.RACK, node.group(5))
-                    .with(Column.LOAD, normalizeLoad(node.group(3), String.valueOf(node.group(4))));
-            Regions.inferProviderAndRegion(datacenter, row);
-            // Ec2Snitch names region us-east-1 "us-east" and its zones "1a", "1b" and so on. Take the missing digit
-            // from the rack's name to restore the region.
-            if (provider.equals("aws") && node.group(5).matches("\\d[a-z]")) {
-                Regions.inferProviderAndRegion(datacenter + "-" + node.group(5).charAt(0), row);
+        private NodetoolRing currentRing() {
+            if (ring.isEmpty()) {
+                ring = Optional.of(new NodetoolRing());
+                precedingDescriptions.put(ring.get(), description);
             }
-            collector.add(row);
+            return ring.get();
         }
 
-        /** Converts a node's load to the inventory's notation. Old Cassandra versions write GB but mean GiB. */
-        private static String normalizeLoad(String number, String unit) {
-            return number.equals("?")
-                    ? ""
-                    : number.replace(',', '.') + unit.replace("bytes", "B").replaceFirst("^([KMGTP])B$", "$1iB");
+        private void addRows() {
+            precedingDescriptions.forEach(
+                    (parsed, preceding) -> Stream.concat(Stream.of(preceding), descriptions.stream())
+                            .filter(candidate -> parsed.containsAny(candidate.addresses))
+                            .findFirst()
+                            .orElse(preceding)
+                            .rings
+                            .add(parsed));
+            descriptions.forEach(parsed -> parsed.addRows(collector));
         }
     }
 }

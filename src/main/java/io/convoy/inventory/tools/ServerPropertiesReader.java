@@ -3,31 +3,23 @@ package io.convoy.inventory.tools;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.foreign.Regions;
-import io.convoy.inventory.foreign.TextLine;
+import io.convoy.inventory.gathering.ClusterIdentity;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
-import java.util.HashMap;
+import io.convoy.inventory.gathering.NameMeaning;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Reads Kafka's {@code server.properties} of one broker, or of several brokers concatenated.
- *
- * <p>A repeated {@code broker.id} or {@code node.id} starts the next broker. Each broker becomes one row for the import
- * into Convoy's inventory. A row keeps the first non-blank value that is set for a column.
- */
+/** Reads Kafka's {@code server.properties} of one broker or controller, or of several concatenated. */
 final class ServerPropertiesReader implements TextFormatReader {
 
-    private static final Pattern PROPERTY = Pattern.compile("\\s*([A-Za-z][\\w.-]*)\\s*[=:]\\s*(.*?)\\s*");
     private static final Pattern BROKER_PROPERTY = Pattern.compile(
-            "(?m)^\\s*(broker\\.id|node\\.id|log\\.dirs?|zookeeper\\.connect|advertised\\.listeners|process\\.roles)\\s*=");
-    private static final Pattern LISTENER = Pattern.compile("(\\w+)://([^:,/\\s]+|\\[[^]]+]):(\\d+)");
+            "(?m)^[ \\t]*(broker\\.id|node\\.id|log\\.dirs?|zookeeper\\.connect|advertised\\.listeners|process\\.roles)\\s*=");
+    private static final Pattern LISTENER = Pattern.compile("([\\w-]{1,64})://([^:,/\\s]+|\\[[^]]+]):(\\d+)");
     private static final Pattern VERSION = Pattern.compile("(\\d+\\.\\d+)(\\.\\d+)?(-IV\\d+)?");
-    private static final List<String> ID_KEYS = List.of("broker.id", "node.id");
-    private static final int MAX_LINE_LENGTH = 8192;
 
     @Override
     public ImportFormat format() {
@@ -41,36 +33,34 @@ final class ServerPropertiesReader implements TextFormatReader {
 
     @Override
     public void read(String text, FactCollector collector) {
-        Map<String, String> properties = new HashMap<>();
-        SourceLocation location = collector.problems().rootLocation(1, 1);
-        for (TextLine line : TextLine.splitLines(text, collector.problems())) {
-            Matcher property = PROPERTY.matcher(line.text());
-            if (line.text().length() > MAX_LINE_LENGTH || line.text().startsWith("#") || !property.matches()) {
-                continue;
-            }
-            if (ID_KEYS.contains(property.group(1)) && properties.containsKey(property.group(1))) {
-                addBroker(properties, location, collector);
-                properties.clear();
-                location = line.location();
-            }
-            properties.put(property.group(1), property.group(2));
-        }
-        addBroker(properties, location, collector);
+        ServerBlocks.split(PropertyLine.parseAll(text, collector.problems()), collector.problems()).stream()
+                .filter(block -> !block.isEmpty())
+                .forEach(block -> addServer(block, collector));
     }
 
-    private static void addBroker(Map<String, String> properties, SourceLocation location, FactCollector collector) {
-        if (properties.getOrDefault("process.roles", "").equals("controller")) {
-            collector.problems().notes().addIgnored(location, "this server is a controller, not a broker");
-            return;
-        }
+    private static void addServer(List<PropertyLine> block, FactCollector collector) {
+        ServerBlocks.listOverridden(block)
+                .forEach(line ->
+                        collector.leaveOut(line.location(), "a later line replaces this value of " + line.key()));
+        Map<String, String> properties = ServerBlocks.toMap(block);
+        SourceLocation location = block.get(0).location();
+        boolean isController =
+                NameMeaning.of(properties.getOrDefault("process.roles", "")).isController();
         String id = properties.getOrDefault("node.id", properties.getOrDefault("broker.id", ""));
         FactRow row = FactRow.fromTool(location)
                 .with(Column.KIND, "kafka")
-                .with(Column.HOST, id.matches("\\d+") ? "broker-" + id : "")
+                .with(Column.HOST, id.matches("\\d+") ? (isController ? "controller-" : "broker-") + id : "")
                 .with(Column.RACK, properties.getOrDefault("broker.rack", ""))
-                .with(Column.METADATA, properties.containsKey("process.roles") ? "kraft" : "");
+                .with(
+                        Column.METADATA,
+                        properties.getOrDefault("process.roles", "").isEmpty() ? "" : "kraft")
+                .withIdentity(ClusterIdentity.of("cluster id", properties.getOrDefault("cluster.id", "")))
+                .withIdentity(identifyQuorum(properties.getOrDefault("controller.quorum.voters", "")));
         parseZooKeeperConnect(properties.getOrDefault("zookeeper.connect", ""), row);
-        parseListeners(properties, row);
+        parseListeners(properties, isController ? row.asController() : row, isController);
+        if (row.getText(Column.HOST).isEmpty() && row.getText(Column.ADDRESS).isEmpty()) {
+            collector.leaveOut(location, "this server has neither an id nor an address");
+        }
         Regions.inferProviderAndRegion(row.getText(Column.RACK), row);
         Matcher version = VERSION.matcher(properties.getOrDefault("inter.broker.protocol.version", ""));
         collector.guessValue(
@@ -87,6 +77,10 @@ final class ServerPropertiesReader implements TextFormatReader {
         collector.add(row);
     }
 
+    static ClusterIdentity identifyQuorum(String voters) {
+        return ClusterIdentity.of("controller quorum", List.of(voters.split(",")));
+    }
+
     /** Splits {@code zookeeper.connect} into the servers and the chroot, and sets both on the row. */
     static void parseZooKeeperConnect(String connect, FactRow row) {
         int slash = connect.indexOf('/');
@@ -95,20 +89,23 @@ final class ServerPropertiesReader implements TextFormatReader {
     }
 
     /** Takes the node's address from the first usable listener, and the contact point from the first plaintext one. */
-    private static void parseListeners(Map<String, String> properties, FactRow row) {
+    private static void parseListeners(Map<String, String> properties, FactRow row, boolean isController) {
         List<String> protocols = List.of(properties
                 .getOrDefault("listener.security.protocol.map", "PLAINTEXT:PLAINTEXT")
                 .split("\\s*,\\s*"));
-        String controllerListeners = properties.getOrDefault("controller.listener.names", "CONTROLLER");
+        List<String> controllerListeners = List.of(properties
+                .getOrDefault("controller.listener.names", "CONTROLLER")
+                .split("\\s*,\\s*"));
         Matcher listener = LISTENER.matcher(
                 properties.getOrDefault("advertised.listeners", properties.getOrDefault("listeners", "")));
         while (listener.find()) {
             String host = listener.group(2);
-            if (!host.equals("0.0.0.0") && !controllerListeners.contains(listener.group(1))) {
-                boolean isPlaintext = protocols.contains(listener.group(1) + ":PLAINTEXT");
+            if (!host.equals("0.0.0.0") && (isController || !controllerListeners.contains(listener.group(1)))) {
+                boolean isPlaintext = !isController && protocols.contains(listener.group(1) + ":PLAINTEXT");
                 row.with(Column.ADDRESS, host.replaceAll("[\\[\\]]", ""));
                 row.with(Column.CONTACT_POINTS, isPlaintext ? host + ":" + listener.group(3) : "");
             }
         }
+        row.with(Column.ADDRESS, properties.getOrDefault("advertised.host.name", ""));
     }
 }

@@ -3,10 +3,12 @@ package io.convoy.inventory.tools;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.foreign.NodeDistribution;
+import io.convoy.inventory.gathering.ClusterIdentity;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.model.KafkaCluster;
+import io.convoy.inventory.model.Quoted;
 import java.util.List;
 import java.util.Locale;
 
@@ -42,9 +44,7 @@ final class StrimziResourceReader implements DocumentFormatReader {
         String name = document.getPath("metadata", "name").text();
         DocumentNode version = kafka.has("version") ? kafka.get("version") : document.getPath("status", "kafkaVersion");
         boolean hasZooKeeper = document.get("spec").has("zookeeper") && !isMigratedToKraft(document);
-        FactRow row = FactRow.fromTool(document.location())
-                .with(Column.CLUSTER, name)
-                .with(Column.KIND, "kafka")
+        FactRow row = identify(FactRow.fromTool(document.location()), document, name)
                 .with(Column.VERSION, version.location(), version.text())
                 .with(Column.CONTACT_POINTS, findBootstrapServers(document))
                 .with(Column.METADATA, hasZooKeeper ? "" : "kraft")
@@ -58,8 +58,22 @@ final class StrimziResourceReader implements DocumentFormatReader {
                         .equals("enabled");
         if (!hasPools && kafka.get("replicas").intValue() > 0) {
             new NodeDistribution(kafka.get("replicas").intValue(), List.of("unknown"))
-                    .addRows(collector, kafka.location(), brokerRow -> brokerRow.with(Column.CLUSTER, name));
+                    .addRows(collector, kafka.location(), brokerRow -> identify(brokerRow, document, name));
         }
+        if (hasZooKeeper) {
+            collector.leaveOut(
+                    document.getPath("spec", "zookeeper").location(),
+                    "the ZooKeeper servers of " + Quoted.of(name) + " are not brokers");
+        }
+    }
+
+    private static FactRow identify(FactRow row, DocumentNode resource, String cluster) {
+        return row.with(Column.CLUSTER, cluster)
+                .with(Column.KIND, "kafka")
+                .withIdentity(ClusterIdentity.ofResource(
+                        resource.getPath("metadata", "namespace").text(), cluster))
+                .withIdentity(ClusterIdentity.of(
+                        "cluster id", resource.getPath("status", "clusterId").text()));
     }
 
     /**
@@ -115,16 +129,17 @@ final class StrimziResourceReader implements DocumentFormatReader {
     private static void readNodePool(DocumentNode document, FactCollector collector) {
         DocumentNode spec = document.get("spec");
         String name = document.getPath("metadata", "name").text();
-        if (!spec.get("roles").texts().contains("broker")) {
-            collector.problems().notes().addIgnored(document.location(), "node pool '" + name + "' has no brokers");
+        List<String> roles = spec.get("roles").texts();
+        if (!roles.contains("broker") && !roles.contains("controller")) {
+            collector.leaveOut(document.location(), "node pool '" + name + "' has neither brokers nor controllers");
             return;
         }
         collector.problems().notes().addGuess(document.location(), "node pool '" + name + "' is treated as a rack");
+        String cluster = document.getPath("metadata", "labels", CLUSTER_LABEL).text();
         new NodeDistribution(spec.get("replicas").intValue(), List.of(name))
-                .addRows(collector, spec.location(), row -> row.with(Column.KIND, "kafka")
-                        .with(
-                                Column.CLUSTER,
-                                document.getPath("metadata", "labels", CLUSTER_LABEL)
-                                        .text()));
+                .addRows(
+                        collector,
+                        spec.location(),
+                        row -> identify(roles.contains("broker") ? row : row.asController(), document, cluster));
     }
 }

@@ -62,6 +62,7 @@ final class TerraformStateReader implements DocumentFormatReader {
             Set<String> skippedTypes) {
         String type = resource.get("type").text();
         if (resource.get("mode").text().equals("data")) {
+            skippedTypes.add("data." + type);
             return;
         }
         String module = resource.get("module", "address").text();
@@ -96,8 +97,9 @@ final class TerraformStateReader implements DocumentFormatReader {
                 address,
                 values.get(zoneKey),
                 values.get(typeKey),
-                ResourceTags.of(values.get("tags", "labels"), values.get("tags_all")),
-                module);
+                ResourceTags.of(values.get("tags"), values.get("labels"), values.get("tags_all")),
+                module,
+                values.get("instance_state", "current_status").text());
     }
 
     private static DocumentNode firstElement(DocumentNode list) {

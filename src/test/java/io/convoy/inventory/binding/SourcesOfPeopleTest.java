@@ -7,15 +7,21 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.convoy.base.ByteSize;
 import io.convoy.base.Refusal;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.KafkaCluster;
+import io.convoy.inventory.model.KafkaMetadata;
+import io.convoy.inventory.model.Node;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Files as people have them, each with what is right, in {@code sources.txt}: its clusters with their environment (and size, if any),
+ * Files as people have them, each with what is right, in {@code sources.txt} and {@code ambiguous-sources.txt}: its clusters with their environment (and size, if any),
  * what has to be said beside them, or the problems for which it is refused.
  */
 class SourcesOfPeopleTest {
@@ -46,7 +52,8 @@ class SourcesOfPeopleTest {
     }
 
     static Stream<Example> examples() {
-        return Stream.of(TestFiles.readResource("sources.txt").split("(?m)^=== ", -1))
+        return Stream.of("sources.txt", "ambiguous-sources.txt")
+                .flatMap(name -> Stream.of(TestFiles.readResource(name).split("(?m)^=== ", -1)))
                 .filter(text -> !text.isBlank())
                 .map(Example::of);
     }
@@ -72,6 +79,8 @@ class SourcesOfPeopleTest {
         assertThat(reading.fleet().clusters())
                 .extracting(SourcesOfPeopleTest::sketch)
                 .containsExactlyInAnyOrderElementsOf(example.lines("clusters"));
+        assertThat(reading.fleet().clusters().stream().flatMap(SourcesOfPeopleTest::describeNodes))
+                .containsAll(example.lines("nodes"));
         List<String> said = Stream.of(
                         reading.report().guessed(),
                         reading.report().ignored(),
@@ -88,8 +97,41 @@ class SourcesOfPeopleTest {
     }
 
     private static InventoryReader.ReadResult read(Example example) {
-        SourceFile file = new SourceFile("", example.file().getBytes(UTF_8));
-        return new InventoryReader(ByteSize.parse("1MiB"))
-                .readWithReport(new ImportSources(List.of(file), Optional.empty(), Optional.empty()), "fleet");
+        List<SourceFile> files =
+                new ArrayList<>(List.of(new SourceFile("file1", example.file().getBytes(UTF_8))));
+        findFile(example, "file", "file2").ifPresent(files::add);
+        ImportSources sources = new ImportSources(
+                files.size() == 1 ? List.of(new SourceFile("", files.get(0).content())) : files,
+                Optional.empty(),
+                findFile(example, "mapping", "mapping"));
+        return new InventoryReader(ByteSize.parse("1MiB")).readWithReport(sources, "fleet");
+    }
+
+    private static Optional<SourceFile> findFile(Example example, String part, String name) {
+        return Optional.of(example.lines(part))
+                .filter(lines -> !lines.isEmpty())
+                .map(lines -> new SourceFile(name, (String.join("\n", lines) + "\n").getBytes(UTF_8)));
+    }
+
+    /** Returns one line for each datacenter, with its nodes and then its controllers, and one for Kafka's metadata. */
+    private static Stream<String> describeNodes(Cluster cluster) {
+        Stream<String> datacenters = cluster.datacenters().stream()
+                .map(datacenter -> datacenter.name() + ": " + join(datacenter.nodes(cluster.name()))
+                        + (datacenter.controllers().isEmpty()
+                                ? ""
+                                : " | " + join(datacenter.controllerNodes(cluster.name()))));
+        Stream<String> metadata = (cluster instanceof KafkaCluster kafka
+                        ? kafka.metadata().stream()
+                        : Stream.<KafkaMetadata>empty())
+                .map(found -> found.mode().name().toLowerCase(Locale.ROOT)
+                        + found.servers().stream().map(server -> " " + server).collect(Collectors.joining()));
+        return Stream.concat(datacenters, metadata);
+    }
+
+    private static String join(List<Node> nodes) {
+        return nodes.stream()
+                .map(node -> node.name()
+                        + node.address().map(address -> "@" + address).orElse(""))
+                .collect(Collectors.joining(" "));
     }
 }

@@ -169,7 +169,8 @@ class SourcesTest {
                 file("", machines("cassandra-orders-1 10.0.0.1 running", "cassandra-orders-2 10.0.0.2 terminated")));
 
         assertThat(reading.fleet().clusters().get(0).nodeCount()).isEqualTo(1);
-        assertThat(reading.report().ignored()).containsExactly("line 1: an instance that was terminated");
+        assertThat(reading.report().ignored())
+                .containsExactly("line 1: machine 'cassandra-orders-2': it is terminated");
     }
 
     @Test

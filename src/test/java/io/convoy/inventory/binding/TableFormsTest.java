@@ -113,13 +113,13 @@ class TableFormsTest {
 
     @Test
     void clustersWhoseNamesDifferInForeignLettersDoNotBecomeOne() {
-        String table = TABLE.replace("orders", "M\u00fcller 1")
-                + "M\u00f6ller 1,cassandra,4.1.10,fra1,aws,eu-central-1,b,3,\n";
+        String table =
+                TABLE.replace("orders", "M\u00fcller 1") + "Muller 1,cassandra,4.1.10,fra1,aws,eu-central-1,b,3,\n";
 
         Refusal refusal = catchThrowableOfType(Refusal.class, () -> read(table));
 
         assertThat(refusal.problems()).singleElement().satisfies(problem -> assertThat(problem.message())
-                .contains("M\u00f6ller 1"));
+                .contains("Muller 1"));
     }
 
     @Test
@@ -151,14 +151,16 @@ class TableFormsTest {
             workbook = Objects.requireNonNull(file).readAllBytes();
         }
 
-        ReadResult reading =
-                new InventoryReader(ByteSize.parse("1MiB")).readWithReport(workbook, ImportFormat.XLSX, "fleet");
+        ReadResult reading = read(workbook, Optional.of("versions: {orders: 4.1.10}"));
 
+        assertThat(reading.ignoredItems())
+                .as("a number is read as it is displayed")
+                .anyMatch(note -> note.contains("version '4.10'"));
         assertThat(reading.fleet().clusters())
                 .extracting(cluster ->
                         SampleSourcesTest.sketch(cluster) + " " + cluster.environment() + " " + cluster.labels())
                 .containsExactly(
-                        "orders cassandra 4.10 aws/eu-central-1 6 PRODUCTION {Since=2024-01-02}",
+                        "orders cassandra 4.1.10 aws/eu-central-1 6 PRODUCTION {Since=2024-01-02}",
                         "orders-next cassandra 5.0.2 aws/eu-central-1 3 STAGING {}");
     }
 

@@ -1,0 +1,89 @@
+package io.convoy.inventory.gathering;
+
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceItem;
+import io.convoy.inventory.file.SourceItem.Entry;
+import io.convoy.inventory.file.SourceItem.Mapping;
+import io.convoy.inventory.file.SourceItem.Scalar;
+import io.convoy.inventory.file.SourceItem.Sequence;
+import io.convoy.inventory.file.SourceLocation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** One datacenter of an imported cluster while its nodes are being collected. */
+final class DatacenterDraft {
+
+    /** Nodes as syntax trees, some counted by rack and some named. */
+    record Members(List<SourceItem> racks, List<SourceItem> named) {
+
+        boolean isEmpty() {
+            return racks.isEmpty() && named.isEmpty();
+        }
+    }
+
+    private final SourceLocation location;
+    private final MergedFacts facts;
+    private final Members nodes = new Members(new ArrayList<>(), new ArrayList<>());
+    private final Members controllers = new Members(new ArrayList<>(), new ArrayList<>());
+
+    DatacenterDraft(SourceLocation location, MergedFacts facts) {
+        this.location = location;
+        this.facts = facts;
+    }
+
+    SourceLocation location() {
+        return location;
+    }
+
+    MergedFacts facts() {
+        return facts;
+    }
+
+    Members members(boolean isController) {
+        return isController ? controllers : nodes;
+    }
+
+    /** Adds the keys {@code racks}, {@code nodes} and {@code controllers}. In a tool's output, names replace counts. */
+    void putLayout(Map<String, Entry> entries, boolean fromTable, ProblemCollector problems) {
+        boolean areCountsReplaced = !fromTable && !nodes.named().isEmpty();
+        if (areCountsReplaced && !nodes.racks().isEmpty()) {
+            reportReplacedCounts(problems);
+        } else {
+            putList(entries, "racks", nodes.racks());
+        }
+        putList(entries, "nodes", nodes.named());
+        boolean isNamed = !nodes.named().isEmpty();
+        putList(entries, "controllers", isNamed ? controllers.named() : controllers.racks());
+        (isNamed ? controllers.racks() : controllers.named()).forEach(controller -> problems.notes()
+                .addIgnored(
+                        controller.place(),
+                        "these controllers: a datacenter either counts or names both its brokers and its controllers"));
+    }
+
+    private void reportReplacedCounts(ProblemCollector problems) {
+        SourceLocation place = nodes.racks().get(0).place();
+        long counted = nodes.racks().stream()
+                .flatMap(rack -> ((Mapping) rack).findValue("nodes").stream())
+                .map(count -> ((Scalar) count).text())
+                .filter(count -> count.matches("\\d{1,9}"))
+                .mapToLong(Long::parseLong)
+                .sum();
+        if (counted > nodes.named().size()) {
+            problems.add(
+                    place,
+                    "This datacenter has " + counted + " nodes, but only "
+                            + nodes.named().size() + " are named, from "
+                            + nodes.named().get(0).place().describeLine()
+                            + " on: name all of them, or import the numbers alone");
+        } else {
+            problems.notes().addIgnored(place, "the numbers of nodes: other lines or files name each of them");
+        }
+    }
+
+    private void putList(Map<String, Entry> entries, String key, List<SourceItem> items) {
+        if (!items.isEmpty()) {
+            ClusterAssembler.putEntry(entries, key, new Sequence(location, items));
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package io.convoy.inventory.gathering;
+
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.model.Quoted;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Refuses to merge rows that share a cluster name but provably describe different clusters. */
+final class IdentityCheck {
+
+    /** Rows of one aspect that are connected by common values, and where the first of them is. */
+    private record Group(SourceLocation location, Set<String> values) {
+
+        String firstValue() {
+            return values.iterator().next();
+        }
+    }
+
+    private final Map<String, List<Group>> groupsByAspect = new LinkedHashMap<>();
+
+    /** Holds the identities seen so far, by reference: all rows of a large ring share one. */
+    private final Set<ClusterIdentity> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private IdentityCheck() {}
+
+    static void reportConflicts(String cluster, List<FactRow> rows, ProblemCollector problems) {
+        IdentityCheck check = new IdentityCheck();
+        rows.forEach(row -> row.identities().forEach(identity -> check.add(identity, row.location())));
+        check.groupsByAspect.entrySet().stream()
+                .filter(aspect -> aspect.getValue().size() > 1)
+                .findFirst()
+                .ifPresent(aspect -> {
+                    Group first = aspect.getValue().get(0);
+                    Group second = aspect.getValue().get(1);
+                    problems.add(
+                            second.location(),
+                            (cluster.isEmpty()
+                                            ? "The files name no cluster, and describe"
+                                            : "The name " + Quoted.of(cluster) + " stands for")
+                                    + " different clusters: the " + aspect.getKey() + " is '" + first.firstValue()
+                                    + "' in " + first.location().describeLine() + " and '" + second.firstValue()
+                                    + "' here. Name each in a mapping (--mapping FILE), as in 'clusters: {\""
+                                    + first.firstValue() + "\": first, \"" + second.firstValue() + "\": second}'");
+                });
+    }
+
+    private void add(ClusterIdentity identity, SourceLocation location) {
+        if (!seen.add(identity)) {
+            return;
+        }
+        List<Group> groups = groupsByAspect.computeIfAbsent(identity.aspect(), aspect -> new ArrayList<>());
+        List<Group> connected = groups.stream()
+                .filter(group -> !Collections.disjoint(group.values(), identity.values()))
+                .toList();
+        if (connected.isEmpty()) {
+            groups.add(new Group(location, new LinkedHashSet<>(identity.values())));
+            return;
+        }
+        connected.get(0).values().addAll(identity.values());
+        for (Group other : connected.subList(1, connected.size())) {
+            groups.remove(other);
+            connected.get(0).values().addAll(other.values());
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package io.convoy.inventory.gathering;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Tells whether a product has a version, which exposes a number that was taken from another product. */
+final class PlausibleVersions {
+
+    /** A fourth number marks DataStax's builds of Cassandra. */
+    private static final Pattern CASSANDRA =
+            Pattern.compile("([12]\\.[0-2]|3\\.(\\d|1[01])|4\\.[01]|[5-9]\\.0)(\\.\\d{1,2})?([-~+].*)?");
+
+    private static final Pattern KAFKA =
+            Pattern.compile("(0\\.([7-9]|1[01])|1\\.[01]|2\\.[0-8]|3\\.\\d|4\\.\\d{1,2})([-.~+].*)?");
+
+    private PlausibleVersions() {}
+
+    /** Returns why a cluster of the kind cannot have the version, as a phrase that follows the version. */
+    static Optional<String> findObjection(String kind, String version) {
+        boolean isCassandra = kind.equalsIgnoreCase("cassandra");
+        if ((!isCassandra && !kind.equalsIgnoreCase("kafka"))
+                || (isCassandra ? CASSANDRA : KAFKA).matcher(version).matches()) {
+            return Optional.empty();
+        }
+        if (version.matches("\\d{1,2}")) {
+            return Optional.of(
+                    "has no minor number. If a spreadsheet has dropped '.0', format the column as text and write "
+                            + version + ".0");
+        }
+        if (!version.matches("\\d+\\.\\d+.*")) {
+            return Optional.of(
+                    OtherProduct.findIn(version).map(OtherProduct::describe).orElse("is not a version number"));
+        }
+        return Optional.of(
+                isCassandra
+                        ? "is no version of Apache Cassandra. DataStax Enterprise (DSE), HCD and ScyllaDB have such numbers, and Convoy does not move them"
+                        : "is no version of Apache Kafka. It may be that of Confluent Platform or of Scala");
+    }
+}

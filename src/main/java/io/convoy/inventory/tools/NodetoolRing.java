@@ -1,0 +1,129 @@
+package io.convoy.inventory.tools;
+
+import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.foreign.Regions;
+import io.convoy.inventory.foreign.TextLine;
+import io.convoy.inventory.gathering.ClusterIdentity;
+import io.convoy.inventory.gathering.Column;
+import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.gathering.FactRow;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The output of one {@code nodetool status}: the nodes of one ring. */
+final class NodetoolRing {
+
+    private static final Pattern STATUS = Pattern.compile("[UD?][NLJMS?]\\s+\\S+\\s.*");
+
+    /** Matches a node's line. The groups are the address, the load, the load's unit, and the remaining columns. */
+    private static final Pattern NODE =
+            Pattern.compile("\\S\\S\\s+(\\S+)\\s+(\\?|[\\d.,]+)\\s*([KMGTP]?i?B|bytes)?\\s+(.*)");
+
+    /** Matches the host id and what follows it. A node with a single token has that token before its rack. */
+    private static final Pattern HOST_ID_AND_RACK = Pattern.compile(
+            "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|null)\\s+(?:-?\\d+\\s+(?=\\S))?(.+)");
+
+    private record Node(
+            SourceLocation location, String datacenter, String address, String load, String hostId, String rack) {}
+
+    private final List<Node> nodes = new ArrayList<>();
+    private final Set<String> datacenters = new HashSet<>();
+    private String datacenter = "";
+
+    /** Starts a datacenter's section. Returns false if this ring has had it already, so that a new output begins. */
+    boolean tryStartDatacenter(String name) {
+        if (!datacenters.add(name)) {
+            return false;
+        }
+        datacenter = name;
+        return true;
+    }
+
+    static boolean isNodeLine(String text) {
+        return STATUS.matcher(text).matches();
+    }
+
+    void addNode(TextLine line) {
+        Matcher node = NODE.matcher(line.text());
+        Matcher tail = HOST_ID_AND_RACK.matcher(node.matches() ? node.group(4) : "");
+        if (tail.find()) {
+            nodes.add(new Node(
+                    line.location(),
+                    datacenter,
+                    node.group(1),
+                    normalizeLoad(node.group(2), node.group(3)),
+                    tail.group(1).replace("null", ""),
+                    tail.group(2)));
+        } else if (node.matches() && node.group(4).matches("(\\S+\\s+){2,3}(?!\\p{XDigit}{8}-)\\S+")) {
+            // The host id is abbreviated or masked, and the rack is the last column.
+            nodes.add(new Node(
+                    line.location(),
+                    datacenter,
+                    node.group(1),
+                    normalizeLoad(node.group(2), node.group(3)),
+                    "",
+                    node.group(4).replaceFirst(".*\\s", "")));
+        } else {
+            line.problems()
+                    .add(
+                            line.location(),
+                            "This node's line is cut off or changed: it needs the columns of 'nodetool status' up to the rack");
+        }
+    }
+
+    boolean containsAny(Set<String> addresses) {
+        return nodes.stream().anyMatch(node -> addresses.contains(node.address()));
+    }
+
+    /** Identifies the ring by its host ids, because separate networks may use the same addresses. */
+    ClusterIdentity identify() {
+        return ClusterIdentity.of(
+                "ring",
+                nodes.stream()
+                        .map(node -> node.hostId().isEmpty() ? node.address() : node.hostId())
+                        .toList());
+    }
+
+    /** Adds a row for each node. If a node's load is unknown, so is the cluster's size, and no row has a load. */
+    void addRows(FactCollector collector, Function<SourceLocation, FactRow> createRow) {
+        List<Node> withoutLoad =
+                nodes.stream().filter(node -> node.load().isEmpty()).toList();
+        if (!withoutLoad.isEmpty()) {
+            collector.leaveOut(
+                    withoutLoad.get(0).location(),
+                    "the data size: " + withoutLoad.size() + " of " + nodes.size()
+                            + " nodes are down or report no load ("
+                            + withoutLoad.stream().map(Node::address).collect(Collectors.joining(", ")) + ")");
+        }
+        for (Node node : nodes) {
+            FactRow row = createRow
+                    .apply(node.location())
+                    .with(Column.ADDRESS, node.address())
+                    .with(Column.DATACENTER, node.datacenter())
+                    .with(Column.RACK, node.rack())
+                    .with(Column.LOAD, withoutLoad.isEmpty() ? node.load() : "");
+            Regions.inferProviderAndRegion(node.datacenter(), row);
+            // Ec2Snitch names region us-east-1 "us-east" and its zones "1a", "1b" and so on. The rack has the missing
+            // digit.
+            if (row.getText(Column.PROVIDER).equals("aws") && node.rack().matches("\\d[a-z]")) {
+                Regions.inferProviderAndRegion(
+                        node.datacenter() + "-" + node.rack().charAt(0), row);
+            }
+            collector.add(row);
+        }
+    }
+
+    /** Converts a node's load to the inventory's notation. Old Cassandra versions write GB but mean GiB. */
+    private static String normalizeLoad(String number, @Nullable String unit) {
+        return number.equals("?") || unit == null
+                ? ""
+                : number.replace(',', '.') + unit.replace("bytes", "B").replaceFirst("^([KMGTP])B$", "$1iB");
+    }
+}

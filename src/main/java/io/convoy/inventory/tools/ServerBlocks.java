@@ -1,0 +1,139 @@
+package io.convoy.inventory.tools;
+
+import io.convoy.inventory.file.ProblemCollector;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Splits concatenated {@code server.properties} into one block per server. The keys of a block may have any order, so a
+ * split is accepted only if it gives each block one id and no contradiction.
+ */
+final class ServerBlocks {
+
+    private static final Set<String> ID_KEYS = Set.of("broker.id", "node.id");
+
+    /** The keys that decide what is imported. */
+    private static final Set<String> DECISIVE_KEYS = Set.of(
+            "broker.id",
+            "node.id",
+            "process.roles",
+            "listeners",
+            "advertised.listeners",
+            "advertised.host.name",
+            "broker.rack",
+            "zookeeper.connect",
+            "controller.quorum.voters",
+            "cluster.id",
+            "inter.broker.protocol.version");
+
+    private ServerBlocks() {}
+
+    static List<List<PropertyLine>> split(List<PropertyLine> lines, ProblemCollector problems) {
+        List<PropertyLine> ids =
+                lines.stream().filter(line -> ID_KEYS.contains(line.key())).toList();
+        boolean isOneServer = ids.isEmpty()
+                ? listOverridden(lines).stream().noneMatch(line -> line.key().endsWith("listeners"))
+                : countIds(lines) == 1;
+        if (isOneServer && (ids.size() <= 1 || listOverridden(lines).isEmpty())) {
+            return List.of(lines);
+        }
+        List<List<PropertyLine>> paragraphs =
+                cutBefore(
+                                lines,
+                                (block, line) ->
+                                        line.paragraph() != block.get(0).paragraph())
+                        .stream()
+                        .filter(block -> !listDecisiveKeys(block).isEmpty())
+                        .toList();
+        List<List<PropertyLine>> byFirstKey =
+                cutBefore(lines, (block, line) -> startsLike(block.get(0), line) && countIds(block) > 0);
+        List<List<PropertyLine>> byRepeatedKey = cutBefore(
+                lines,
+                (block, line) -> DECISIVE_KEYS.contains(line.key())
+                        && listDecisiveKeys(block).contains(line.key()));
+        boolean hasUniformKeys = byRepeatedKey.stream()
+                        .map(ServerBlocks::listDecisiveKeys)
+                        .distinct()
+                        .count()
+                == 1;
+        return Stream.of(paragraphs, byFirstKey, hasUniformKeys ? byRepeatedKey : List.<List<PropertyLine>>of())
+                .filter(ServerBlocks::isUnambiguous)
+                .findFirst()
+                .or(() -> isOneServer ? Optional.of(List.of(lines)) : Optional.empty())
+                .orElseThrow(
+                        () -> problems.addAndReject(
+                                (ids.isEmpty() ? listOverridden(lines).get(0) : ids.get(ids.size() - 1)).location(),
+                                "It is unclear whether these lines describe one server or several, and where each begins: give each server its own file with one id"));
+    }
+
+    /** Returns the decisive lines that a later line replaces with another value. */
+    static List<PropertyLine> listOverridden(List<PropertyLine> block) {
+        Map<String, String> values = toMap(block);
+        return block.stream()
+                .filter(line ->
+                        DECISIVE_KEYS.contains(line.key()) && !line.value().equals(values.get(line.key())))
+                .toList();
+    }
+
+    /** Returns the values by key. As in Kafka, the last line of a key counts. */
+    static Map<String, String> toMap(List<PropertyLine> block) {
+        Map<String, String> values = new HashMap<>();
+        block.forEach(line -> values.put(line.key(), line.value()));
+        return values;
+    }
+
+    /** Refuses blocks of which only some have a listener: that is what a file with an overridden id looks like. */
+    private static boolean isUnambiguous(List<List<PropertyLine>> blocks) {
+        return blocks.size() > 1
+                && blocks.stream()
+                        .allMatch(block ->
+                                countIds(block) == 1 && listOverridden(block).isEmpty())
+                && blocks.stream()
+                                .map(block ->
+                                        listDecisiveKeys(block).stream().anyMatch(key -> key.endsWith("listeners")))
+                                .distinct()
+                                .count()
+                        == 1;
+    }
+
+    private static boolean startsLike(PropertyLine first, PropertyLine line) {
+        return first.key().equals(line.key())
+                || (ID_KEYS.contains(first.key())
+                        && ID_KEYS.contains(line.key())
+                        && !first.value().equals(line.value()));
+    }
+
+    private static long countIds(List<PropertyLine> block) {
+        return block.stream()
+                .filter(line -> ID_KEYS.contains(line.key()))
+                .map(PropertyLine::value)
+                .distinct()
+                .count();
+    }
+
+    private static Set<String> listDecisiveKeys(List<PropertyLine> block) {
+        return block.stream()
+                .map(PropertyLine::key)
+                .filter(DECISIVE_KEYS::contains)
+                .collect(Collectors.toSet());
+    }
+
+    private static List<List<PropertyLine>> cutBefore(
+            List<PropertyLine> lines, BiPredicate<List<PropertyLine>, PropertyLine> startsBlock) {
+        List<List<PropertyLine>> blocks = new ArrayList<>();
+        for (PropertyLine line : lines) {
+            if (blocks.isEmpty() || startsBlock.test(blocks.get(blocks.size() - 1), line)) {
+                blocks.add(new ArrayList<>());
+            }
+            blocks.get(blocks.size() - 1).add(line);
+        }
+        return blocks;
+    }
+}
