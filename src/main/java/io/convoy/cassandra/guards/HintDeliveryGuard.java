@@ -2,6 +2,8 @@ package io.convoy.cassandra.guards;
 
 import io.convoy.base.DurationText;
 import io.convoy.cassandra.marks.HintCounters;
+import io.convoy.cassandra.model.CassandraVersion;
+import io.convoy.cassandra.model.NodeFeature;
 import io.convoy.cassandra.ring.Peer;
 import io.convoy.cassandra.ring.Ring;
 import io.convoy.execution.guard.DeletionGuard;
@@ -105,8 +107,12 @@ final class HintDeliveryGuard implements DeletionGuard {
                             + DurationText.format(HintCounters.LISTING_DELAY),
                     POLL_INTERVAL));
         }
+        boolean areHintsListed = ring.peersIn(datacenter).stream()
+                .allMatch(peer -> CassandraVersion.parse(peer.version()).has(NodeFeature.PENDING_HINTS));
         context.notes()
-                .putMeasurement("hints/" + datacenter, toMeasurement(datacenter, hints, downAddresses, context.now()));
+                .putMeasurement(
+                        "hints/" + datacenter,
+                        toMeasurement(datacenter, hints, downAddresses, areHintsListed, context.now()));
         return Optional.empty();
     }
 
@@ -114,11 +120,15 @@ final class HintDeliveryGuard implements DeletionGuard {
             String datacenter,
             Map<String, GuardClusterAccess.NodeHints> hints,
             List<String> downAddresses,
+            boolean areHintsListed,
             Instant now) {
         return new Measurement(
                 "Hints on " + datacenter + " before it gave up replicas",
                 now,
-                "Convoy read system_views.pending_hints and the TotalHints counter of each node before every change; this is the last reading. The counters were zero or had stood still for "
+                (areHintsListed
+                                ? "Convoy read system_views.pending_hints and the TotalHints counter of each node"
+                                : "This Cassandra version does not list pending hints, so Convoy estimated them from each node's counters of written and delivered hints")
+                        + " before every change; this is the last reading. The counters were zero or had stood still for "
                         + DurationText.format(HintCounters.LISTING_DELAY) + ".",
                 List.of("node", "hints written since its start", "nodes elsewhere with pending hints"),
                 hints.entrySet().stream()

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,24 @@ class OrdinaryClusterPlanTest {
                 .anyMatch(finding -> finding.severity() == Finding.Severity.WARNING
                         && finding.message().contains("Only permits"))
                 .noneMatch(finding -> finding.subject().equals("roles"));
+    }
+
+    @Test
+    void withoutGuardrailsThePlanSaysWhetherPermissionsCanBeRevoked() {
+        assertThat(describeFreezeOn40("authorizer=CassandraAuthorizer"))
+                .contains("revokes every role's DROP", "cannot refuse TRUNCATE");
+        assertThat(describeFreezeOn40("authorizer=AllowAllAuthorizer")).contains("The nodes refuse nothing");
+    }
+
+    private static String describeFreezeOn40(String authorizer) {
+        SampleTopologyBuilder ring = ring(withAuthentication(authorizer));
+        IntStream.rangeClosed(1, 3)
+                .forEach(node -> ring.changeMember("127.0.1." + node, member -> member.withVersion("4.0.19")));
+        return plan(ring, Provisioning.DEFAULT).findings().stream()
+                .filter(finding -> finding.subject().equals("schema freeze"))
+                .findFirst()
+                .orElseThrow()
+                .message();
     }
 
     @Test

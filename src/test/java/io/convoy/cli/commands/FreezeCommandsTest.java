@@ -9,6 +9,7 @@ import io.convoy.PostgresForTests;
 import io.convoy.api.ApiClusters;
 import io.convoy.base.ClusterName;
 import io.convoy.hooks.freeze.FakeGuard;
+import io.convoy.hooks.permits.FreezeProtection;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import io.restassured.http.ContentType;
@@ -35,6 +36,20 @@ class FreezeCommandsTest {
         name = ApiClusters.importNewCluster();
         path = "/api/v1/clusters/" + name;
         guard.addNode(name, "10.0.0.1", true);
+    }
+
+    @Test
+    void withoutGuardrailsTheCommandTheApiAndTheConsoleSayWhatIsNotRefused() {
+        guard.setProtection(name, FreezeProtection.REVOKED_PERMISSIONS);
+
+        assertThat(CliRunner.run("freeze", name.value(), "--reason", "disk swap", "--until", "2h")
+                        .out())
+                .contains("TRUNCATE is not refused");
+
+        assertThat(get(path + "/schema-freeze").jsonPath().getString("protection"))
+                .isEqualTo("revoked-permissions");
+        assertThat(get("/ui/clusters/" + name).asString()).contains("TRUNCATE is not refused");
+        assertThat(CliRunner.run("unfreeze", name.value()).exitCode()).isZero();
     }
 
     @Test
