@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
  * the copy.
  */
 @Timeout(900)
+@Tag("nightly")
 class SharedZooKeeperIT {
 
     private static final DemoDirectory PLACE = new DemoDirectory(TestLab.DIRECTORY);
