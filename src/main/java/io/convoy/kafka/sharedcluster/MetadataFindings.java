@@ -67,12 +67,13 @@ final class MetadataFindings {
         }
         String reason = "The quorum is static: its voters are set in controller.quorum.voters.";
         return KafkaVersion.parse(version).isBefore(4, 1)
-                ? List.of(new Finding(
-                        Severity.BLOCKER,
-                        SUBJECT,
-                        reason,
-                        "Upgrade Kafka to 4.1 or later first. On 3.9 the quorum upgrade reports success but"
-                                + " does nothing."))
+                ? List.of(
+                        new Finding(
+                                Severity.BLOCKER,
+                                SUBJECT,
+                                reason,
+                                "Upgrade Kafka to 4.1 or later first. On 3.9 the quorum upgrade reports success but"
+                                        + " does nothing. Or move to a second cluster, if the order of records may be given up (target.orderMatters)."))
                 : List.of(new Finding(
                         Severity.WARNING,
                         SUBJECT,
