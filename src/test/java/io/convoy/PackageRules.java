@@ -112,8 +112,9 @@ final class PackageRules {
             kafka.cutover             model client clients
             kafka.measurements        model client clients
             kafka.twoclusters         model client
+            kafka.services            model client twoclusters
             kafka.sharedcluster       model config managed client placement reassignment partitions zookeeper measurements twoclusters
-            kafka.planning            model config managed client acls clients measurements twoclusters sharedcluster
+            kafka.planning            model config managed client acls clients measurements twoclusters services sharedcluster
             kafka.brokers             model config client acls partitions sharedcluster
             kafka.guards              model config client acls zookeeper twoclusters
             kafka.discovery           model managed client

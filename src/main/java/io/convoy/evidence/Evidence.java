@@ -74,6 +74,7 @@ public record Evidence(
             "check-partitions",
             "leave-clients",
             "await-quiet",
+            "start-service",
             "await-writes");
 
     /** Identifies the plan that was executed. */

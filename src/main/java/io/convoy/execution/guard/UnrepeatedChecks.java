@@ -1,6 +1,7 @@
 package io.convoy.execution.guard;
 
 import io.convoy.execution.notes.StepObjection;
+import io.convoy.inventory.model.KafkaService;
 import io.convoy.plan.model.CassandraStep;
 import io.convoy.plan.model.KafkaStep;
 import io.convoy.plan.model.Step;
@@ -23,6 +24,7 @@ public final class UnrepeatedChecks {
      * <ul>
      * <li>Adding Kafka brokers, creating a new Kafka cluster ({@code FoundCluster}) and verifying Cassandra's settings.
      * Each of these steps checks the new nodes' settings, which would otherwise stay unchecked.
+     * <li>Starting a moved schema registry. Consumers cannot decode a record whose schema id has changed.
      * <li>Comparing two Cassandra datacenters while the clients are stopped ({@code standstill}). A lightweight
      * transaction that only one datacenter has would go unnoticed.
      * </ul>
@@ -33,6 +35,13 @@ public final class UnrepeatedChecks {
         }
         if (step instanceof TwoClusterStep.FoundCluster newCluster) {
             return Optional.of(brokerSettingsRisk(newCluster.datacenter()));
+        }
+        if (step instanceof TwoClusterStep.StartService start
+                && start.service().kind() == KafkaService.Kind.SCHEMA_REGISTRY) {
+            return Optional.of(StepObjection.loss(
+                    "schemas",
+                    start.service().name(),
+                    "Records whose schema id is unknown to the moved registry, or names another schema there"));
         }
         if (step instanceof CassandraStep.VerifySettings verify) {
             return Optional.of(StepObjection.loss(

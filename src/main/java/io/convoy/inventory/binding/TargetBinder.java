@@ -48,6 +48,7 @@ final class TargetBinder {
             "prefixedTopics",
             "mirrorWorkers",
             "clientsQuiet",
+            KafkaServiceBinder.KEY,
             "keyspaces",
             "provisioner",
             "version",
@@ -135,13 +136,14 @@ final class TargetBinder {
         return access;
     }
 
-    private static ClientConstraints bindClients(FieldReader target, Optional<ClusterKind> kind) {
+    private ClientConstraints bindClients(FieldReader target, Optional<ClusterKind> kind) {
         return new ClientConstraints(
                 bindKafkaFlag(target, "orderMatters", kind),
                 bindKafkaFlag(target, "consumersReadBoth", kind),
                 bindKafkaFlag(target, "clientsReachBoth", kind),
                 bindKafkaFlag(target, "prefixedTopics", kind),
-                target.readOptional("clientsQuiet", text -> ValueSyntax.parseDuration(text, MIN_QUIET_PERIOD)));
+                target.readOptional("clientsQuiet", text -> ValueSyntax.parseDuration(text, MIN_QUIET_PERIOD)),
+                new KafkaServiceBinder(problems).bind(target, kind));
     }
 
     private static Optional<Boolean> bindKafkaFlag(FieldReader target, String key, Optional<ClusterKind> kind) {

@@ -90,7 +90,7 @@ public record CredentialsPolicy(List<AddressRange> ranges) {
     }
 
     /** Returns whether the host resolves to a cloud's instance metadata service or a similar special address. */
-    static boolean isMetadataService(String host) {
+    public static boolean isMetadataService(String host) {
         try {
             return Arrays.stream(InetAddress.getAllByName(host)).anyMatch(AddressRange::mayBeMetadataService);
         } catch (UnknownHostException e) {

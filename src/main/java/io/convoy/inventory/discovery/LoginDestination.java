@@ -7,6 +7,7 @@ import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaMetadata;
+import io.convoy.inventory.model.KafkaService;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import java.util.List;
@@ -56,6 +57,7 @@ record LoginDestination(String login, String host) {
         return Stream.of(
                         nodeDestinations,
                         accesses.stream().flatMap(LoginDestination::listReaperDestinations),
+                        KafkaService.listOf(cluster).stream().flatMap(LoginDestination::listServiceDestinations),
                         listZooKeeperDestinations(cluster))
                 .flatMap(destinations -> destinations);
     }
@@ -95,6 +97,11 @@ record LoginDestination(String login, String host) {
                 .flatMap(
                         reaper -> reaper.credentials().map(login -> new LoginDestination(login.value(), reaper.host())))
                 .stream();
+    }
+
+    private static Stream<LoginDestination> listServiceDestinations(KafkaService service) {
+        return service.credentials().stream()
+                .flatMap(login -> service.listHosts().map(host -> new LoginDestination(login.value(), host)));
     }
 
     private static Stream<LoginDestination> listZooKeeperDestinations(Cluster cluster) {

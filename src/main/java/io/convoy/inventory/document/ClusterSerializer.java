@@ -9,6 +9,7 @@ import io.convoy.inventory.model.DatacenterPlacement;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.KafkaSecurity;
+import io.convoy.inventory.model.KafkaService;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
@@ -230,6 +231,13 @@ final class ClusterSerializer {
         target.clients().clientsReachBoth().ifPresent(flag -> tree.put("clientsReachBoth", flag));
         target.clients().prefixedTopics().ifPresent(flag -> tree.put("prefixedTopics", flag));
         target.clients().quiet().ifPresent(quiet -> tree.put("clientsQuiet", quiet.toSeconds() + "s"));
+        if (!target.clients().services().isEmpty()) {
+            tree.put(
+                    "services",
+                    target.clients().services().stream()
+                            .map(ClusterSerializer::serializeService)
+                            .toList());
+        }
         if (!target.waivers().isEmpty()) {
             tree.put(
                     "waivers",
@@ -237,6 +245,17 @@ final class ClusterSerializer {
                             .map(ClusterSerializer::serializeWaiver)
                             .toList());
         }
+        return tree;
+    }
+
+    private static Map<String, Object> serializeService(KafkaService service) {
+        Map<String, Object> tree = new LinkedHashMap<>();
+        tree.put("name", service.name());
+        tree.put("kind", service.kind().word());
+        service.owner().ifPresent(owner -> tree.put("owner", owner));
+        service.url().ifPresent(url -> tree.put("url", url));
+        service.newUrl().ifPresent(url -> tree.put("newUrl", url));
+        putCredentials(tree, service.credentials());
         return tree;
     }
 

@@ -159,16 +159,32 @@ public record MigrationTarget(
      * @param clientsReachBoth whether clients can reach both the source and the target network
      * @param prefixedTopics whether consumers expect mirrored topics under names prefixed with the source's name
      * @param quiet how long the old nodes must see no client before they are retired
+     * @param services the Kafka Connect clusters and schema registries, with their owners and addresses
      */
     public record ClientConstraints(
             Optional<Boolean> orderMatters,
             Optional<Boolean> consumersReadBoth,
             Optional<Boolean> clientsReachBoth,
             Optional<Boolean> prefixedTopics,
-            Optional<Duration> quiet) {
+            Optional<Duration> quiet,
+            List<KafkaService> services) {
 
         public static final ClientConstraints UNKNOWN = new ClientConstraints(
                 Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+        public ClientConstraints {
+            services = List.copyOf(services);
+        }
+
+        /** Creates the constraints of a cluster without listed services. */
+        public ClientConstraints(
+                Optional<Boolean> orderMatters,
+                Optional<Boolean> consumersReadBoth,
+                Optional<Boolean> clientsReachBoth,
+                Optional<Boolean> prefixedTopics,
+                Optional<Duration> quiet) {
+            this(orderMatters, consumersReadBoth, clientsReachBoth, prefixedTopics, quiet, List.of());
+        }
     }
 
     /**

@@ -1,7 +1,10 @@
 package io.convoy.kafka.client;
 
+import io.convoy.inventory.model.KafkaService;
 import io.convoy.kafka.model.NonConsumerGroup;
 import io.convoy.kafka.model.NonConsumerGroup.GroupKind;
+import io.convoy.kafka.model.ServiceGroup;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +17,7 @@ import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.GroupType;
+import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
@@ -38,6 +42,41 @@ public final class GroupReader {
         new TreeMap<>(admin.describeConsumerGroups(names).describedGroups())
                 .forEach((name, group) -> descriptions.put(name, awaiter.await(group, "describing group " + name)));
         return descriptions;
+    }
+
+    /** Lists the groups of Kafka Connect clusters and schema registries that have live members. */
+    static List<ServiceGroup> listServiceGroups(Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
+        Map<String, KafkaService.Kind> kinds = new TreeMap<>();
+        awaiter.await(admin.listGroups().all(), "listing groups")
+                .forEach(group -> KafkaService.Kind.ofGroupProtocol(group.protocol())
+                        .ifPresent(kind -> kinds.put(group.groupId(), kind)));
+        List<ServiceGroup> groups = new ArrayList<>();
+        kinds.forEach((name, kind) -> {
+            List<String> hosts = readMemberHosts(name, admin, awaiter);
+            if (!hosts.isEmpty()) {
+                groups.add(new ServiceGroup(kind, name, hosts));
+            }
+        });
+        return groups;
+    }
+
+    private static List<String> readMemberHosts(String group, Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
+        try {
+            return awaiter
+                    .await(admin.describeClassicGroups(List.of(group)).all(), "describing group " + group)
+                    .values()
+                    .stream()
+                    .flatMap(description -> description.members().stream())
+                    .map(member -> member.host().replaceFirst("^/", ""))
+                    .sorted()
+                    .toList();
+        } catch (UnreachableKafkaException e) {
+            // The broker deletes an empty group without offsets, possibly between the listing and this request.
+            if (e.getCause() instanceof GroupIdNotFoundException) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 
     /** Lists the share and streams groups; empty before Kafka 4, which has none. */

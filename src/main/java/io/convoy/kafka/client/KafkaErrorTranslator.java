@@ -8,6 +8,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.TimeoutException;
 
 /**
  * Translates Kafka client errors into exceptions that name the inventory settings involved. The messages never contain
@@ -38,7 +39,10 @@ final class KafkaErrorTranslator {
         }
         return cause instanceof AuthorizationException
                 ? new KafkaAccessException(describeAuthorizationFailure(action, cause))
-                : new UnreachableKafkaException("Kafka reported an error while " + action, cause);
+                : new UnreachableKafkaException(
+                        "Kafka reported an error while " + action
+                                + (cause instanceof TimeoutException ? describeKerberosTrap() : ""),
+                        cause);
     }
 
     /**
@@ -46,9 +50,10 @@ final class KafkaErrorTranslator {
      * Other causes are dropped, because their messages might quote a secret from the client's configuration.
      */
     static KafkaAccessException translateCreationFailure(KafkaConnection connection, KafkaException failure) {
-        boolean isLoginFailure = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(LoginException.class::isInstance);
-        if (!isLoginFailure) {
+        Optional<Throwable> loginFailure = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .filter(LoginException.class::isInstance)
+                .findFirst();
+        if (loginFailure.isEmpty()) {
             return new KafkaAccessException("Convoy cannot create a Kafka client from the inventory's '"
                     + connection.section() + "' for " + connection.describeEndpoint());
         }
@@ -58,7 +63,7 @@ final class KafkaErrorTranslator {
                 .map(oauth -> "token from " + oauth.tokenUrl())
                 .orElse("Kerberos ticket");
         // Java reports a login module's unchecked exception as a message that holds the whole stack trace.
-        String reason = rootCauseMessage(failure)
+        String reason = String.valueOf(loginFailure.get().getMessage())
                 .lines()
                 .findFirst()
                 .orElse("")
@@ -68,7 +73,17 @@ final class KafkaErrorTranslator {
     }
 
     String describeEndpoint() {
-        return "asked at " + connection.describeEndpoint();
+        return "asked at " + connection.describeEndpoint() + describeKerberosTrap();
+    }
+
+    /** Kafka's client keeps retrying when the KDC does not know a broker, so that mistake looks like a timeout. */
+    private String describeKerberosTrap() {
+        return connection
+                .security()
+                .kerberos()
+                .map(kerberos -> " (a timeout can also mean that the KDC has no principal " + kerberos.serviceName()
+                        + "/HOST for a broker)")
+                .orElse("");
     }
 
     private String describeAuthenticationFailure(Throwable cause) {

@@ -10,6 +10,7 @@ import io.convoy.kafka.model.LiveBrokers;
 import io.convoy.kafka.model.LogSpan;
 import io.convoy.kafka.model.NonConsumerGroup;
 import io.convoy.kafka.model.PartitionId;
+import io.convoy.kafka.model.ServiceGroup;
 import io.convoy.kafka.model.TopicDefinition;
 import java.time.Duration;
 import java.util.Collection;
@@ -34,6 +35,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -187,6 +189,22 @@ public final class TopicAndGroupAdmin implements LogReader {
     /** Lists the share groups and streams groups, whose read positions Convoy cannot determine. */
     public List<NonConsumerGroup> listNonConsumerGroups() {
         return GroupReader.listNonConsumerGroups(admin, awaiter);
+    }
+
+    /** Lists the Kafka Connect clusters and schema registries that run on this cluster. */
+    public List<ServiceGroup> listServiceGroups() {
+        return GroupReader.listServiceGroups(admin, awaiter);
+    }
+
+    /**
+     * Passes all committed records of a topic to the handler. A topic that does not exist has none.
+     *
+     * @throws UnreachableKafkaException if the topic cannot be read to its end
+     */
+    public void readTopic(String topic, java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> recordHandler) {
+        if (!new TopicReader(consumerFactory).readToEnd(topic, recordHandler)) {
+            throw new UnreachableKafkaException("Topic " + topic + " could not be read to its end");
+        }
     }
 
     private Map<String, Map<TopicPartition, OffsetAndMetadata>> readCommittedOffsets(Collection<String> groups) {

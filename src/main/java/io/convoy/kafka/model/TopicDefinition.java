@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
  */
 public record TopicDefinition(String name, int partitions, int replicationFactor, Map<String, String> settings) {
 
-    private static final Predicate<String> TOOL_STATE_NAME = Pattern.compile(
-                    "_schemas|.*connect.*[-_.](configs?|offsets?|status(es)?|storage)")
+    private static final Predicate<String> CONNECT_STATE_NAME = Pattern.compile(
+                    ".*connect.*[-_.](configs?|offsets?|status(es)?|storage)")
             .asMatchPredicate();
 
     static final String MIN_IN_SYNC = "min.insync.replicas";
@@ -33,9 +33,9 @@ public record TopicDefinition(String name, int partitions, int replicationFactor
         return name.endsWith("-changelog") || name.endsWith("-repartition");
     }
 
-    /** Returns whether the topic is compacted and named like a state topic of Kafka Connect or of a schema registry. */
-    public boolean isToolStateTopic() {
-        return isCompacted() && TOOL_STATE_NAME.test(name);
+    /** Returns whether the topic is compacted and named like a state topic  of Kafka Connect. */
+    public boolean isConnectStateTopic() {
+        return isCompacted() && CONNECT_STATE_NAME.test(name);
     }
 
     /**

@@ -13,6 +13,7 @@ import io.convoy.plan.model.TwoClusterStep.ReadBoth;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Builds the plan of the drain-out strategy, which copies no records. Consumers read both the old and the new cluster,
@@ -74,7 +75,8 @@ public final class DrainOutPlanBuilder {
 
     private List<StepDraft> steps() {
         MeasurementSteps measurements = MeasurementSteps.ofTwoClusters(source, target);
-        return List.of(
+        ServiceSteps services = new ServiceSteps(migration, Optional.empty());
+        List<StepDraft> steps = new ArrayList<>(List.of(
                 commonSteps.provisionStep(),
                 commonSteps.checkNewClusterStep(),
                 commonSteps
@@ -88,7 +90,9 @@ public final class DrainOutPlanBuilder {
                                 "Topics are deleted if they are empty or read to their end. Records written there"
                                         + " meanwhile are gone from the log then."),
                 commonSteps.copyAccessStep(),
-                measurements.measureBefore("topics"),
+                measurements.measureBefore("topics")));
+        steps.addAll(services.startConnect());
+        steps.addAll(List.of(
                 addConsumersStep(),
                 checkConsumersStep(),
                 commonSteps
@@ -104,9 +108,11 @@ public final class DrainOutPlanBuilder {
                 measurements.measureAfter("drain"),
                 commonSteps.pointOfNoReturnStep(
                         "From here on the brokers of " + source + " are stopped and their data is deleted.",
-                        "The groups have read their topics to the end, but reading them again needs " + source + "."),
-                commonSteps.awaitNoGroupsStep(),
-                commonSteps.retireSourceStep());
+                        "The groups have read their topics to the end, but reading them again needs " + source + ".")));
+        steps.addAll(services.stopDrainedConnect());
+        steps.addAll(services.moveRegistries("retirement"));
+        steps.addAll(List.of(commonSteps.awaitNoGroupsStep(), commonSteps.retireSourceStep()));
+        return steps;
     }
 
     private StepDraft addConsumersStep() {

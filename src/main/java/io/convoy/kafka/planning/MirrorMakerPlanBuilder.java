@@ -54,6 +54,7 @@ public final class MirrorMakerPlanBuilder {
     private final TwoClusterSteps commonSteps;
     private final MirrorSettings mirror;
     private final MirrorWorkerSizing workers;
+    private final ServiceSteps services;
     private final String source;
     private final String target;
 
@@ -62,6 +63,7 @@ public final class MirrorMakerPlanBuilder {
         this.commonSteps = new TwoClusterSteps(migration);
         this.mirror = new MirrorSettings(migration);
         this.workers = MirrorWorkerSizing.of(mirror);
+        this.services = new ServiceSteps(migration, Optional.of(mirror.prefix()));
         this.source = migration.source();
         this.target = migration.destination();
     }
@@ -126,7 +128,12 @@ public final class MirrorMakerPlanBuilder {
         MeasurementSteps measurements = MeasurementSteps.ofTwoClusters(source, target);
         steps.add(measurements.measureBefore("topics"));
         steps.addAll(mirroringSteps());
-        steps.addAll(consumerSteps());
+        steps.addAll(services.stopConnectWithConsumers());
+        steps.addAll(consumerStopSteps());
+        steps.addAll(services.startConnect());
+        steps.addAll(consumerStartSteps());
+        steps.addAll(pointOfNoReturnSteps());
+        steps.addAll(services.moveRegistries("producers"));
         steps.addAll(producerSteps());
         steps.add(measurements.measureAfter("producers"));
         steps.addAll(retirementSteps());
@@ -203,7 +210,7 @@ public final class MirrorMakerPlanBuilder {
                         .notUndone("This step changes nothing."));
     }
 
-    private List<StepDraft> consumerSteps() {
+    private List<StepDraft> consumerStopSteps() {
         return List.of(
                 StepDraft.of(
                                 "consumers",
@@ -238,7 +245,11 @@ public final class MirrorMakerPlanBuilder {
                         .withReason(
                                 "A group without offsets would start at the end and miss records, or at the beginning"
                                         + " and read all of them again.")
-                        .notUndone("This step changes nothing."),
+                        .notUndone("This step changes nothing."));
+    }
+
+    private List<StepDraft> consumerStartSteps() {
+        return List.of(
                 StepDraft.of(
                                 "consumers",
                                 "start-consumers",
@@ -277,7 +288,7 @@ public final class MirrorMakerPlanBuilder {
                 .toList();
     }
 
-    private List<StepDraft> producerSteps() {
+    private List<StepDraft> pointOfNoReturnSteps() {
         return List.of(
                 StepDraft.of(
                                 "producers",
@@ -291,7 +302,11 @@ public final class MirrorMakerPlanBuilder {
                         .notUndone("This step changes nothing."),
                 commonSteps.pointOfNoReturnStep(
                         "From here on producers may write to " + target + ", and " + source + " does not get it.",
-                        "MirrorMaker copies in one direction only."),
+                        "MirrorMaker copies in one direction only."));
+    }
+
+    private List<StepDraft> producerSteps() {
+        return List.of(
                 StepDraft.of(
                                 "producers",
                                 "mirror-before-switch",

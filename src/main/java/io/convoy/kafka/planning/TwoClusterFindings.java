@@ -1,6 +1,7 @@
 package io.convoy.kafka.planning;
 
 import io.convoy.base.Plurals;
+import io.convoy.inventory.model.KafkaService;
 import io.convoy.kafka.managed.ManagedServiceFindings;
 import io.convoy.kafka.managed.ServiceIndicators;
 import io.convoy.kafka.model.InternalTopics;
@@ -9,6 +10,7 @@ import io.convoy.kafka.model.MigrationBlocker;
 import io.convoy.kafka.model.PartitionId;
 import io.convoy.kafka.model.PartitionState;
 import io.convoy.kafka.model.TopicDefinition;
+import io.convoy.kafka.services.ServiceFinder;
 import io.convoy.kafka.sharedcluster.AccessFindings;
 import io.convoy.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.kafka.twoclusters.TwoClusterMigration.SourceState;
@@ -81,7 +83,7 @@ final class TwoClusterFindings {
         findings.addAll(NewClusterFindings.of(migration));
         checkReplication(sourceState);
         checkUnmigratedTopics(sourceState.view());
-        checkToolStateTopics();
+        checkServices();
         addFinding(
                 Severity.NOTE,
                 "security",
@@ -107,19 +109,22 @@ final class TwoClusterFindings {
         }
     }
 
-    private void checkToolStateTopics() {
+    /** Reports the services that move, and topics that suggest a Kafka Connect cluster although none was found. */
+    private void checkServices() {
+        ServiceFinder services = new ServiceFinder(migration);
+        findings.addAll(services.listFindings());
         List<String> toolTopics = migration.topics().stream()
-                .filter(TopicDefinition::isToolStateTopic)
+                .filter(TopicDefinition::isConnectStateTopic)
                 .map(TopicDefinition::name)
                 .toList();
-        if (!toolTopics.isEmpty()) {
+        if (!toolTopics.isEmpty()
+                && services.listServices(KafkaService.Kind.CONNECT).isEmpty()) {
             addFinding(
                     Severity.WARNING,
-                    "Kafka Connect and schemas",
-                    "Kafka Connect and schema registries keep their own state in these topics: "
+                    KafkaService.Kind.CONNECT.displayName(),
+                    "No Kafka Connect worker runs, but workers seem to keep their own state in these topics: "
                             + MigrationBlocker.abbreviateList(toolTopics) + ".",
-                    "Stop them with the consumers, and start them in " + migration.destination()
-                            + " when the consumers start there.");
+                    "If that Connect cluster is still in use, start it or list it in target.services, and plan again.");
         }
     }
 

@@ -4,6 +4,7 @@ import io.convoy.base.Plurals;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StatelessHandler;
 import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.KafkaService;
 import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.TopicAndGroupAdmin;
 import io.convoy.kafka.model.GroupState;
@@ -40,6 +41,11 @@ class LeaveGroupsHandler implements StatelessHandler<LeaveGroups> {
         TopicAndGroupAdmin admin = connections.getTopicAdminForSide(context.cluster(), step.datacenter());
         Map<String, String> activeGroups =
                 describeActiveGroups(admin.listConsumerGroups(), admin.listNonConsumerGroups());
+        // A schema registry is left out, because it stays until after the consumers have moved.
+        admin.listServiceGroups().stream()
+                .filter(group -> group.kind() == KafkaService.Kind.CONNECT)
+                .forEach(group -> activeGroups.put(
+                        group.name(), Plurals.format(group.memberHosts().size(), "Kafka Connect worker")));
         return GroupWaivers.raiseObjections(
                         context,
                         "Remove the addresses of " + step.datacenter() + " from the groups that still read there",

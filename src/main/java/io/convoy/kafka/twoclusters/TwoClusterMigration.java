@@ -6,6 +6,7 @@ import io.convoy.kafka.model.BrokerConfiguration;
 import io.convoy.kafka.model.ConsumptionSnapshot;
 import io.convoy.kafka.model.KafkaView;
 import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.kafka.model.ServiceGroup;
 import io.convoy.kafka.model.TopicDefinition;
 import io.convoy.plan.model.PlannedBroker;
 import io.convoy.plan.model.PlannedNode;
@@ -31,15 +32,27 @@ public record TwoClusterMigration(
      * A snapshot of the source cluster.
      *
      * @param brokerConfiguration the configuration of the broker with the lowest id
+     * @param serviceGroups the running Kafka Connect clusters and schema registries
      */
     public record SourceState(
             KafkaView view,
             List<TopicDefinition> topics,
             ConsumptionSnapshot consumption,
-            BrokerConfiguration brokerConfiguration) {
+            BrokerConfiguration brokerConfiguration,
+            List<ServiceGroup> serviceGroups) {
 
         public SourceState {
             topics = List.copyOf(topics);
+            serviceGroups = List.copyOf(serviceGroups);
+        }
+
+        /** Creates a snapshot of a cluster without services. */
+        public SourceState(
+                KafkaView view,
+                List<TopicDefinition> topics,
+                ConsumptionSnapshot consumption,
+                BrokerConfiguration brokerConfiguration) {
+            this(view, topics, consumption, brokerConfiguration, List.of());
         }
 
         /** Creates a snapshot without the broker configuration. */
@@ -55,7 +68,11 @@ public record TwoClusterMigration(
         return new TwoClusterMigration(
                 nodes,
                 Optional.of(new SourceState(
-                        view, sourceAdmin.listTopics(), sourceAdmin.readConsumption(), brokerConfiguration)));
+                        view,
+                        sourceAdmin.listTopics(),
+                        sourceAdmin.readConsumption(),
+                        brokerConfiguration,
+                        sourceAdmin.listServiceGroups())));
     }
 
     /** Returns the configuration of an old broker. */

@@ -6,8 +6,10 @@ import static io.convoy.plan.form.StepPhrases.code;
 import static io.convoy.plan.form.StepPhrases.codes;
 
 import io.convoy.base.DurationText;
+import io.convoy.inventory.model.KafkaService;
 import io.convoy.plan.form.StepDescription.ClientImpact;
 import io.convoy.plan.form.StepDescription.ResidualRisk;
+import io.convoy.plan.model.PlannedService;
 import io.convoy.plan.model.TwoClusterStep.AwaitQuiet;
 import io.convoy.plan.model.TwoClusterStep.AwaitWrites;
 import io.convoy.plan.model.TwoClusterStep.CopyAccess;
@@ -19,6 +21,8 @@ import io.convoy.plan.model.TwoClusterStep.MakeTopics;
 import io.convoy.plan.model.TwoClusterStep.MirrorTopics;
 import io.convoy.plan.model.TwoClusterStep.ReadBoth;
 import io.convoy.plan.model.TwoClusterStep.ReadThere;
+import io.convoy.plan.model.TwoClusterStep.StartService;
+import io.convoy.plan.model.TwoClusterStep.StopService;
 import io.convoy.plan.model.TwoClusterStep.TranslateGroups;
 import java.util.List;
 
@@ -142,9 +146,41 @@ final class TwoClusterStepDescriptions {
                             + " the topics that they read from " + code(s.source()) + ".",
                     s -> listMembersCommand(s.destination()),
                     ClientImpact.NONE,
-                    ResidualRisk.NONE));
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    StopService.class,
+                    s -> "The " + describe(s.service()) + " has stopped in " + code(s.datacenter())
+                            + s.copiedTo()
+                                    .map(destination ->
+                                            ", and its last records have been copied to " + code(destination))
+                                    .orElse("")
+                            + ".",
+                    s -> readServiceCommand(s.service()) + ", before it stops",
+                    new ClientImpact(
+                            "Stopped connectors move no records. While a registry is stopped, clients can use only the schemas that they have cached."),
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    StartService.class,
+                    s -> "The " + describe(s.service()) + " runs in " + code(s.datacenter())
+                            + (s.service().kind() == KafkaService.Kind.CONNECT
+                                    ? ", with its connectors."
+                                    : ", and every schema has its old id."),
+                    s -> readServiceCommand(s.service()) + ": the answers are those from before it stopped",
+                    ClientImpact.NONE,
+                    new ResidualRisk(
+                            "The connectors' own settings and offsets, and a registry's compatibility rules: Convoy does not compare them.")));
 
     private TwoClusterStepDescriptions() {}
+
+    private static String readServiceCommand(PlannedService service) {
+        return service.kind() == KafkaService.Kind.CONNECT
+                ? "curl 'URL/connectors?expand=status'"
+                : "curl URL/subjects/SUBJECT/versions/VERSION, for each version";
+    }
+
+    private static String describe(PlannedService service) {
+        return service.kind().displayName() + " " + code(service.name()) + " of " + code(service.owner());
+    }
 
     private static String listMembersCommand(String datacenter) {
         return listGroupsCommand(datacenter) + " --members";

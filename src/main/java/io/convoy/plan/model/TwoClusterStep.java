@@ -95,7 +95,7 @@ public sealed interface TwoClusterStep extends Step {
      */
     record DrainTopics(String datacenter, Duration apart) implements TwoClusterStep {}
 
-    /** Waits until no consumer group has a live member in the cluster. */
+    /** Waits until no consumer group and no Kafka Connect cluster has a live member in the cluster. */
     record LeaveGroups(String datacenter) implements TwoClusterStep {}
 
     /**
@@ -123,4 +123,19 @@ public sealed interface TwoClusterStep extends Step {
             groups = List.copyOf(groups);
         }
     }
+
+    /**
+     * Records a service's connectors or schemas, and waits until its owner has stopped it in the cluster.
+     *
+     * @param copiedTo the cluster to which MirrorMaker must then have copied the service's last records; empty if nothing is copied
+     */
+    record StopService(PlannedService service, String datacenter, Optional<String> copiedTo)
+            implements TwoClusterStep {}
+
+    /**
+     * Waits until a service runs in the cluster, with the connectors or the schema ids that it had in the source.
+     *
+     * @param prefix the name prefix of the topics that hold the service's state in this cluster, which may be an empty string; absent if its state was not copied
+     */
+    record StartService(PlannedService service, String datacenter, Optional<String> prefix) implements TwoClusterStep {}
 }

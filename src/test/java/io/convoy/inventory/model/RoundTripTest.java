@@ -208,7 +208,18 @@ class RoundTripTest {
                         maybe(random, random.nextBoolean()),
                         maybe(random, random.nextBoolean()),
                         maybe(random, random.nextBoolean()),
-                        maybe(random, Duration.ofSeconds(10 + random.nextInt(100_000)))),
+                        maybe(random, Duration.ofSeconds(10 + random.nextInt(100_000))),
+                        maybe(
+                                        random,
+                                        new KafkaService(
+                                                "cdc",
+                                                KafkaService.Kind.CONNECT,
+                                                maybe(random, "data"),
+                                                Optional.of("http://old:8083"),
+                                                maybe(random, "http://new:8083"),
+                                                maybe(random, new SecretReference("env:CONNECT"))))
+                                .stream()
+                                .toList()),
                 List.of(),
                 maybe(random, 1),
                 new Provisioning(

@@ -1,6 +1,7 @@
 package io.convoy.plan.form;
 
 import io.convoy.base.SecretReference;
+import io.convoy.inventory.model.KafkaService;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -19,6 +20,7 @@ public final class SampleValues {
     private static final Map<Type, Object> SIMPLE_VALUES = Map.ofEntries(
             Map.entry(String.class, TEXT),
             Map.entry(int.class, 3),
+            Map.entry(KafkaService.Kind.class, KafkaService.Kind.SCHEMA_REGISTRY),
             Map.entry(long.class, 4_000_000_000L),
             Map.entry(boolean.class, true),
             Map.entry(Boolean.class, true),

@@ -1,0 +1,84 @@
+package io.convoy.kafka.services;
+
+import io.convoy.execution.guard.StepObjections;
+import io.convoy.execution.notes.StepObjection;
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.inventory.model.KafkaService;
+import io.convoy.kafka.model.MigrationNodes;
+import io.convoy.plan.model.PlannedService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** The connectors or schemas that a service had in the source cluster. They are read from its API and stored in the run's notes. */
+record ServiceBaseline(PlannedService service, StepContext context, ServiceCluster.Factory clusters) {
+
+    static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
+
+    private static final Duration SCAN_INTERVAL = Duration.ofMillis(200);
+
+    Optional<Connectors> findConnectors() {
+        return context.notes().find(noteKey(), Connectors.class);
+    }
+
+    Optional<SchemaCatalog> findSchemas() {
+        return findScan().filter(SchemaScan::hasFinished).map(SchemaScan::catalog);
+    }
+
+    private Optional<SchemaScan> findScan() {
+        return context.notes().find(noteKey(), SchemaScan.class);
+    }
+
+    boolean isComplete() {
+        return service.kind() == KafkaService.Kind.CONNECT
+                ? findConnectors().isPresent()
+                : findSchemas().isPresent();
+    }
+
+    /** Reads the service, adds what is new to the baseline, and returns why that failed; empty if it succeeded. */
+    Optional<String> refresh(ServiceApi api) {
+        try {
+            context.notes()
+                    .put(
+                            noteKey(),
+                            service.kind() == KafkaService.Kind.CONNECT
+                                    ? readConnectors(api)
+                                    : findScan().orElse(SchemaScan.START).advance(api));
+            return Optional.empty();
+        } catch (ServiceUnavailableException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private Connectors readConnectors(ServiceApi api) {
+        String source = MigrationNodes.of(context.cluster()).source().name();
+        Connectors current =
+                Connectors.read(api, clusters.open(context.cluster(), source).readClusterId(), source);
+        return findConnectors().map(earlier -> earlier.merge(current)).orElse(current);
+    }
+
+    /**
+     * Returns the outcome that holds a step back until the baseline is complete; empty if it is, or if an operator has waived it.
+     *
+     * @param failure the result of {@link #refresh}
+     */
+    Optional<Outcome> awaitComplete(Optional<String> failure) {
+        if (isComplete()) {
+            return Optional.empty();
+        }
+        return failure.isEmpty()
+                ? Optional.of(Outcome.waiting(
+                        "Convoy is reading the " + service.describe() + ": do not stop it yet", SCAN_INTERVAL))
+                : StepObjections.raise(
+                        context,
+                        "Convoy must read the " + service.describe()
+                                + " before it moves. Start it on the old cluster, or correct its url in target.services",
+                        List.of(StepObjection.waivable("client", service.name(), failure.get())),
+                        POLL_INTERVAL);
+    }
+
+    private String noteKey() {
+        return "kafka/service/" + service.name();
+    }
+}

@@ -1,0 +1,44 @@
+package io.convoy.kafka.services;
+
+import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
+import io.convoy.execution.run.StepHandler;
+import io.convoy.execution.run.StepMemory;
+import io.convoy.inventory.model.KafkaService;
+import io.convoy.kafka.client.KafkaConnections;
+import io.convoy.plan.model.TwoClusterStep.StartService;
+import jakarta.inject.Inject;
+import jakarta.inject.Singleton;
+
+/** Waits until the owner has started a Kafka Connect cluster or a schema registry, and checks it against what it had in the source. */
+@Singleton
+class StartServiceHandler implements StepHandler<StartService, SchemaScan> {
+
+    private final ServiceCluster.Factory clusters;
+
+    @Inject
+    StartServiceHandler(KafkaConnections connections) {
+        this(ServiceCluster.createFactory(connections));
+    }
+
+    StartServiceHandler(ServiceCluster.Factory clusters) {
+        this.clusters = clusters;
+    }
+
+    @Override
+    public Class<StartService> stepType() {
+        return StartService.class;
+    }
+
+    @Override
+    public Class<SchemaScan> memoryType() {
+        return SchemaScan.class;
+    }
+
+    @Override
+    public Outcome advance(StartService step, StepContext context, StepMemory<SchemaScan> memory) {
+        return step.service().kind() == KafkaService.Kind.CONNECT
+                ? new ConnectStartCheck(step, context, clusters).check()
+                : new RegistryStartCheck(step, context, clusters).check(memory);
+    }
+}
