@@ -7,8 +7,10 @@ import io.convoy.lab.witness.ReceivedRecords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * A client application that switches from one Kafka cluster to another while it produces numbered records and consumes
@@ -25,6 +27,7 @@ public final class PairWitness implements AutoCloseable {
     private final int partitions;
     private final WitnessProducer producer;
     private final List<WitnessConsumer> consumers = new ArrayList<>();
+    private final Map<WitnessConsumer, String> bootstrapByConsumer = new HashMap<>();
     private boolean isStopped;
 
     /**
@@ -79,6 +82,7 @@ public final class PairWitness implements AutoCloseable {
     private void addConsumer(LabKafkaClientFactory clientFactory) {
         WitnessConsumer consumer = new WitnessConsumer(clientFactory, partitions, errors);
         consumers.add(consumer);
+        bootstrapByConsumer.put(consumer, clientFactory.bootstrapServers());
         consumer.start();
     }
 
@@ -90,6 +94,13 @@ public final class PairWitness implements AutoCloseable {
     /** Makes the consumer in the first cluster commit its offsets and leave the group. */
     public void stopFirstConsumer() {
         consumers.get(0).stop();
+    }
+
+    /** Makes the consumers in the given cluster commit their offsets and leave the group. */
+    public void stopConsumersOf(String bootstrapServers) {
+        consumers.stream()
+                .filter(consumer -> bootstrapServers.equals(bootstrapByConsumer.get(consumer)))
+                .forEach(WitnessConsumer::stop);
     }
 
     public long acknowledgedCount() {
