@@ -110,6 +110,7 @@ clusters:
             - {name: eu-west-1a, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1b, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: eu-west-1c, nodes: 5, nodeSize: im4gn.2xlarge}
+    labels: {customer: acme}
   - name: catalog
     kind: cassandra
     version: 4.0.17
@@ -427,6 +428,7 @@ clusters:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-8}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-8}
             - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-8}
+    labels: {customer: globex}
   - name: messages-history
     kind: cassandra
     tier: bronze
@@ -668,6 +670,7 @@ clusters:
             - {name: ap-southeast-2a, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2b, nodes: 5, nodeSize: im4gn.2xlarge}
             - {name: ap-southeast-2c, nodes: 5, nodeSize: im4gn.2xlarge}
+    labels: {customer: acme}
   - name: reviews
     kind: cassandra
     version: 3.11.19
@@ -984,6 +987,7 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.2xlarge}
+    labels: {customer: globex}
   - name: geo-history
     kind: cassandra
     version: 5.0.6
@@ -1226,6 +1230,7 @@ clusters:
             - {name: us-east1-b, nodes: 5, nodeSize: n2-highmem-8}
             - {name: us-east1-c, nodes: 5, nodeSize: n2-highmem-8}
             - {name: us-east1-d, nodes: 5, nodeSize: n2-highmem-8}
+    labels: {customer: acme}
   - name: consents
     kind: cassandra
     environment: staging
@@ -1543,6 +1548,7 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.2xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.2xlarge}
+    labels: {customer: globex}
   - name: sensors-history
     kind: cassandra
     version: 4.0.17
@@ -1789,6 +1795,7 @@ clusters:
             - {name: us-east-1a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 4, nodeSize: im4gn.xlarge}
+    labels: {customer: acme}
   - name: orders-retries
     kind: kafka
     version: 2.8.2
@@ -2090,6 +2097,7 @@ clusters:
             - {name: us-west-2a, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 4, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 4, nodeSize: im4gn.xlarge}
+    labels: {customer: globex}
   - name: catalog-metrics
     kind: kafka
     version: 3.6.2
@@ -2345,6 +2353,7 @@ clusters:
             - {name: eu-west-1a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 3, nodeSize: im4gn.xlarge}
+    labels: {customer: acme}
   - name: sessions-audit
     kind: kafka
     version: 3.9.2
@@ -2643,6 +2652,7 @@ clusters:
             - {name: ap-southeast-2a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: ap-southeast-2c, nodes: 3, nodeSize: im4gn.xlarge}
+    labels: {customer: globex}
   - name: profiles-changes
     kind: kafka
     version: 3.6.2
@@ -2897,6 +2907,7 @@ clusters:
             - {name: us-east-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 2, nodeSize: im4gn.xlarge}
+    labels: {customer: acme}
   - name: devices-logs
     kind: kafka
     version: 2.8.2
@@ -3197,6 +3208,7 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+    labels: {customer: globex}
   - name: search-commands
     kind: kafka
     version: 3.6.2
@@ -3425,7 +3437,7 @@ clusters:
     version: 3.9.2
     tier: bronze
     owner: {team: pricing, contact: pricing-oncall@example.com}
-    labels: {replication-factor: '2'}
+    labels: {replication-factor: '2', customer: acme}
     dataSize: 2400GiB
     datacenters:
       - name: euw1
@@ -3727,7 +3739,7 @@ clusters:
     version: 2.8.2
     tier: gold
     owner: {team: shipping, contact: shipping-oncall@example.com}
-    labels: {replication-factor: '2'}
+    labels: {replication-factor: '2', customer: globex}
     dataSize: 3840GiB
     datacenters:
       - name: euw1
@@ -4000,6 +4012,7 @@ clusters:
             - {name: us-east-1a, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-east-1b, nodes: 3, nodeSize: im4gn.xlarge}
             - {name: us-east-1c, nodes: 3, nodeSize: im4gn.xlarge}
+    labels: {customer: acme}
   - name: reviews-changes
     kind: kafka
     version: 2.8.2
@@ -4303,6 +4316,7 @@ clusters:
             - {name: us-east1-b, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-c, nodes: 3, nodeSize: n2-highmem-4}
             - {name: us-east1-d, nodes: 3, nodeSize: n2-highmem-4}
+    labels: {customer: globex}
   - name: ads-retries
     kind: kafka
     version: 3.6.2
@@ -4551,6 +4565,7 @@ clusters:
             - {name: eu-west-1a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: eu-west-1c, nodes: 2, nodeSize: im4gn.xlarge}
+    labels: {customer: acme}
   - name: ledger-commands
     kind: kafka
     version: 2.8.2
@@ -4859,6 +4874,7 @@ clusters:
             - {name: europe-west1-b, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-c, nodes: 2, nodeSize: n2-highmem-4}
             - {name: europe-west1-d, nodes: 2, nodeSize: n2-highmem-4}
+    labels: {customer: globex}
   - name: media-audit
     kind: kafka
     version: 3.9.2
@@ -5080,7 +5096,7 @@ clusters:
     version: 3.9.2
     tier: bronze
     owner: {team: geo, contact: geo-oncall@example.com}
-    labels: {replication-factor: '2'}
+    labels: {replication-factor: '2', customer: acme}
     dataSize: 3360GiB
     datacenters:
       - name: apse2
@@ -5389,7 +5405,7 @@ clusters:
     version: 2.8.2
     tier: gold
     owner: {team: tickets, contact: tickets-oncall@example.com}
-    labels: {replication-factor: '2'}
+    labels: {replication-factor: '2', customer: globex}
     dataSize: 840GiB
     datacenters:
       - name: use1
@@ -5656,6 +5672,7 @@ clusters:
             - {name: us-west-2a, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2b, nodes: 2, nodeSize: im4gn.xlarge}
             - {name: us-west-2c, nodes: 2, nodeSize: im4gn.xlarge}
+    labels: {customer: acme}
   - name: rewards-retries
     kind: kafka
     version: 2.8.2

@@ -144,6 +144,7 @@ final class PackageRules {
             api.status                http inventory
             api.notifications         http
             api.cost                  http inventory
+            api.reports               http
             api.readiness             http
             api.scim                  http
             api.aftercare             http inventory
@@ -168,6 +169,7 @@ final class PackageRules {
             ui.export                 page
             ui.proof                  page
             ui.cost                   page
+            ui.report                 page
             ui.readiness              page
             ui.aftercare              page
             ui.calendar               page
@@ -182,11 +184,12 @@ final class PackageRules {
             cli.steering              client output
             cli.provisioning          client output
             cli.cost                  client output
+            cli.reports               client output
             cli.readiness             client output
             cli.aftercare             client output
             cli.export                client output
             cli.backup                server
-            cli.commands              client output server demo steering provisioning backup cost readiness aftercare export
+            cli.commands              client output server demo steering provisioning backup cost reports readiness aftercare export
             """;
 
     static final Map<String, Set<String>> ALLOWED_IMPORTS = IMPORT_TABLE

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -47,26 +49,34 @@ public class AftercareLedger {
         this.sandbox = sandbox;
     }
 
-    /** Creates the items of a succeeded run, unless it has them already. Their due dates count from {@code now}. */
-    public void openItems(RunId run, Instant now) {
+    /** Creates and returns the items of a succeeded run, unless it has them already. Their due dates count from {@code now}. */
+    public List<ItemDefinition> openItems(RunId run, Instant now) {
         MovedCluster cluster = movedClusters.load(run);
         if (!store.insertMigration(cluster.run()) || cluster.isRehearsal()) {
-            return;
+            return List.of();
         }
-        int place = 0;
+        List<ItemDefinition> created = new ArrayList<>();
         for (AftercareCheck check : checks.listAll()) {
             for (ItemDefinition item : check.defineItems(cluster)) {
                 store.insertItem(
                         run,
-                        place++,
+                        created.size(),
                         check.name(),
                         item,
                         LocalDate.ofInstant(now.plus(item.dueAfter()), ZoneOffset.UTC));
+                created.add(item);
                 if (item.start() == ItemDefinition.Start.AUTOMATIC) {
                     store.saveState(new StoredItem.Key(run, item.id()), AftercareState.RUNNING, "", true);
                 }
             }
         }
+        return created;
+    }
+
+    /** Stores a result as if the check had worked for the given time to reach it. */
+    public void recordWork(RunId run, String id, CheckResult result, Duration worked, Instant now) {
+        StoredItem item = store.find(new StoredItem.Key(run, id)).orElseThrow();
+        savePoll(item, toUpdate(item, result, worked), now);
     }
 
     /** Stores a result as if a poll of the item had returned it. */
@@ -78,7 +88,7 @@ public class AftercareLedger {
     boolean recordResult(StoredItem claimed, CheckResult result, Instant now) {
         store.lockCluster(claimed.cluster());
         Optional<StoredItem> current = findUnchanged(claimed);
-        current.ifPresent(item -> savePoll(item, toUpdate(item, result, now), now));
+        current.ifPresent(item -> savePoll(item, toUpdate(item, result, measureWorkSinceLastPoll(item, now)), now));
         return current.isPresent();
     }
 
@@ -115,7 +125,7 @@ public class AftercareLedger {
         return item.state().isSettled() || item.state() == AftercareState.PAUSED;
     }
 
-    private AftercareStore.PollUpdate toUpdate(StoredItem item, CheckResult result, Instant now) {
+    private AftercareStore.PollUpdate toUpdate(StoredItem item, CheckResult result, Duration newWork) {
         AftercareState state;
         Optional<Double> fraction = Optional.empty();
         Optional<Duration> pollAfter = Optional.empty();
@@ -142,7 +152,7 @@ public class AftercareLedger {
                 result.detail(),
                 result.evidence(),
                 fraction.or(item::fraction),
-                item.worked().plus(measureWorkSinceLastPoll(item, now)),
+                item.worked().plus(newWork),
                 state == AftercareState.RUNNING,
                 0,
                 pollAfter.map(delay -> sandbox.isEnabled() ? sandbox.toRealDelay(delay) : delay));

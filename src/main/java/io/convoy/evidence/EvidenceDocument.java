@@ -32,7 +32,7 @@ public record EvidenceDocument(Evidence evidence, String json, Digest digest) {
             .disable(MapperFeature.AUTO_DETECT_IS_GETTERS)
             .build();
 
-    static EvidenceDocument of(Evidence evidence) {
+    public static EvidenceDocument of(Evidence evidence) {
         try {
             String json = JSON.writeValueAsString(evidence).replace("\r\n", "\n") + "\n";
             return new EvidenceDocument(evidence, json, Digest.of(json));

@@ -56,6 +56,8 @@ class SandboxSeeder {
     private final WaveReports reports;
     private final HistoryWriter historyWriter;
     private final SandboxCommitments commitments;
+    private final AftercareHistoryWriter aftercareWriter;
+    private final SampleProgramOffice office;
 
     SandboxSeeder(
             SimulatedClock clock,
@@ -67,7 +69,11 @@ class SandboxSeeder {
             WaveService waves,
             WaveReports reports,
             HistoryWriter historyWriter,
-            SandboxCommitments commitments) {
+            SandboxCommitments commitments,
+            AftercareHistoryWriter aftercareWriter,
+            SampleProgramOffice office) {
+        this.aftercareWriter = aftercareWriter;
+        this.office = office;
         this.commitments = commitments;
         this.clock = clock;
         this.importer = importer;
@@ -115,6 +121,12 @@ class SandboxSeeder {
                 .filter(begunWaves::contains)
                 .forEach(wave -> waves.startWave(wave, MANAGER));
         historyWriter.write(history, revisions, end);
+        aftercareWriter.write(end);
+        if (!clusters.isEmpty()
+                && !chosen.waves().isEmpty()
+                && inventory.get(clusters.get(0).name()).fleet().equals(SampleProgramOffice.SAMPLE_FLEET)) {
+            office.seed(chosen, end, MANAGER);
+        }
         listPlans(roster, revisions, wave -> !begunWaves.contains(wave))
                 .findFirst()
                 .ifPresent(plan -> comments.addComment(

@@ -109,6 +109,14 @@ class SandboxIT {
             assertThat(sandbox.run("status").lines().limit(2))
                     .satisfiesExactly(line -> assertThat(line).startsWith("Simulation"), line -> assertThat(line)
                             .startsWith("212 clusters: "));
+            assertThat(sandbox.run("report"))
+                    .contains(
+                            "of 212 clusters have moved", "Priya Nair", "PCI-11.4", "Saving per month", "Full repair");
+            assertThat(sandbox.run("report", "--customer", "acme"))
+                    .contains("of 11 clusters have moved", "Alex Chen")
+                    .doesNotContain("globex", "$");
+            assertThat(sandbox.get("/reports/status").<Integer>path("aftercare.closed"))
+                    .isPositive();
             assertThat(sandbox.run("audit", "verify")).contains("no violation");
             await().atMost(TIMEOUT).untilAsserted(() -> sandbox.get("/status?nodes=false")
                     .then()

@@ -5,8 +5,11 @@ import static org.awaitility.Awaitility.await;
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
 import jakarta.mail.MessagingException;
+import jakarta.mail.Multipart;
+import jakarta.mail.Part;
 import jakarta.mail.internet.MimeMessage;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -67,10 +70,7 @@ public final class MailServerForTests implements AutoCloseable {
                             header.getName().toLowerCase(Locale.ROOT), name -> new ArrayList<>())
                     .add(header.getValue()));
             return new ReceivedMail(
-                    message.getSubject(),
-                    message.getContent().toString().replace("\r\n", "\n"),
-                    message.getContentType(),
-                    headers);
+                    message.getSubject(), readText(message).replace("\r\n", "\n"), message.getContentType(), headers);
         } catch (MessagingException | IOException e) {
             throw new IllegalStateException("A received e-mail cannot be read", e);
         }
@@ -79,5 +79,19 @@ public final class MailServerForTests implements AutoCloseable {
     @Override
     public void close() {
         server.stop();
+    }
+
+    /** Returns the text of a plain e-mail, or that of all its parts. */
+    private static String readText(Part part) throws MessagingException, IOException {
+        if (!(part.getContent() instanceof Multipart multipart)) {
+            return part.getContent() instanceof String text
+                    ? text
+                    : new String(part.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+        StringBuilder text = new StringBuilder();
+        for (int index = 0; index < multipart.getCount(); index++) {
+            text.append(readText(multipart.getBodyPart(index)));
+        }
+        return text.toString();
     }
 }

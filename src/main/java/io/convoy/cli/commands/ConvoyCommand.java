@@ -15,6 +15,7 @@ import io.convoy.cli.provisioning.OrdersCommand;
 import io.convoy.cli.provisioning.ProvisionerCommand;
 import io.convoy.cli.readiness.ControlsCommand;
 import io.convoy.cli.readiness.PeopleCommand;
+import io.convoy.cli.reports.ReportCommand;
 import io.convoy.cli.steering.SteeringCommands;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
@@ -46,6 +47,7 @@ import picocli.CommandLine.Model.CommandSpec;
             ProvisionerCommand.class,
             ControlsCommand.class,
             PeopleCommand.class,
+            ReportCommand.class,
             SizeCommand.class,
             CostCommand.class,
             PricesCommand.class,

@@ -27,7 +27,7 @@ final class GroupedCommandListRenderer implements IHelpSectionRenderer {
                             "evidence",
                             "audit",
                             "export")),
-            Map.entry("Telling people", List.of("people", "notify", "my-clusters")),
+            Map.entry("Telling people", List.of("report", "people", "notify", "my-clusters")),
             Map.entry("Backups", List.of("backup", "restore")),
             Map.entry("Plans", List.of("plan", "review", "approve", "approval", "comment", "diff")),
             Map.entry("Schema changes", List.of("freeze", "unfreeze")),

@@ -24,7 +24,7 @@ public record Costs(
         Amount overlap,
         Amount transfer,
         Amount weekOfDelay) {
-    static Costs sum(List<ClusterCost> clusters) {
+    public static Costs sum(List<ClusterCost> clusters) {
         Function<Function<Costs, Amount>, Amount> total =
                 part -> Amount.sum(clusters.stream().map(cluster -> part.apply(cluster.costs())));
         return new Costs(

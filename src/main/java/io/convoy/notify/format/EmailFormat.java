@@ -8,15 +8,18 @@ import java.util.List;
 /** Renders a message as a plain-text e-mail. It has no HTML part, so no text can become markup. */
 public final class EmailFormat {
 
+    private static final int MAX_SUBJECT_LENGTH = 250;
+
     private EmailFormat() {}
 
     public static String formatSubject(Message message, MessageStyle style) {
-        // Mail programs would decode "=?charset?...?=" into arbitrary characters (RFC 2047).
-        return style.formatTitle(message).replace("=?", "= ?");
+        return toSubject(style.formatTitle(message));
     }
 
-    public static String formatMessageId(Message message) {
-        return "<" + message.id() + "@convoy.invalid>";
+    /** Returns the text as one printable line that is safe as a subject. */
+    public static String toSubject(String text) {
+        // Mail programs would decode "=?charset?...?=" into arbitrary characters (RFC 2047).
+        return Notice.toLine(text, MAX_SUBJECT_LENGTH).replace("=?", "= ?");
     }
 
     public static String formatBody(Message message, MessageStyle style) {

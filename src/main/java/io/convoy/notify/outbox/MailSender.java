@@ -1,5 +1,6 @@
 package io.convoy.notify.outbox;
 
+import io.convoy.database.SandboxMode;
 import io.convoy.hooks.delivery.WebhookAnswer;
 import io.convoy.notify.format.EmailFormat;
 import io.convoy.notify.format.MessageStyle;
@@ -8,6 +9,8 @@ import io.convoy.notify.model.Notice;
 import io.quarkus.mailer.Mail;
 import io.quarkus.mailer.Mailer;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.eclipse.microprofile.config.Config;
@@ -27,8 +30,10 @@ public class MailSender {
 
     private final Mailer mailer;
     private final Config config;
+    private final SandboxMode sandbox;
 
-    MailSender(Mailer mailer, Config config) {
+    MailSender(Mailer mailer, Config config, SandboxMode sandbox) {
+        this.sandbox = sandbox;
         this.mailer = mailer;
         this.config = config;
     }
@@ -40,6 +45,9 @@ public class MailSender {
         if (!hasHost || findSetting("from").isEmpty()) {
             return Optional.of(
                     "no mail server is configured: set quarkus.mailer.host, quarkus.mailer.port and quarkus.mailer.from");
+        }
+        if (!sandbox.allowsNotifications()) {
+            return Optional.of("this server is a sandbox");
         }
         // With these settings the mailer would report success for e-mails that it drops.
         if (config.getOptionalValue("quarkus.mailer.mock", Boolean.class).orElse(false)
@@ -55,17 +63,29 @@ public class MailSender {
     }
 
     WebhookAnswer send(Message message, MessageStyle style) {
+        return send(new Email(
+                message.id(),
+                message.address(),
+                EmailFormat.formatSubject(message, style),
+                EmailFormat.formatBody(message, style),
+                List.of()));
+    }
+
+    public WebhookAnswer send(Email email) {
         Optional<String> problem = findConfigurationProblem();
         if (problem.isPresent()) {
             return new WebhookAnswer.Failed(Optional.empty(), problem.get());
         }
         try {
-            mailer.send(Mail.withText(
-                            message.address(),
-                            EmailFormat.formatSubject(message, style),
-                            EmailFormat.formatBody(message, style))
-                    .addHeader("Message-ID", EmailFormat.formatMessageId(message))
-                    .addHeader("Auto-Submitted", "auto-generated"));
+            Mail mail = Mail.withText(email.address(), EmailFormat.toSubject(email.subject()), email.body())
+                    .addHeader("Message-ID", "<" + email.id() + "@convoy.invalid>")
+                    .addHeader("Auto-Submitted", "auto-generated");
+            email.attachments()
+                    .forEach(file -> mail.addAttachment(
+                            file.fileName(),
+                            file.content().getBytes(StandardCharsets.UTF_8),
+                            file.mediaType() + "; charset=UTF-8"));
+            mailer.send(mail);
             return new WebhookAnswer.Agreed(SMTP_OK);
         } catch (RuntimeException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);

@@ -44,7 +44,7 @@ public interface NotificationsConfig {
     @WithDefault("2s")
     String waitsEvery();
 
-    /** The interval between checks for upcoming cutovers and slipped forecasts. */
+    /** The interval between checks for upcoming cutovers, slipped forecasts and weekly reports. */
     @WithDefault("1m")
     String scheduleEvery();
 }

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Writes arbitrary text into Markdown and Mermaid so that it is shown as it is, on one line. */
-final class MarkdownText {
+public final class MarkdownText {
 
     /** Matches control characters, which include terminal escapes, and the characters that reverse the text's order. */
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\x{202A}-\\x{202E}\\x{2066}-\\x{2069}]");
@@ -27,12 +27,12 @@ final class MarkdownText {
 
     private MarkdownText() {}
 
-    static String escape(String text) {
+    public static String escape(String text) {
         return INLINE_SYNTAX.matcher(toOneLine(text)).replaceAll("\\\\$0").replace("<", "&lt;");
     }
 
     /** Escapes a text that begins a paragraph. */
-    static String escapeParagraph(String text) {
+    public static String escapeParagraph(String text) {
         return BLOCK_SYNTAX.matcher(escape(text).strip()).replaceFirst("$1\\\\$2");
     }
 

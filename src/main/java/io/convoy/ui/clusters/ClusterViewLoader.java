@@ -2,6 +2,7 @@ package io.convoy.ui.clusters;
 
 import io.convoy.api.http.CallerPermissions;
 import io.convoy.api.inventory.ClusterSummary;
+import io.convoy.base.CommandAdvice;
 import io.convoy.execution.engine.RunService;
 import io.convoy.hooks.freeze.OperatorFreezes;
 import io.convoy.hooks.permits.SchemaPermits;
@@ -10,7 +11,6 @@ import io.convoy.inventory.store.ClusterHistory;
 import io.convoy.nodestatus.ClusterStatus;
 import io.convoy.nodestatus.NodeStatusService;
 import io.convoy.plan.review.PlanService;
-import io.convoy.ui.page.CommandAdvice;
 import io.convoy.ui.page.MoveDrawing;
 import io.convoy.wave.service.ClusterDates;
 import io.convoy.wave.service.Explanation;

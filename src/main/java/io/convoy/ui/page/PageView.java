@@ -1,6 +1,7 @@
 package io.convoy.ui.page;
 
 import io.convoy.base.ByteSize;
+import io.convoy.base.CommandAdvice;
 import io.convoy.base.DurationText;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.Permission;

@@ -13,6 +13,7 @@ public enum Section {
     AFTERCARE("Aftercare", "/ui/aftercare", "done", "d", Permission.FLEET_READ),
     CONTROLS("Controls", "/ui/controls", "locked", "t", Permission.FLEET_READ),
     COSTS("Costs", "/ui/costs", "costs", "o", Permission.FLEET_READ),
+    REPORT("Report", "/ui/report", "report", "u", Permission.FLEET_READ),
     PEOPLE("People", "/ui/people", "people", "w", Permission.FLEET_READ),
     EVIDENCE("Evidence", "/ui/evidence", "evidence", "e", Permission.FLEET_READ),
     AUDIT("Audit", "/ui/audit", "audit", "a", Permission.AUDIT_READ),

@@ -63,8 +63,11 @@ record ActionItemRow(AgendaBody.Item item) {
             case REPAIR_AFTERCARE -> new StateStyle("attention", "bad", "Aftercare");
             case FINISH_AFTERCARE -> new StateStyle("calendar", "warn", "Overdue");
             case AGREE_CUTOVER -> new StateStyle("calendar", "warn", "Late");
-            case SYNCHRONISE_CLOCKS, REPAIR_EXPORT, REPAIR_RECEIVER, REPAIR_NOTIFICATION_ROUTE ->
-                new StateStyle("attention", "warn", "Server");
+            case SYNCHRONISE_CLOCKS,
+                    REPAIR_EXPORT,
+                    REPAIR_RECEIVER,
+                    REPAIR_REPORT_DELIVERY,
+                    REPAIR_NOTIFICATION_ROUTE -> new StateStyle("attention", "warn", "Server");
         };
     }
 
@@ -82,6 +85,7 @@ record ActionItemRow(AgendaBody.Item item) {
             case START_WAVE, RESUME_WAVE -> "/ui/waves/" + ConsoleUrl.encode(wave());
             case RELEASE_HOLD -> "/ui/program#holds";
             case REPAIR_EXPORT -> "/ui/exports";
+            case REPAIR_REPORT_DELIVERY -> "/ui/report#subscriptions";
             case REPAIR_RECEIVER -> "/ui/settings#subscribers";
             case REPAIR_NOTIFICATION_ROUTE -> "/ui/notifications";
             case REVIEW_PLAN -> onlyPlan.isEmpty() ? queue.toString() : onlyPlan;

@@ -1,6 +1,7 @@
 package io.convoy.ui.today;
 
 import io.convoy.api.program.VisibleActionItems;
+import io.convoy.chart.BurnUpChart;
 import io.convoy.execution.run.Run;
 import io.convoy.ui.page.ScheduleFigures;
 import io.convoy.ui.page.Slip;

@@ -37,6 +37,7 @@ public enum Remedy {
     SYNCHRONISE_CLOCKS(Kind.PROGRAM),
     REPAIR_EXPORT(Kind.WEBHOOK),
     REPAIR_RECEIVER(Kind.WEBHOOK),
+    REPAIR_REPORT_DELIVERY(Kind.WEBHOOK),
     REPAIR_NOTIFICATION_ROUTE(Kind.WEBHOOK);
 
     private final Kind kind;

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Generates {@code inventory/fleet-2023.yaml}: a fleet with invented names, in the shape of the largest one known to
@@ -48,7 +49,11 @@ public final class Fleet2023 {
             clusters.addAll(CassandraClusters2023.buildClusters(suffix));
             clusters.addAll(KafkaClusters2023.buildClusters(suffix));
         }
-        tree.put("clusters", clusters);
+        tree.put(
+                "clusters",
+                IntStream.range(0, clusters.size())
+                        .mapToObj(index -> withCustomer(clusters.get(index), index))
+                        .toList());
         return HEADING + YamlWriter.write(tree);
     }
 
@@ -59,5 +64,17 @@ public final class Fleet2023 {
         defaults.put("version", Map.of("cassandra", "4.1.10"));
         defaults.put("labels", Map.of("program", "move-2023"));
         return defaults;
+    }
+
+    /** Gives two of every 20 clusters a customer. The others belong to the company's own teams. */
+    private static Object withCustomer(Object cluster, int index) {
+        if (index % 20 != 3 && index % 20 != 14) {
+            return cluster;
+        }
+        Map<Object, Object> labelled = new LinkedHashMap<>((Map<?, ?>) cluster);
+        Map<Object, Object> labels = new LinkedHashMap<>((Map<?, ?>) labelled.getOrDefault("labels", Map.of()));
+        labels.put("customer", index % 20 == 3 ? "acme" : "globex");
+        labelled.put("labels", labels);
+        return labelled;
     }
 }

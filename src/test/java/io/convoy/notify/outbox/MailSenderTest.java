@@ -2,6 +2,7 @@ package io.convoy.notify.outbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.database.SandboxMode;
 import io.convoy.hooks.delivery.WebhookAnswer;
 import io.convoy.notify.format.MessageStyle;
 import io.convoy.notify.model.Message;
@@ -40,7 +41,7 @@ class MailSenderTest {
         SmallRyeConfigBuilder config = new SmallRyeConfigBuilder();
         settings.stringPropertyNames().forEach(name -> config.withDefaultValue(name, settings.getProperty(name)));
         List<Mail> handedOver = new ArrayList<>();
-        MailSender sender = new MailSender(mails -> handedOver.addAll(List.of(mails)), config.build());
+        MailSender sender = new MailSender(mails -> handedOver.addAll(List.of(mails)), config.build(), SandboxMode.OFF);
         Route route = new RouteDefinition("email", List.of("ann@example.com"), null, null, null, null).toRoute("route");
         Notice notice = new Notice("hold.set", "key", "program", "title", "text", "/ui", Instant.EPOCH);
 

@@ -1,4 +1,4 @@
-package io.convoy.ui.today;
+package io.convoy.chart;
 
 import io.convoy.wave.service.BurnUp;
 import java.time.LocalDate;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param baseline the SVG path of the baseline; empty if none is saved
  * @param deadline the horizontal position of the deadline; null if there is none
  */
-record BurnUpChart(
+public record BurnUpChart(
         String actual,
         String actualArea,
         String planned,
@@ -48,7 +48,7 @@ record BurnUpChart(
     private static final DateTimeFormatter YEAR_FORMAT = DateTimeFormatter.ofPattern("MMM uuuu", Locale.UK);
 
     /** A label on an axis. */
-    record Tick(String position, String label) {}
+    public record Tick(String position, String label) {}
 
     private record Scale(LocalDate first, long days, int maximum) {
 
@@ -66,7 +66,7 @@ record BurnUpChart(
     }
 
     /** Returns the chart, or empty if no cluster has a date. */
-    static Optional<BurnUpChart> of(BurnUp burnUp) {
+    public static Optional<BurnUpChart> of(BurnUp burnUp) {
         List<BurnUp.Point> points = burnUp.points();
         if (points.isEmpty()) {
             return Optional.empty();

@@ -1,4 +1,4 @@
-package io.convoy.ui.page;
+package io.convoy.base;
 
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package io.convoy.ui.page;
+package io.convoy.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

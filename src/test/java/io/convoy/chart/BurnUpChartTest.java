@@ -1,4 +1,4 @@
-package io.convoy.ui.today;
+package io.convoy.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

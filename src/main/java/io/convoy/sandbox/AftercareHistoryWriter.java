@@ -1,0 +1,73 @@
+package io.convoy.sandbox;
+
+import io.convoy.aftercare.AftercareLedger;
+import io.convoy.aftercare.CheckResult;
+import io.convoy.aftercare.ItemDefinition;
+import io.convoy.execution.engine.RunService;
+import io.convoy.execution.run.Run;
+import io.convoy.execution.run.RunState;
+import io.convoy.inventory.store.InventoryStore;
+import jakarta.inject.Singleton;
+import jakarta.transaction.Transactional;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** Gives the clusters that moved in a sandbox's history their aftercare. The latest one's monitoring check has failed. */
+@Singleton
+class AftercareHistoryWriter {
+    private static final Duration MANUAL_WORK_TAKES = Duration.ofDays(5);
+
+    private final RunService runs;
+    private final InventoryStore inventory;
+    private final AftercareLedger ledger;
+
+    AftercareHistoryWriter(RunService runs, InventoryStore inventory, AftercareLedger ledger) {
+        this.runs = runs;
+        this.inventory = inventory;
+        this.ledger = ledger;
+    }
+
+    @Transactional
+    void write(Instant now) {
+        List<Run> moved = runs.latestByCluster().values().stream()
+                .filter(run -> run.state() instanceof RunState.Succeeded)
+                .sorted(Comparator.comparing(Run::changedAt))
+                .toList();
+        for (Run run : moved) {
+            for (ItemDefinition item : ledger.openItems(run.id(), run.changedAt())) {
+                if (item.id().equals("monitoring") && run.equals(moved.get(moved.size() - 1))) {
+                    ledger.recordResult(run.id(), item.id(), describeFailedMonitoring(), now);
+                } else {
+                    writeItem(run, item, now);
+                }
+            }
+        }
+    }
+
+    private void writeItem(Run run, ItemDefinition item, Instant now) {
+        if (item.id().equals(SimulatedRepairCheck.ITEM)) {
+            Duration worked = SimulatedRepairCheck.estimateWork(run, now);
+            ledger.recordWork(
+                    run.id(),
+                    item.id(),
+                    SimulatedRepairCheck.describe(inventory.get(run.cluster()).cluster(), worked),
+                    worked,
+                    now);
+        } else if (item.start() != ItemDefinition.Start.MANUAL) {
+            ledger.recordResult(run.id(), item.id(), SimulatedChecks.describe(item.id(), run, now), now);
+        } else if (run.changedAt().plus(MANUAL_WORK_TAKES).isBefore(now)) {
+            ledger.recordResult(
+                    run.id(), item.id(), new CheckResult.Done("Simulated: the owner has confirmed it", List.of()), now);
+        }
+    }
+
+    private static CheckResult describeFailedMonitoring() {
+        return new CheckResult.Failed(
+                "Simulated failure: an alert rule has no data for the new nodes. Start the check again",
+                List.of("Simulated: the alert rule HighLatency still names the old datacenter"),
+                Optional.empty());
+    }
+}

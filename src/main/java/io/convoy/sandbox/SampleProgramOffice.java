@@ -1,0 +1,68 @@
+package io.convoy.sandbox;
+
+import io.convoy.base.Actor;
+import io.convoy.cost.prices.PriceTable;
+import io.convoy.cost.service.PriceStore;
+import io.convoy.people.PeopleService;
+import io.convoy.program.model.Program;
+import io.convoy.readiness.ControlService;
+import jakarta.inject.Singleton;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+
+/** Gives the sample fleet invented people, readiness controls and rates. A user's own fleet gets none. */
+@Singleton
+class SampleProgramOffice {
+    static final String SAMPLE_FLEET = "fleet-2023";
+
+    private static final String PEOPLE = """
+            name,role,email,technology,customer
+            Maria Keller,program-manager,maria@example.com,,
+            Omar Haddad,project-manager,omar@example.com,cassandra,
+            Julia Novak,project-manager,julia@example.com,kafka,
+            Priya Nair,technical-lead,priya@example.com,cassandra,
+            Tom Okafor,technical-lead,tom@example.com,kafka,
+            Alex Chen,customer-contact,alex@acme.example,,acme
+            Sofia Rossi,customer-contact,sofia@globex.example,,globex
+            """;
+
+    /** The parameters are the last wave, and dates 14 days before and 10 and 60 days after the sandbox's opening. */
+    private static final String CONTROLS = """
+            id,title,owner,due,required by,before,state,evidence,reason,until
+            CC6.1,Disks in the new accounts are encrypted,security,%2$s,program,start,met,Simulated audit report,,
+            CC7.2,Access logs reach the log archive,security,%2$s,program,start,accepted,,Simulated: logs are kept locally for now,%4$s
+            PCI-11.4,The new network has passed a penetration test,compliance,%3$s,wave:%1$s,start,gap,,Simulated: two findings are open,
+            dr-plan,The disaster recovery plan names the new regions,Omar Haddad,%3$s,,,open,,,
+            """;
+
+    private static final String RATES = """
+            kind,where,to,amount
+            discount,*,,25
+            disk,*,,0.09
+            transfer,*,*,0.04
+            """;
+
+    private final PeopleService people;
+    private final ControlService controls;
+    private final PriceStore prices;
+
+    SampleProgramOffice(PeopleService people, ControlService controls, PriceStore prices) {
+        this.people = people;
+        this.controls = controls;
+        this.prices = prices;
+    }
+
+    /** Stores the samples. One unmet control blocks the program's last wave. */
+    void seed(Program program, Instant opening, Actor actor) {
+        LocalDate today = LocalDate.ofInstant(opening, ZoneOffset.UTC);
+        String lastWave = program.waves().get(program.waves().size() - 1).name();
+        people.importPeople(PEOPLE.getBytes(StandardCharsets.UTF_8), actor);
+        controls.importControls(
+                CONTROLS.formatted(lastWave, today.minusDays(14), today.plusDays(10), today.plusDays(60))
+                        .getBytes(StandardCharsets.UTF_8),
+                actor);
+        prices.replace(PriceTable.RATES, RATES.getBytes(StandardCharsets.UTF_8), actor);
+    }
+}
