@@ -53,6 +53,20 @@ clusterSecrets:
   # What inventories may name as "kubernetes:NAMESPACE/NAME", each as NAMESPACE/NAME. Convoy's service account gets a token, and may get
   # exactly these Secrets.
   kubernetes: []
+  # What inventories may name as "vault:MOUNT/PATH", as patterns with one *.
+  vault: []
+
+# The Vault from which "vault:" references are read. Set either kubernetesRole or appRoleSecret.
+vault:
+  address: ""
+  # The role of Vault's Kubernetes login. The pod gets a service account token with the audience "vault".
+  kubernetesRole: ""
+  # A Secret with the keys role-id and secret-id.
+  appRoleSecret: ""
+
+logs:
+  # One JSON object on each line, with the ids of the run and the step.
+  json: false
 
 # Convoy's settings by their names, for example convoy.four-eyes.environments: production
 settings: {}
@@ -60,6 +74,8 @@ settings: {}
 audit:
   # A PersistentVolumeClaim (ReadWriteMany) for the audit record's signed checkpoints. Without one they are lost with their pod.
   claim: ""
+  # A Secret whose key audit.key signs checkpoints and exports. Exports need it, or the claim, because all pods must have the same key.
+  keySecret: ""
 
 resources:
   requests:
@@ -92,6 +108,7 @@ ingress:
   annotations: {}
 
 serviceAccount:
+  # For exports to S3 with IRSA: eks.amazonaws.com/role-arn: arn:aws:iam::123456789012:role/convoy
   annotations: {}
   # Mounts the token, so that Convoy can use the roles of k8s/rbac in the Kubernetes cluster where it runs.
   token: false

@@ -60,4 +60,12 @@ spec:
           annotations:
             summary: '{{ "{{ $value }}" }} subscribers do not accept events'
             description: GET /api/v1/subscribers says what they answer.
+        - alert: ConvoyExportStuck
+          expr: max(convoy_export_stuck{ {{- $of -}} }) > 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ "{{ $value }}" }} exports of the audit record are stuck'
+            description: GET /api/v1/exports says why.
 {{- end }}

@@ -112,6 +112,50 @@ spec:
                   name: {{ .Values.oidc.secret }}
                   key: client-secret
             {{- end }}
+            {{- with .Values.audit.keySecret }}
+            - name: CONVOY_AUDIT_KEY
+              value: env:CONVOY_SIGNING_KEY
+            - name: CONVOY_SIGNING_KEY
+              valueFrom:
+                secretKeyRef:
+                  name: {{ . }}
+                  key: audit.key
+            {{- end }}
+            {{- if .Values.logs.json }}
+            - name: QUARKUS_LOG_CONSOLE_JSON_ENABLED
+              value: "true"
+            {{- end }}
+            {{- with .Values.clusterSecrets.vault }}
+            - name: CONVOY_SECRETS_VAULT
+              value: {{ join "," . | quote }}
+            {{- end }}
+            {{- with .Values.vault.address }}
+            {{- if eq (empty $.Values.vault.kubernetesRole) (empty $.Values.vault.appRoleSecret) }}
+            {{- fail "vault.address needs either vault.kubernetesRole or vault.appRoleSecret" }}
+            {{- end }}
+            - name: CONVOY_VAULT_ADDRESS
+              value: {{ . | quote }}
+            {{- end }}
+            {{- with .Values.vault.kubernetesRole }}
+            - name: CONVOY_VAULT_KUBERNETES_ROLE
+              value: {{ . | quote }}
+            - name: CONVOY_VAULT_TOKEN_FILE
+              value: /var/run/secrets/vault/token
+            {{- end }}
+            {{- with .Values.vault.appRoleSecret }}
+            - name: CONVOY_VAULT_ROLE_ID
+              valueFrom:
+                secretKeyRef:
+                  name: {{ . }}
+                  key: role-id
+            - name: CONVOY_VAULT_SECRET_ID
+              value: env:CONVOY_APPROLE_SECRET_ID
+            - name: CONVOY_APPROLE_SECRET_ID
+              valueFrom:
+                secretKeyRef:
+                  name: {{ . }}
+                  key: secret-id
+            {{- end }}
             {{- with .Values.extraEnv }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -164,6 +208,11 @@ spec:
               mountPath: /etc/convoy/{{ . }}
               readOnly: true
             {{- end }}
+            {{- if .Values.vault.kubernetesRole }}
+            - name: vault-token
+              mountPath: /var/run/secrets/vault
+              readOnly: true
+            {{- end }}
             {{- with .Values.extraVolumeMounts }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -195,6 +244,15 @@ spec:
           secret:
             secretName: {{ . }}
             defaultMode: 288 # 0440
+        {{- end }}
+        {{- if .Values.vault.kubernetesRole }}
+        - name: vault-token
+          projected:
+            sources:
+              - serviceAccountToken:
+                  path: token
+                  audience: vault
+                  expirationSeconds: 3600
         {{- end }}
         {{- with .Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}

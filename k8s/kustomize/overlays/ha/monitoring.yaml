@@ -537,6 +537,14 @@ spec:
           annotations:
             summary: '{{ $value }} subscribers do not accept events'
             description: GET /api/v1/subscribers says what they answer.
+        - alert: ConvoyExportStuck
+          expr: max(convoy_export_stuck{namespace="convoy",service="convoy"}) > 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: '{{ $value }} exports of the audit record are stuck'
+            description: GET /api/v1/exports says why.
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: ServiceMonitor

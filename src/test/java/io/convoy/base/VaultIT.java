@@ -2,12 +2,15 @@ package io.convoy.base;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
+import io.convoy.LocalServers;
 import io.convoy.cassandra.link.CredentialResolver;
 import io.convoy.cassandra.model.Login;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -101,6 +104,38 @@ class VaultIT {
         vault.call("PUT", "sys/seal", Map.of());
         assertThat(readLater.get()).containsEntry("password", "second-password");
         assertThatThrownBy(() -> cache.read("secret", "fleet/deleted")).hasMessageContaining("sealed");
+    }
+
+    @Test
+    void aCertificateIsTrustedOnlyWithItsAuthority() throws IOException {
+        String address = "127.0.0.1:" + LocalServers.findFreePort();
+        Process tlsVault = new ProcessBuilder(
+                        "vault",
+                        "server",
+                        "-dev-tls",
+                        "-dev-no-store-token",
+                        "-dev-tls-cert-dir=" + directory,
+                        "-dev-listen-address=" + address)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("tls.log").toFile())
+                .start();
+        try {
+            vault.setProperty("convoy.vault.address", "https://" + address);
+            VaultClient client = new VaultClient(VaultSettings::fromConfig);
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThatThrownBy(() -> client.readSecret("secret", "a"))
+                            .hasMessageContaining("convoy.vault.ca-file"));
+
+            vault.setProperty(
+                    "convoy.vault.ca-file", directory.resolve("vault-ca.pem").toString());
+
+            // This server has no AppRole, so the refused login shows that the handshake has succeeded.
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThatThrownBy(() -> client.readSecret("secret", "a"))
+                            .hasMessageContaining("refuses Convoy's login"));
+        } finally {
+            tlsVault.destroyForcibly().onExit().join();
+        }
     }
 
     private void writeNewSecretId() throws IOException, InterruptedException {

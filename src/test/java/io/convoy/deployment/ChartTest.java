@@ -262,4 +262,30 @@ class ChartTest {
         assertThat(one(manifests, "Deployment").findAllValues("secretKeyRef"))
                 .contains(Map.of("name", "convoy-oidc", "key", "client-secret"));
     }
+
+    @Test
+    void vaultTheAuditKeyAndJsonLogsReachThePod() {
+        Manifest deployment = one(
+                HelmChart.renderManifests(Map.of(
+                        "vault.address", "https://vault.example.com:8200",
+                        "vault.kubernetesRole", "convoy",
+                        "clusterSecrets.vault[0]", "kv/fleet/*",
+                        "audit.keySecret", "convoy-audit",
+                        "logs.json", true)),
+                "Deployment");
+
+        assertThat(deployment.findAllValues("name"))
+                .contains("QUARKUS_LOG_CONSOLE_JSON_ENABLED", "CONVOY_VAULT_KUBERNETES_ROLE", "convoy-audit");
+        assertThat(deployment.findAllValues("value"))
+                .contains("kv/fleet/*", "env:CONVOY_SIGNING_KEY", "/var/run/secrets/vault/token");
+        assertThat(deployment.findAllValues("audience")).containsExactly("vault");
+        assertThat(one(
+                                HelmChart.renderManifests(
+                                        Map.of("vault.address", "https://vault", "vault.appRoleSecret", "approle")),
+                                "Deployment")
+                        .findAllValues("key"))
+                .contains("role-id", "secret-id");
+        assertThatThrownBy(() -> HelmChart.renderManifests(Map.of("vault.address", "https://vault")))
+                .hasMessageContaining("vault.kubernetesRole");
+    }
 }

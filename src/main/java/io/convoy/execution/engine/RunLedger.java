@@ -160,6 +160,13 @@ public class RunLedger {
                 "longest", upcomingStep.longest().toSeconds());
     }
 
+    /** Stores an outcome together with its line in the run log, so that a crash neither loses the line nor repeats it. */
+    @Transactional
+    public void settleAndLog(ClaimedStep claimedStep, Outcome outcome, Optional<RunLogLine> line, Instant now) {
+        line.ifPresent(store::appendLog);
+        settle(claimedStep, outcome, now);
+    }
+
     /** Stores the outcome of a handler call and schedules the next poll. */
     @Transactional
     public void settle(ClaimedStep claimedStep, Outcome outcome, Instant now) {
@@ -196,10 +203,6 @@ public class RunLedger {
             store.saveMemory(
                     claimedStep.run().id(), claimedStep.plannedStep().id(), claimedStep.direction(), memoryJson);
         }
-    }
-
-    void appendLog(RunLogLine line) {
-        store.appendLog(line);
     }
 
     private void scheduleNextPoll(RunId id, RunState state, Instant now) {

@@ -15,7 +15,6 @@ import io.convoy.execution.triggers.FiredTrigger;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.quarkus.arc.All;
-import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
@@ -100,16 +99,8 @@ public class Runner {
     private void settle(ClaimedStep claimedStep, Outcome outcome) {
         Instant now = clock.instant();
         Optional<RunLogLine> line = stepLog.describeOutcome(claimedStep, outcome, now);
-        if (line.isEmpty()) {
-            ledger.settle(claimedStep, outcome, now);
-            return;
-        }
-        // One transaction stores both, so that a crash neither loses the line nor repeats it.
-        QuarkusTransaction.joiningExisting().run(() -> {
-            ledger.appendLog(line.get());
-            ledger.settle(claimedStep, outcome, now);
-        });
-        StepLog.writeToServerLog(line.get());
+        ledger.settleAndLog(claimedStep, outcome, line, now);
+        line.ifPresent(StepLog::writeToServerLog);
     }
 
     /**

@@ -153,8 +153,8 @@ class ExportApiTest {
 
         add(withToken(token), Map.of("tenant", neighbour), tenant).statusCode(403);
         add(withToken(token), Map.of("fleet", true), tenant).statusCode(403);
-        add(withToken(token), Map.of(), tenant).statusCode(400);
-        add(withToken(token), Map.of("tenant", tenant), neighbour).statusCode(400);
+        add(withToken(token), Map.of(), tenant).statusCode(422);
+        add(withToken(token), Map.of("tenant", tenant), neighbour).statusCode(422);
         add(withToken(token), Map.of("tenant", tenant, "endpoint", "http://127.0.0.1:1"), tenant)
                 .statusCode(400);
         withToken(token).delete(EXPORTS + "/" + foreign).then().statusCode(404);
