@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Drives one page in the machine's own Chromium through the DevTools protocol, so that nothing has to be downloaded.
  */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
@@ -83,7 +83,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Starts Chromium. If it is not installed, the test fails with installation advice. */
-    static Browser start() throws IOException {
+    public static Browser start() throws IOException {
         List<Path> searchPath = Arrays.stream(System.getenv("PATH").split(":", -1))
                 .map(Path::of)
                 .toList();
@@ -109,7 +109,7 @@ final class Browser implements AutoCloseable {
         return Optional.empty();
     }
 
-    JsonNode sendCommand(String method, Map<String, ?> parameters) {
+    public JsonNode sendCommand(String method, Map<String, ?> parameters) {
         int id = commandIds.incrementAndGet();
         CompletableFuture<JsonNode> response = new CompletableFuture<>();
         pendingCommands.put(id, response);
@@ -122,7 +122,7 @@ final class Browser implements AutoCloseable {
         return response.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
-    void openPage(String url) {
+    public void openPage(String url) {
         sendCommand("Page.navigate", Map.of("url", url));
         await().atMost(TIMEOUT).until(() -> evaluate("document.readyState + ' ' + location.href")
                 .asText()
@@ -136,7 +136,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Waits until the current page contains the text, even if the browser navigates in the meantime. */
-    void awaitText(String expectedText) {
+    public void awaitText(String expectedText) {
         await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
                         evaluate("document.readyState == 'complete' ? document.body.innerText : ''")
                                 .asText())
@@ -144,7 +144,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Evaluates a script in the page and returns its value. A promise is awaited. */
-    JsonNode evaluate(String script) {
+    public JsonNode evaluate(String script) {
         return sendCommand(
                         "Runtime.evaluate", Map.of("expression", script, "awaitPromise", true, "returnByValue", true))
                 .path("result")
@@ -181,7 +181,7 @@ final class Browser implements AutoCloseable {
                                 Map.of("name", "prefers-reduced-motion", "value", "reduce"))));
     }
 
-    void saveScreenshot(Path file) throws IOException {
+    public void saveScreenshot(Path file) throws IOException {
         String data = sendCommand("Page.captureScreenshot", Map.of("format", "png"))
                 .path("data")
                 .asText();
@@ -190,7 +190,7 @@ final class Browser implements AutoCloseable {
     }
 
     /** Returns the script errors and the Content-Security-Policy violations so far. */
-    List<String> errors() {
+    public List<String> errors() {
         return List.copyOf(errors);
     }
 

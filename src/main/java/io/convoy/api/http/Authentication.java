@@ -4,6 +4,7 @@ import static io.convoy.api.http.CredentialIdentityProvider.UNKNOWN_TOKEN;
 import static io.convoy.api.http.CredentialMechanism.ACTOR_HEADER;
 
 import io.convoy.base.ClusterName;
+import io.convoy.identity.oidc.OidcConfig;
 import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Grants;
 import io.convoy.identity.roles.Permission;
@@ -49,6 +50,7 @@ public class Authentication {
     private final OpenResponseRevalidator openResponses;
     private final CallerIdentity caller;
     private final boolean isTokenRequired;
+    private final String missingTokenAdvice;
 
     Authentication(
             CredentialMechanism mechanism,
@@ -57,7 +59,8 @@ public class Authentication {
             UnknownTokenLimiter unknownTokens,
             ClusterScopeResolver scopeResolver,
             OpenResponseRevalidator openResponses,
-            CallerIdentity caller) {
+            CallerIdentity caller,
+            OidcConfig oidc) {
         this.mechanism = mechanism;
         this.httpAuthenticator = httpAuthenticator;
         this.tokenHolders = tokenHolders;
@@ -66,6 +69,8 @@ public class Authentication {
         this.openResponses = openResponses;
         this.caller = caller;
         this.isTokenRequired = tokenHolders.isTokenRequired();
+        this.missingTokenAdvice = UNKNOWN_TOKEN
+                + (oidc.issuer().isPresent() ? " or of its identity provider, or run ./convoy login" : "");
     }
 
     /** Returns whether every caller needs a token or a session. */
@@ -96,7 +101,7 @@ public class Authentication {
         if (!isTokenRequired && !token.startsWith(TokenText.PREFIX)) {
             return null;
         }
-        return token.isEmpty() ? unauthorized(path, UNKNOWN_TOKEN) : rejectUnknownToken(path, UNKNOWN_TOKEN);
+        return token.isEmpty() ? unauthorized(path, missingTokenAdvice) : rejectUnknownToken(path, UNKNOWN_TOKEN);
     }
 
     /**
