@@ -160,10 +160,10 @@ record ReportView(StatusReport report) {
         return new ReportSections(report).listAll();
     }
 
-    /** Names the people. A report on the whole fleet leaves out the customers' contacts, of whom there may be hundreds. */
+    /** Names the people. Only a customer's report has customer contacts, of whom a fleet may have hundreds. */
     public String contacts() {
         return report.people().stream()
-                .filter(person -> report.cost().isEmpty() || person.role() != ProgramRole.CUSTOMER_CONTACT)
+                .filter(person -> report.customer().isPresent() || person.role() != ProgramRole.CUSTOMER_CONTACT)
                 .map(Person::describe)
                 .collect(Collectors.joining(", "));
     }

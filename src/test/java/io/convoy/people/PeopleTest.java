@@ -9,6 +9,9 @@ import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
 import io.convoy.program.selection.ClusterTraits;
 import io.convoy.program.selection.Dimension;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -80,5 +83,13 @@ class PeopleTest {
         assertThat(refusal.problems())
                 .extracting(Problem::line, Problem::column)
                 .containsExactly(tuple(2, 2), tuple(3, 3), tuple(3, 4), tuple(4, 2), tuple(6, 1));
+    }
+
+    @Test
+    void theManualsExampleIsValid() throws IOException {
+        assertThat(read(Files.readString(Path.of("docs/reports.md"))
+                                .replaceFirst("(?s).*title=\"people.csv\"\n(.*?)```.*", "$1"))
+                        .all())
+                .hasSize(4);
     }
 }

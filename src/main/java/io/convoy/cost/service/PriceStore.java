@@ -62,7 +62,7 @@ public class PriceStore {
      */
     @Transactional
     public int replace(PriceTable table, byte[] file, Actor actor) {
-        TextDecoder.checkSize(file.length, MAX_SIZE);
+        TextDecoder.checkFixedSize(file.length, MAX_SIZE);
         String text = TextDecoder.decodeAnyCharset(file, new ProblemCollector(table.id() + " file"));
         int rows = table.validate(text);
         sql.execute(

@@ -30,6 +30,14 @@ public final class TextDecoder {
         }
     }
 
+    /** Rejects a file other than an inventory if it exceeds its limit, which no setting changes. */
+    public static void checkFixedSize(long bytes, ByteSize maxSize) {
+        if (bytes > maxSize.bytes()) {
+            throw Refusal.tooLarge(
+                    "The file has " + bytes + " bytes, allowed are " + maxSize.bytes() + "; nothing was stored");
+        }
+    }
+
     /**
      * Returns the first 64 KiB of a file as Latin-1 text without zero bytes. ASCII keywords are then readable in both
      * UTF-8 and UTF-16 files, which is enough to detect the file's format.

@@ -58,7 +58,12 @@ public final class CsvRows {
         /** Parses a number that is not negative, with the decimal mark of the file's locale. */
         public double parseNumber(String text) {
             String number = decimalComma ? text.replace(',', '.') : text;
-            if (!number.matches("\\d{1,12}(\\.\\d{1,15})?")) {
+            if (decimalComma && text.matches("[1-9]\\d{0,2}(\\.\\d{3})+(,\\d+)?")) {
+                throw new IllegalArgumentException(
+                        Quoted.of(text)
+                                + " is ambiguous in a file with decimal commas: remove the thousands separator, or write a decimal comma");
+            }
+            if (!number.matches("\\d{1,12}(\\.\\d{1,15})?([eE][+-]?0?\\d)?")) {
                 throw new IllegalArgumentException(Quoted.of(text)
                         + " is not a number: write digits without a unit or a thousands separator, such as 1250.5");
             }
@@ -86,26 +91,33 @@ public final class CsvRows {
                     problems.rootLocation(1, 1),
                     "The file is empty. Its first line must name the columns " + String.join(", ", required));
         }
-        TableLine header = lines.get(0);
+        // Titles or notes may stand above the header. Without any complete header, the first line's problems are
+        // reported.
+        TableLine header = lines.stream()
+                .filter(line -> listNames(line).containsAll(required))
+                .findFirst()
+                .orElse(lines.get(0));
+        boolean decimalComma = table.decimalComma()
+                && lines.stream()
+                        .flatMap(line -> line.cells().stream())
+                        .anyMatch(cell -> cell.matches("[\\d.]+,\\d+([eE][+-]?\\d+)?"));
         Map<String, Integer> columns = readHeader(header, required, optional, problems);
         problems.throwIfAny();
         List<Row> rows = new ArrayList<>();
-        for (TableLine line : lines.subList(1, lines.size())) {
+        for (TableLine line : lines.subList(lines.indexOf(header) + 1, lines.size())) {
             if (line.cells().stream().skip(header.cells().size()).anyMatch(cell -> !cell.isEmpty())) {
                 problems.add(
                         problems.rootLocation(line.number(), header.cells().size() + 1),
                         "The row has more cells than the header: put a cell that contains the separator in double quotes");
             }
-            rows.add(new Row(line.number(), columns, line.cells(), table.decimalComma(), problems));
+            rows.add(new Row(line.number(), columns, line.cells(), decimalComma, problems));
         }
         return rows;
     }
 
     private static Map<String, Integer> readHeader(
             TableLine header, List<String> required, List<String> optional, ProblemCollector problems) {
-        List<String> names = header.cells().stream()
-                .map(cell -> cell.toLowerCase(Locale.ROOT).replaceAll("[ -]", "_"))
-                .toList();
+        List<String> names = listNames(header);
         List<String> known = Stream.concat(required.stream(), optional.stream()).toList();
         List<String> missing =
                 known.stream().filter(name -> !names.contains(name)).toList();
@@ -129,5 +141,11 @@ public final class CsvRows {
                         problems.rootLocation(header.number(), 1),
                         "The column '" + name + "' is missing: add it to the first line"));
         return Map.copyOf(columns);
+    }
+
+    private static List<String> listNames(TableLine header) {
+        return header.cells().stream()
+                .map(cell -> cell.toLowerCase(Locale.ROOT).replaceAll("[ -]", "_"))
+                .toList();
     }
 }

@@ -68,7 +68,7 @@ public record RecordFile(
     }
 
     public List<Entry> read(byte[] file, ProblemCollector problems) {
-        TextDecoder.checkSize(file.length, MAX_SIZE);
+        TextDecoder.checkFixedSize(file.length, MAX_SIZE);
         String text = TextDecoder.decodeAnyCharset(file, problems);
         return YAML_START.matcher(text).lookingAt() ? readYaml(text, problems) : readCsv(text, problems);
     }
@@ -76,12 +76,19 @@ public record RecordFile(
     private List<Entry> readCsv(String text, ProblemCollector problems) {
         Function<String, String> toColumn =
                 key -> key.replaceAll("(?=[A-Z])", "_").toLowerCase(Locale.ROOT);
-        return CsvRows.read(
-                        text,
-                        requiredKeys.stream().map(toColumn).toList(),
-                        optionalKeys.stream().map(toColumn).toList(),
-                        problems)
-                .stream()
+        List<CsvRows.Row> rows = CsvRows.read(
+                text,
+                requiredKeys.stream().map(toColumn).toList(),
+                optionalKeys.stream().map(toColumn).toList(),
+                problems);
+        if (rows.isEmpty()) {
+            // An export with a wrong filter has only its header, and must not silently empty the stored list.
+            problems.add(
+                    problems.rootLocation(1, 1),
+                    "The file has no row below its header. To remove all " + listKey + ", import '" + listKey
+                            + ": []'");
+        }
+        return rows.stream()
                 .map(row -> new Entry(toColumn.andThen(row::findText), toColumn.andThen(row::locate), problems))
                 .toList();
     }
