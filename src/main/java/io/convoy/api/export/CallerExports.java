@@ -7,7 +7,6 @@ import io.convoy.export.destination.DestinationCheck;
 import io.convoy.export.destination.Destinations;
 import io.convoy.export.destination.ExportTarget;
 import io.convoy.export.service.ExportReport;
-import io.convoy.export.service.ExportRequest;
 import io.convoy.export.service.ExportService;
 import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Permission;

@@ -4,7 +4,6 @@ import io.convoy.api.http.Page;
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.export.destination.DestinationCheck;
 import io.convoy.export.service.ExportReport;
-import io.convoy.export.service.ExportRequest;
 import io.convoy.identity.roles.Permission;
 import io.smallrye.common.annotation.Blocking;
 import jakarta.ws.rs.DELETE;

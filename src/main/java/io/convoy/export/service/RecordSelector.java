@@ -88,6 +88,7 @@ final class RecordSelector {
     private static boolean isAboutCluster(AuditEntry entry) {
         String action = entry.act().act();
         return action.startsWith("cluster.")
+                || action.startsWith("aftercare.")
                 || action.equals("inventory.moved")
                 || parseDetails(entry).has("run");
     }

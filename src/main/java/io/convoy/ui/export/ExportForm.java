@@ -1,6 +1,6 @@
 package io.convoy.ui.export;
 
-import io.convoy.export.service.ExportRequest;
+import io.convoy.api.export.ExportRequest;
 import jakarta.ws.rs.FormParam;
 import java.util.Map;
 import java.util.Objects;

@@ -85,6 +85,7 @@ class ExportShipperTest {
         long own = audit.append("plan.created", "cluster:" + cluster, "{}");
         long ownStep = audit.append("step.done", cluster, "{\"run\":\"r\"}");
         long ownEvidence = audit.append("evidence.recorded", "evidence:r", "{\"cluster\":\"" + cluster + "\"}");
+        long ownAftercare = audit.append("aftercare.done", cluster, "{}");
         audit.append("wave.started", cluster, "{}");
         audit.append("inventory.imported", "fleet:all", "{\"added\":[\"" + cluster + "\"]}");
         audit.append("export.added", "export:other", "{\"tenant\":\"other\"}");
@@ -100,7 +101,7 @@ class ExportShipperTest {
 
         assertThat(readValues(tenant, "sequence"))
                 .map(Long::valueOf)
-                .containsExactly(own, ownStep, ownEvidence, acquired);
+                .containsExactly(own, ownStep, ownEvidence, ownAftercare, acquired);
         assertThat(readValues(tenant, "message")).containsExactly("while it is ours");
         assertThat(readValues(tenant, "checkpoint")).contains("signed");
     }

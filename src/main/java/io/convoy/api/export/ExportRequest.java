@@ -1,4 +1,4 @@
-package io.convoy.export.service;
+package io.convoy.api.export;
 
 import io.convoy.base.Refusal;
 import io.convoy.export.destination.ExportTarget;
