@@ -5,6 +5,7 @@ shop.py create ADDRESS DATACENTER          creates the schema, the roles and the
 shop.py write ADDRESS DATACENTER LEDGER    writes and reads until SIGTERM, and appends each acknowledged id to LEDGER
 shop.py dump ADDRESS DATACENTER            prints every row, read through that one node
 shop.py job ADDRESS DATACENTER             connects briefly and sends one write to shop.carts through that one node
+shop.py archive ADDRESS DATACENTER         creates the table shop.archive with the columns of shop.orders
 shop.py tokens ADDRESS DATACENTER          prints how many tokens the node has
 shop.py login ADDRESS DATACENTER [ROLE]    reads a row as the role, or without a login
 """
@@ -115,6 +116,10 @@ def job(address, _datacenter):
     session.cluster.shutdown()
 
 
+def archive(address, datacenter):
+    connect(address, "admin", local_policy(datacenter)).execute("CREATE TABLE shop.archive (id text PRIMARY KEY, item text)")
+
+
 def tokens(address, _datacenter):
     session = connect(address, "shop", WhiteListRoundRobinPolicy([address]))
     print(len(session.execute("SELECT tokens FROM system.local").one().tokens))
@@ -126,5 +131,5 @@ def login(address, datacenter, role=None):
 
 
 if __name__ == "__main__":
-    commands = {"create": create, "write": write, "dump": dump, "job": job, "tokens": tokens, "login": login}
+    commands = {"create": create, "write": write, "dump": dump, "job": job, "archive": archive, "tokens": tokens, "login": login}
     commands[sys.argv[1]](*sys.argv[2:])

@@ -167,6 +167,9 @@ class AftercarePoller {
             try {
                 return memory.isEmpty() ? Optional.empty() : Optional.of(json.readValue(memory.get(), type));
             } catch (JsonProcessingException e) {
+                if (item.state().isSettled()) {
+                    return Optional.empty();
+                }
                 throw new IllegalStateException(
                         "The stored progress cannot be read: waive and reopen the item to start again", e);
             }

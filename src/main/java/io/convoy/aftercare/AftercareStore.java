@@ -95,7 +95,10 @@ class AftercareStore {
 
     /** Lists the items that need a poll, those that have waited longest first. */
     List<StoredItem> listDueItems() {
-        return sql.query(CURRENT_ITEMS + "and" + IS_DUE + " order by next_poll", AftercareStore::toItem);
+        return sql.query(
+                CURRENT_ITEMS + "and exists (select from cluster c where c.name = a.cluster) and" + IS_DUE
+                        + " order by next_poll",
+                AftercareStore::toItem);
     }
 
     /** Returns a number that changes with any item's state or percentage. */

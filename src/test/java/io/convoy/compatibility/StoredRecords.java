@@ -2,6 +2,7 @@ package io.convoy.compatibility;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.convoy.aftercare.ItemContext;
 import io.convoy.execution.notes.RunNotes;
 import io.convoy.plan.model.Step;
 import java.io.IOException;
@@ -36,7 +37,7 @@ final class StoredRecords {
     }
 
     private static Stream<java.lang.reflect.Type> findTypes(InterfaceDescription build) {
-        Stream<Class<?>> readers = Stream.of(RunNotes.class, ObjectMapper.class)
+        Stream<Class<?>> readers = Stream.of(RunNotes.class, ItemContext.class, ObjectMapper.class)
                 .flatMap(reader -> build.findClassesMentioning(Type.getInternalName(reader)).stream());
         Stream<java.lang.reflect.Type> references =
                 build.findClassesMentioning(Type.getInternalName(TypeReference.class)).stream()

@@ -2,15 +2,17 @@ package io.convoy.manual;
 
 import static io.convoy.manual.ShopClients.SHOP_SCRIPT;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.assertj.core.api.SoftAssertions;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Follows the Cassandra half of {@code docs/first-migration.md} on stock Cassandra 5.0, while gocql and Python clients work. */
+/** Follows the Cassandra half of {@code docs/first-migration.md} on stock Cassandra 5.0, while gocql and Python clients work, and then the {@link AftercareWalk}. */
 class FirstCassandraMoveIT {
 
     private static final List<String> OLD_NODES = List.of("127.72.1.1", "127.72.1.2");
@@ -24,8 +26,15 @@ class FirstCassandraMoveIT {
     /** A move takes minutes, so one run reports all that is wrong. */
     private final SoftAssertions softly = new SoftAssertions();
 
+    private @Nullable AftercareWalk aftercare;
+
+    @AfterEach
+    void stopMonitoring() {
+        Optional.ofNullable(aftercare).ifPresent(AftercareWalk::close);
+    }
+
     @Test
-    void anOperatorMovesASecuredClusterWithOnlyTheManual() throws IOException {
+    void anOperatorMovesASecuredClusterWithOnlyTheManual() throws Exception {
         ExampleTools.requireAnsible(shell);
         ExampleTools.requireOpenTofu(shell);
         ShopClients.build(shell);
@@ -36,6 +45,7 @@ class FirstCassandraMoveIT {
                 "/var/lib/cassandra", host("${node.address}").resolve("data").toString());
         Walkthrough page = shell.followPage("docs/first-migration.md", "Before you start", "Cassandra");
         RunObserver run = new RunObserver(shell, "orders");
+        aftercare = new AftercareWalk(shell, run, softly, OLD_DATACENTER, OLD_NODES);
         StrayClients strays = new StrayClients(shell, run, softly);
         strays.startReaderWithDefaultPolicy(OLD_NODES.get(0));
 
@@ -43,7 +53,7 @@ class FirstCassandraMoveIT {
         ExampleTools.writeSiteFiles(shell, "cassandra/service");
         page.runThrough("convoy import --discover");
         softly.assertThat(shell.run("cat orders.yaml")).contains(OLD_NODES).contains(OLD_DATACENTER, "env:ORDERS_JMX");
-        page.runThrough("convoy wave start");
+        aftercare.startWaveAgainstAnOpenControl(page);
 
         strays.assertReaderStopsTheRunBeforeItMissesARow();
         strays.runJobDuringTheRebuild(NEW_NODES.get(0));
@@ -80,6 +90,7 @@ class FirstCassandraMoveIT {
         assertOldNodesAreGone();
         assertNewNodesHave(acknowledged);
         assertLoginsAreAsBefore();
+        aftercare.closeCluster(OLD_NODES, NEW_DATACENTER, NEW_NODES, acknowledged);
         softly.assertThat(shell.execute(
                         "grep -rlE '(admin|jmx|convoy)-secret' convoy.log changeplans new-nodes provisioners/state "
                                 + "orders-evidence.html"))

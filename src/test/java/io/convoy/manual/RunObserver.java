@@ -114,7 +114,7 @@ final class RunObserver {
         return Optional.empty();
     }
 
-    private JsonNode getJson(String path) throws IOException {
+    JsonNode getJson(String path) throws IOException {
         URLConnection request = URI.create(apiUrl + path).toURL().openConnection();
         request.setRequestProperty("Accept", "application/json");
         try (InputStream body = request.getInputStream()) {
