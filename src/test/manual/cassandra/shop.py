@@ -6,6 +6,7 @@ shop.py write ADDRESS DATACENTER LEDGER    writes and reads until SIGTERM, and a
 shop.py dump ADDRESS DATACENTER            prints every row, read through that one node
 shop.py job ADDRESS DATACENTER             connects briefly and sends one write to shop.carts through that one node
 shop.py archive ADDRESS DATACENTER         creates the table shop.archive with the columns of shop.orders
+shop.py dismiss ADDRESS DATACENTER         drops Convoy's superuser
 shop.py tokens ADDRESS DATACENTER          prints how many tokens the node has
 shop.py login ADDRESS DATACENTER [ROLE]    reads a row as the role, or without a login
 """
@@ -117,7 +118,13 @@ def job(address, _datacenter):
 
 
 def archive(address, datacenter):
-    connect(address, "admin", local_policy(datacenter)).execute("CREATE TABLE shop.archive (id text PRIMARY KEY, item text)")
+    connect(address, "admin", local_policy(datacenter)).execute(
+        "CREATE TABLE shop.archive (id text PRIMARY KEY, item text)"
+    )
+
+
+def dismiss(address, datacenter):
+    connect(address, "admin", local_policy(datacenter)).execute("DROP ROLE convoy_admin")
 
 
 def tokens(address, _datacenter):
@@ -131,5 +138,14 @@ def login(address, datacenter, role=None):
 
 
 if __name__ == "__main__":
-    commands = {"create": create, "write": write, "dump": dump, "job": job, "archive": archive, "tokens": tokens, "login": login}
+    commands = {
+        "create": create,
+        "write": write,
+        "dump": dump,
+        "job": job,
+        "dismiss": dismiss,
+        "archive": archive,
+        "tokens": tokens,
+        "login": login,
+    }
     commands[sys.argv[1]](*sys.argv[2:])

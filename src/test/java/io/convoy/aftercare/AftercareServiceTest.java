@@ -13,8 +13,10 @@ import static org.hamcrest.Matchers.equalTo;
 
 import io.convoy.PostgresForTests;
 import io.convoy.ProgramCalls;
+import io.convoy.api.TokensForTests;
 import io.convoy.base.ClusterName;
 import io.convoy.base.RunId;
+import io.convoy.cli.commands.CliRunner;
 import io.convoy.database.Sql;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.store.RunStore;
@@ -250,6 +252,39 @@ class AftercareServiceTest {
 
         pollWithoutBackoff(context -> new CheckResult.Done("", List.of()));
         assertThat(item().state()).isEqualTo(AftercareState.DONE);
+    }
+
+    @Test
+    void theCommandLineAndTheConsoleSteerTheSameItems() {
+        String name = cluster.value();
+        assertThat(CliRunner.run("aftercare", name, "work", "--owner", "Raj", "--due", "2020-01-31")
+                        .out())
+                .contains("Owner: Raj. Due: 2020-01-31 (overdue)");
+        assertThat(CliRunner.run("aftercare", name, "work", "--start", "--pause")
+                        .exitCode())
+                .isEqualTo(2);
+        assertThat(CliRunner.run("aftercare", name, "work", "--start").out()).contains("work: RUNNING");
+        poll(context -> new CheckResult.Running("Batch 2", List.of("shop: done"), Optional.of(0.5), Duration.ZERO));
+        assertThat(CliRunner.run("aftercare").out())
+                .containsPattern(name + " +2025-01-01 +open .*work \\(running, 50 %, overdue\\)");
+        assertThat(CliRunner.run("aftercare", name).out()).containsPattern("work +RUNNING +50 % +Raj .* Batch 2");
+
+        poll(context -> new CheckResult.Failed("3 rows differ", List.of("shop.orders"), Optional.empty()));
+        CliRunner.CommandOutput failed = CliRunner.run("aftercare", name, "work", "--wait");
+        assertThat(failed.exitCode()).isOne();
+        assertThat(failed.out()).contains("FAILED", "3 rows differ", "  shop.orders");
+        assertThat(CliRunner.run("repair", name, "--start").out()).contains("repair: RUNNING");
+        assertThat(CliRunner.run("repair", name, "--pause").out()).contains("repair: PAUSED");
+
+        given().redirects()
+                .follow(false)
+                .header("Sec-Fetch-Site", "same-origin")
+                .cookie("convoy-session", TokensForTests.openSession(createToken("olga", "operator")))
+                .formParam("reason", "Not needed")
+                .post("/ui/clusters/" + name + "/aftercare/work/waive")
+                .then()
+                .statusCode(303);
+        assertThat(CliRunner.run("aftercare", name, "work").out()).contains("WAIVED", "Not needed", "Decided by olga");
     }
 
     private void pollWithoutBackoff(Function<ItemContext, CheckResult> behaviour) {

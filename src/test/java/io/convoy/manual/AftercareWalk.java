@@ -98,14 +98,13 @@ final class AftercareWalk implements AutoCloseable {
         repairThroughACrash(nodes);
         softly.assertThat(second.findStoredKeys("shop", "archive", planted)).isEqualTo(planted);
 
-        post("monitoring/start", "{}");
         softly.assertThat(backups.runThrough("convoy aftercare"))
                 .contains("backup: DONE", "%d of %<d rows in 2 tables have equal digests".formatted(2 * ids.size()));
         softly.assertThat(awaitItem("monitoring", item -> hasState(item, "DONE"))
                         .path("evidence")
                         .toString())
-                .contains("scrapes 2 of 2 new nodes");
-        settleTheRestAndReport();
+                .contains("scrapes 2 of 2 new nodes", "Compared 1 alert rule");
+        settleTheRestAndReport(nodes.get(0) + " " + datacenter);
     }
 
     private void repairThroughACrash(List<String> nodes) throws IOException {
@@ -151,9 +150,21 @@ final class AftercareWalk implements AutoCloseable {
         return count;
     }
 
-    private void settleTheRestAndReport() throws IOException {
-        softly.assertThat(shell.run("convoy aftercare")).containsPattern("orders .* open .*superuser");
-        shell.run("convoy aftercare orders superuser --waive 'Convoy keeps managing the cluster'");
+    private void settleTheRestAndReport(String nodeAndDatacenter) throws IOException {
+        softly.assertThat(awaitItem("seeds", item -> hasState(item, "OPEN") || hasState(item, "DONE"))
+                        .path("detail")
+                        .asText())
+                .contains("old seeds");
+        softly.assertThat(awaitItem("superuser", item -> hasState(item, "OPEN"))
+                        .path("detail")
+                        .asText())
+                .contains("still exists");
+        shell.run(SHOP_SCRIPT + "dismiss " + nodeAndDatacenter);
+        post("superuser/start", "{}");
+        softly.assertThat(awaitItem("superuser", item -> !hasState(item, "RUNNING"))
+                        .path("detail")
+                        .asText())
+                .contains("is dropped");
         for (JsonNode item : run.getJson(AFTERCARE).path("items")) {
             if (!item.hasNonNull("decidedBy")) {
                 post(item.path("id").asText() + "/confirm", "{\"evidence\": \"ticket OPS-1\"}");
@@ -161,7 +172,8 @@ final class AftercareWalk implements AutoCloseable {
         }
         softly.assertThat(run.getJson(AFTERCARE).path("closed").asBoolean()).isTrue();
         softly.assertThat(run.getJson("/today").toString()).doesNotContain("AFTERCARE");
-        softly.assertThat(shell.run("convoy report")).contains("orders");
+        softly.assertThat(shell.run("convoy report"))
+                .contains("1 of 1 cluster has moved", "1 of 1 moved cluster is closed");
     }
 
     private void post(String path, String body) {
