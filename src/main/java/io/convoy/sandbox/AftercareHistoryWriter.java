@@ -39,7 +39,7 @@ class AftercareHistoryWriter {
         for (Run run : moved) {
             for (ItemDefinition item : ledger.openItems(run.id(), run.changedAt())) {
                 if (item.id().equals("monitoring") && run.equals(moved.get(moved.size() - 1))) {
-                    ledger.recordResult(run.id(), item.id(), describeFailedMonitoring(), now);
+                    record(run, item, describeFailedMonitoring(), now);
                 } else {
                     writeItem(run, item, now);
                 }
@@ -57,11 +57,14 @@ class AftercareHistoryWriter {
                     worked,
                     now);
         } else if (item.start() != ItemDefinition.Start.MANUAL) {
-            ledger.recordResult(run.id(), item.id(), SimulatedChecks.describe(item.id(), run, now), now);
+            record(run, item, SimulatedChecks.describe(item.id(), run, now), now);
         } else if (run.changedAt().plus(MANUAL_WORK_TAKES).isBefore(now)) {
-            ledger.recordResult(
-                    run.id(), item.id(), new CheckResult.Done("Simulated: the owner has confirmed it", List.of()), now);
+            record(run, item, new CheckResult.Done("Simulated: the owner has confirmed it", List.of()), now);
         }
+    }
+
+    private void record(Run run, ItemDefinition item, CheckResult result, Instant now) {
+        ledger.recordWork(run.id(), item.id(), result, Duration.ZERO, now);
     }
 
     private static CheckResult describeFailedMonitoring() {

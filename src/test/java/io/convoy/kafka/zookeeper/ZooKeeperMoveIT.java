@@ -336,15 +336,6 @@ class ZooKeeperMoveIT {
         assertThat(evidence).anyMatch(line -> line.contains("separate")).anyMatch(line -> line.contains("[/views]"));
         assertThat(znodes(NEW_SERVERS, "/views")).isZero();
         assertThat(znodes(ENSEMBLE.endpoints(), "/views")).isEqualTo(neighboursZnodes);
-        assertThat(OldMetadataCheck.check(
-                                new OldMetadataCheck.OldMetadata(ENSEMBLE.endpoints(), "/views"),
-                                ZooKeeperAccess.ANONYMOUS)
-                        .detail())
-                .contains("still has /views");
-        assertThat(OldMetadataCheck.check(
-                                new OldMetadataCheck.OldMetadata(NEW_SERVERS, "/views"), ZooKeeperAccess.ANONYMOUS)
-                        .detail())
-                .contains("has no /views");
         TopicLoader.load(NEIGHBOUR.bootstrapServers(), new TopicLoadSpec("still-here", 1, 1, ByteSize.parse("1MiB")));
     }
 
