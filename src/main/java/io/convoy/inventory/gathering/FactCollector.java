@@ -52,9 +52,7 @@ public final class FactCollector {
 
     public void add(FactRow row) {
         problems.reserveMemory(ROW_BYTES);
-        if (!row.isFromTable()) {
-            row.withIdentity(ClusterIdentity.ofEnsemble(row.getText(Column.ZOOKEEPER), row.getText(Column.CHROOT)));
-        }
+        row.withIdentity(ClusterIdentity.ofEnsemble(row.getText(Column.ZOOKEEPER), row.getText(Column.CHROOT)));
         rows.add(row);
     }
 

@@ -7,6 +7,7 @@ import io.convoy.inventory.gathering.ClusterKindDetector;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.gathering.NameMeaning;
 import io.convoy.inventory.model.Quoted;
 import java.util.List;
 import java.util.Optional;
@@ -52,12 +53,29 @@ final class RowReader {
         String kind = facts.getText(Column.KIND);
         if (TotalRowDetector.isTotalRow(facts, row)) {
             notes.addIgnored(row.location(), "this row is a total");
-        } else {
-            ClusterKindDetector.describeOtherSoftware(kind)
-                    .ifPresentOrElse(
-                            reason -> notes.addIgnored(row.location(), Quoted.of(kind) + " " + reason),
-                            () -> addRow(facts, row));
+            return;
         }
+        NameMeaning role = NameMeaning.of(readRole(row));
+        ClusterKindDetector.describeOtherSoftware(kind)
+                .map(reason -> Quoted.of(kind) + " " + reason)
+                .or(() -> role.exclusion().map(reason -> "this host: its role " + reason))
+                .ifPresentOrElse(
+                        note -> notes.addIgnored(row.location(), note),
+                        () -> addRow(
+                                role.isController()
+                                                && NameMeaning.of(kind).kinds().contains("kafka")
+                                        ? facts.asController()
+                                        : facts,
+                                row));
+    }
+
+    /** Returns the cell of the column {@code role} in a table of hosts, or an empty string. */
+    private String readRole(TableRow row) {
+        return header.labels().entrySet().stream()
+                .filter(label -> header.hasHostRows() && label.getKey().matches("(?i)roles?"))
+                .map(label -> row.cells().get(label.getValue()))
+                .findFirst()
+                .orElse("");
     }
 
     private void addRow(FactRow facts, TableRow row) {

@@ -172,6 +172,13 @@ final class AnsibleHosts {
                         .orElseGet(() -> isOnlyController(ownGroups))) {
             row.asController();
         }
+        NameMeaning.of(host.name().replaceFirst("\\..*", "")).exclusion().ifPresent(reason -> collector
+                .problems()
+                .notes()
+                .addQuestion(
+                        host.location(),
+                        "Host " + Quoted.of(host.name()) + " " + reason + ", but its group makes it a node of " + kind
+                                + ": remove it from that group if it is none"));
         variables.copyTo(row, EXCLUDED_COLUMNS);
         SSH_ADDRESS_VARIABLES.stream()
                 .map(variables.values()::get)
@@ -218,7 +225,10 @@ final class AnsibleHosts {
 
     private void guessFromGroups(FactRow row, AnsibleGroup group, Host host) {
         collector.guessValue(
-                row, Column.CLUSTER, group.guessClusterName(collector.mapping()), "inferred from a host group's name");
+                row,
+                Column.CLUSTER,
+                joinSeeds(group.guessClusterName(collector.mapping())),
+                "inferred from a host group's name");
         collector.guessValue(row, Column.DATACENTER, group.guessDatacenterName(), "inferred from a host group's name");
         List<String> environments = host.groups().stream()
                 .flatMap(member -> member.listLineage().stream())
@@ -230,5 +240,14 @@ final class AnsibleHosts {
         if (environments.size() == 1) {
             collector.guessValue(row, Column.ENVIRONMENT, environments.get(0), "inferred from a host group's name");
         }
+    }
+
+    /** Returns {@code orders} for the group {@code orders_nodes} if {@code orders_seeds} has the rest of its ring. */
+    private String joinSeeds(String cluster) {
+        String stem = cluster.replaceFirst("[_-](node|server)s?$", "");
+        return Stream.of("_seed", "_seeds", "-seed", "-seeds", "_seed_nodes")
+                        .anyMatch(suffix -> groups.containsKey(stem + suffix))
+                ? stem
+                : cluster;
     }
 }

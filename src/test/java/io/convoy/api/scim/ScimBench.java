@@ -35,6 +35,9 @@ class ScimBench {
 
     @Test
     void tenThousandUsers() throws IOException, InterruptedException {
+        int earlierUsers = send("count users", "GET", "/Users?count=0", "")
+                .path("totalResults")
+                .asInt();
         List<String> ids = new ArrayList<>();
         for (int user = 0; user < USERS; user++) {
             ids.add(send(
@@ -56,7 +59,7 @@ class ScimBench {
                         .asText();
         Set<String> listed = new HashSet<>();
         for (int page = 0; page < 10; page++) {
-            send("list 1,000 users", "GET", "/Users?count=1000&startIndex=" + (page * 1000 + 1), "")
+            send("list 1,000 users", "GET", "/Users?count=1000&startIndex=" + (earlierUsers + page * 1000 + 1), "")
                     .path("Resources")
                     .forEach(user -> listed.add(user.path("id").asText()));
             assertThat(send("filter by name", "GET", "/Users?filter=userName+eq+%22bench" + page + "%22", "")
