@@ -114,7 +114,7 @@ class AftercareServiceTest {
         post("chore/confirm", Map.of("evidence", "<b>OPS-1</b>"))
                 .statusCode(200)
                 .body("closed", equalTo(false));
-        post("work/start", Map.of()).statusCode(200);
+        post("repair/start", Map.of()).statusCode(200);
         poll(context -> new CheckResult.Done("Verified", List.of("500 rows")));
 
         assertThat(aftercare.get(cluster).closed()).isTrue();
@@ -125,10 +125,10 @@ class AftercareServiceTest {
         assertThat(get("/api/v1/audit?limit=1000&subject=" + cluster).jsonPath().getList("items.act", String.class))
                 .containsSubsequence("aftercare.done", "aftercare.started", "aftercare.done", "aftercare.closed");
 
-        post("work/waive", Map.of("reason", "late")).statusCode(409);
-        post("work/reopen", Map.of()).statusCode(200).body("closed", equalTo(false));
+        post("repair/waive", Map.of("reason", "late")).statusCode(409);
+        post("repair/reopen", Map.of()).statusCode(200).body("closed", equalTo(false));
         assertThat(item().evidence()).isEmpty();
-        post("nothing/start", Map.of()).statusCode(404).body("detail", containsString("work, chore"));
+        post("nothing/start", Map.of()).statusCode(404).body("detail", containsString("repair, chore"));
     }
 
     @Test
@@ -144,7 +144,7 @@ class AftercareServiceTest {
 
         assertThat(withToken(owner).get("/api/v1/today").asString())
                 .contains("FINISH_AFTERCARE", "Long work (Raj) was due on 2020-01-31");
-        post("work/start", Map.of());
+        post("repair/start", Map.of());
         poll(context -> new CheckResult.Failed("3 rows differ", List.of(), Optional.empty()));
 
         assertThat(withToken(owner).get("/api/v1/today").asString()).contains("REPAIR_AFTERCARE", "3 rows differ");
@@ -154,7 +154,7 @@ class AftercareServiceTest {
             assertThat(withToken(neighbour).get(path).asString()).doesNotContain(cluster.value());
         }
 
-        post("work/start", Map.of());
+        post("repair/start", Map.of());
         given().contentType("application/json")
                 .body(Map.of("reason", "outage of a neighbour"))
                 .put("/api/v1/holds/region:" + fleet.region())
@@ -172,13 +172,13 @@ class AftercareServiceTest {
 
     @Test
     void theExpectedEndSkipsAChangeFreezeWhichAlsoWithholdsTheWork() {
-        post("work/start", Map.of());
+        post("repair/start", Map.of());
         LocalDate today = item().due().minusDays(30);
         Instant now = today.atStartOfDay(ZoneOffset.UTC).toInstant();
         for (int minute = 0; minute <= 10; minute++) {
             ledger.recordResult(
                     run,
-                    "work",
+                    "repair",
                     new CheckResult.Running("", List.of(), Optional.of(0.25), Duration.ZERO),
                     now.plusSeconds(60L * minute));
         }
@@ -200,9 +200,9 @@ class AftercareServiceTest {
 
     @Test
     void aPauseDuringAPollDiscardsItsResultAndKeepsItsMemory() {
-        post("work/start", Map.of());
+        post("repair/start", Map.of());
         poll(context -> {
-            post("work/pause", Map.of()).statusCode(200);
+            post("repair/pause", Map.of()).statusCode(200);
             context.saveMemory(7);
             return new CheckResult.Running("", List.of(), Optional.empty(), Duration.ZERO);
         });
@@ -210,13 +210,13 @@ class AftercareServiceTest {
 
         assertThat(item().state()).isEqualTo(AftercareState.PAUSED);
         assertThat(check.stops).containsExactly(false);
-        post("work/start", Map.of());
+        post("repair/start", Map.of());
         poll(context -> new CheckResult.Running(
                 "At " + context.loadMemory(Integer.class).orElseThrow(), List.of(), Optional.empty(), Duration.ZERO));
         assertThat(item().detail()).isEqualTo("At 7");
 
-        post("work/waive", Map.of("reason", "cancelled")).statusCode(200);
-        post("work/reopen", Map.of()).statusCode(409);
+        post("repair/waive", Map.of("reason", "cancelled")).statusCode(200);
+        post("repair/reopen", Map.of()).statusCode(409);
         poll(context -> new CheckResult.Done("A waived item is not polled", List.of()));
         assertThat(check.stops).containsExactly(false, true);
         assertThat(item().state()).isEqualTo(AftercareState.WAIVED);
@@ -224,7 +224,7 @@ class AftercareServiceTest {
 
     @Test
     void anItemHasOnePollAtATimeAndAPollThatWasTakenOverWritesNothing() {
-        post("work/start", Map.of());
+        post("repair/start", Map.of());
         poll(context -> {
             poll(second -> new CheckResult.Failed("Polled twice", List.of(), Optional.empty()));
             assertThat(item().state()).isEqualTo(AftercareState.RUNNING);
@@ -240,7 +240,7 @@ class AftercareServiceTest {
 
     @Test
     void aCheckThatKeepsThrowingFailsAndRecoversByItself() {
-        post("work/start", Map.of());
+        post("repair/start", Map.of());
         for (int attempt = 1; attempt <= 5; attempt++) {
             assertThat(item().state().isInProgress()).isTrue();
             pollWithoutBackoff(context -> {
@@ -257,20 +257,20 @@ class AftercareServiceTest {
     @Test
     void theCommandLineAndTheConsoleSteerTheSameItems() {
         String name = cluster.value();
-        assertThat(CliRunner.run("aftercare", name, "work", "--owner", "Raj", "--due", "2020-01-31")
+        assertThat(CliRunner.run("aftercare", name, "repair", "--owner", "Raj", "--due", "2020-01-31")
                         .out())
                 .contains("Owner: Raj. Due: 2020-01-31 (overdue)");
-        assertThat(CliRunner.run("aftercare", name, "work", "--start", "--pause")
+        assertThat(CliRunner.run("aftercare", name, "repair", "--start", "--pause")
                         .exitCode())
                 .isEqualTo(2);
-        assertThat(CliRunner.run("aftercare", name, "work", "--start").out()).contains("work: RUNNING");
+        assertThat(CliRunner.run("aftercare", name, "repair", "--start").out()).contains("repair: RUNNING");
         poll(context -> new CheckResult.Running("Batch 2", List.of("shop: done"), Optional.of(0.5), Duration.ZERO));
         assertThat(CliRunner.run("aftercare").out())
-                .containsPattern(name + " +2025-01-01 +open .*work \\(running, 50 %, overdue\\)");
-        assertThat(CliRunner.run("aftercare", name).out()).containsPattern("work +RUNNING +50 % +Raj .* Batch 2");
+                .containsPattern(name + " +2025-01-01 +open .*repair \\(running, 50 %, overdue\\)");
+        assertThat(CliRunner.run("aftercare", name).out()).containsPattern("repair +RUNNING +50 % +Raj .* Batch 2");
 
         poll(context -> new CheckResult.Failed("3 rows differ", List.of("shop.orders"), Optional.empty()));
-        CliRunner.CommandOutput failed = CliRunner.run("aftercare", name, "work", "--wait");
+        CliRunner.CommandOutput failed = CliRunner.run("aftercare", name, "repair", "--wait");
         assertThat(failed.exitCode()).isOne();
         assertThat(failed.out()).contains("FAILED", "3 rows differ", "  shop.orders");
         assertThat(CliRunner.run("repair", name, "--start").out()).contains("repair: RUNNING");
@@ -281,10 +281,11 @@ class AftercareServiceTest {
                 .header("Sec-Fetch-Site", "same-origin")
                 .cookie("convoy-session", TokensForTests.openSession(createToken("olga", "operator")))
                 .formParam("reason", "Not needed")
-                .post("/ui/clusters/" + name + "/aftercare/work/waive")
+                .post("/ui/clusters/" + name + "/aftercare/repair/waive")
                 .then()
                 .statusCode(303);
-        assertThat(CliRunner.run("aftercare", name, "work").out()).contains("WAIVED", "Not needed", "Decided by olga");
+        assertThat(CliRunner.run("aftercare", name, "repair").out())
+                .contains("WAIVED", "Not needed", "Decided by olga");
     }
 
     private void pollWithoutBackoff(Function<ItemContext, CheckResult> behaviour) {
@@ -296,11 +297,11 @@ class AftercareServiceTest {
 
     private void poll(Function<ItemContext, CheckResult> behaviour) {
         check.behaviour = behaviour;
-        poller.poll(new StoredItem.Key(run, "work"));
+        poller.poll(new StoredItem.Key(run, "repair"));
     }
 
     private AftercareItem item() {
-        return aftercare.get(cluster).findItem("work").orElseThrow();
+        return aftercare.get(cluster).findItem("repair").orElseThrow();
     }
 
     private ValidatableResponse post(String path, Map<String, String> body) {
@@ -314,7 +315,7 @@ class AftercareServiceTest {
     private ValidatableResponse assign(Map<String, String> body) {
         return given().contentType("application/json")
                 .body(body)
-                .put("/api/v1/clusters/" + cluster + "/aftercare/work/assignment")
+                .put("/api/v1/clusters/" + cluster + "/aftercare/repair/assignment")
                 .then();
     }
 }

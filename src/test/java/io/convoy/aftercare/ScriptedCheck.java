@@ -27,7 +27,11 @@ class ScriptedCheck implements AftercareCheck {
         return clusters.contains(cluster.name())
                 ? List.of(
                         new ItemDefinition(
-                                "work", "Long work", "Start it.", Duration.ofDays(30), ItemDefinition.Start.ON_REQUEST),
+                                "repair",
+                                "Long work",
+                                "Start it.",
+                                Duration.ofDays(30),
+                                ItemDefinition.Start.ON_REQUEST),
                         new ItemDefinition(
                                 "chore", "A chore", "Do it.", Duration.ofDays(7), ItemDefinition.Start.MANUAL))
                 : List.of();
