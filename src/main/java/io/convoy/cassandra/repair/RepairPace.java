@@ -15,6 +15,12 @@ import java.util.Optional;
 record RepairPace(Optional<Instant> slowAt, Instant progressAt) {
 
     private static final int RESTS_BEFORE_FORCED_PROGRESS = 10;
+    private static final Duration STALL_TIMEOUT = Duration.ofHours(1);
+
+    /** Returns whether a wait has lasted so long that an operator must look at it. */
+    boolean isStalled(Instant now) {
+        return now.isAfter(progressAt.plus(STALL_TIMEOUT));
+    }
 
     RepairPace withSample(AdaptiveConcurrencyLimit limit, Instant now) {
         return limit.isLatencyHigh() ? new RepairPace(Optional.of(now), progressAt) : this;

@@ -156,7 +156,10 @@ final class RepairPoll {
                 withholdReason.isPresent()
                         ? new CheckResult.Waiting(withholdReason.get(), evidence, fraction, WAITING_POLL_INTERVAL)
                         : new CheckResult.Running(REST_REASON, evidence, fraction, RUNNING_POLL_INTERVAL);
-            case WAITING -> new CheckResult.Waiting(detail, evidence, fraction, WAITING_POLL_INTERVAL);
+            case WAITING ->
+                progress.pace().isStalled(context.now())
+                        ? new CheckResult.Failed(detail, evidence, Optional.of(WAITING_POLL_INTERVAL))
+                        : new CheckResult.Waiting(detail, evidence, fraction, WAITING_POLL_INTERVAL);
             case FAILED ->
                 new CheckResult.Failed(detail + "; Convoy tries again", evidence, Optional.of(FAILURE_POLL_INTERVAL));
             case STOPPED ->

@@ -43,4 +43,12 @@ class RepairPaceTest {
         assertThat(fresh.withSample(SLOW, START).limitCommands(SLOW, Duration.ZERO, START))
                 .isEqualTo(Integer.MAX_VALUE);
     }
+
+    @Test
+    void aRepairIsStalledAfterAnHourWithoutProgress() {
+        Instant later = START.plus(Duration.ofMinutes(61));
+
+        assertThat(fresh.isStalled(later)).isTrue();
+        assertThat(fresh.withProgress(START.plus(REST)).isStalled(later)).isFalse();
+    }
 }
