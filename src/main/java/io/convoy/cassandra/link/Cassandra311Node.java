@@ -91,12 +91,12 @@ final class Cassandra311Node extends Cassandra40Node {
 
     @Override
     public int startRepair(String keyspace, Map<String, String> options) {
-        return node.memory().repairs.startAndFollow(node.jmx(), () -> storageService.startRepair(keyspace, options));
+        return startAndFollowRepair(keyspace, options);
     }
 
     @Override
     public List<String> readRepairStatus(int command) {
-        return node.memory().repairs.findStatus(storageService.readStartMillis(), command);
+        return findFollowedStatus(command);
     }
 
     @Override

@@ -5,26 +5,28 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.Notification;
 import org.jboss.logging.Logger;
 
 /**
- * Keeps the results of the repairs that this process has started on one Cassandra 3.11 node. That version announces a
- * result only once, as a JMX notification. A result that is missed stays unknown, and the caller repeats the repair.
+ * Keeps the results of the repairs that this process has started on one node, where the node announces them only as JMX
+ * notifications. Cassandra 3.11 does so for every result, and 4.0 for the differences that a preview has found.
  */
 final class RepairResults {
     private static final Logger LOG = Logger.getLogger(RepairResults.class);
     private static final Duration FETCH_TIMEOUT = Duration.ofSeconds(5);
+    private static final String IN_PROGRESS = "IN_PROGRESS";
     private static final int MAX_KEPT_COMMANDS = 1_000;
 
     // These are the ordinals of Cassandra's ProgressEventType.
     private static final int ERROR = 2;
     private static final int ABORT = 3;
     private static final int SUCCESS = 4;
+    private static final int NOTIFICATION = 6;
 
     private final Map<Command, List<String>> statuses = new ConcurrentHashMap<>();
 
@@ -45,7 +47,7 @@ final class RepairResults {
                 statuses.keySet()
                         .removeIf(old -> old.nodeStartMillis() != nodeStartMillis
                                 || old.number() < command.number() - MAX_KEPT_COMMANDS);
-                statuses.put(command, List.of("IN_PROGRESS"));
+                statuses.put(command, List.of(IN_PROGRESS));
             }
             jmx.runInBackground(() -> follow(reader, command));
         }
@@ -59,10 +61,10 @@ final class RepairResults {
     private void follow(NotificationReader reader, Command command) {
         try (reader) {
             while (isInProgress(command)) {
-                reader.fetch(FETCH_TIMEOUT).stream()
-                        .flatMap(notification -> toFinalStatus(notification, command.number()).stream())
-                        .findFirst()
-                        .ifPresent(status -> statuses.put(command, status));
+                for (Notification notification : reader.fetch(FETCH_TIMEOUT)) {
+                    statuses.computeIfPresent(
+                            command, (ignored, status) -> advanceStatus(status, notification, command.number()));
+                }
             }
         } catch (IOException | JMException e) {
             LOG.debugf("Convoy no longer receives notifications about repair %s: %s", command, e.toString());
@@ -74,21 +76,26 @@ final class RepairResults {
     }
 
     private boolean isInProgress(Command command) {
-        return List.of("IN_PROGRESS").equals(statuses.get(command));
+        List<String> status = statuses.get(command);
+        return status != null && status.get(0).equals(IN_PROGRESS);
     }
 
-    /** Returns the status with which a notification ends the command, or empty if it does not. */
-    static Optional<List<String>> toFinalStatus(Notification notification, int number) {
-        if (!("repair:" + number).equals(notification.getSource())
+    /** Returns the status of a command after a notification, which may be about another command. */
+    static List<String> advanceStatus(List<String> status, Notification notification, int number) {
+        if (!status.get(0).equals(IN_PROGRESS)
+                || !("repair:" + number).equals(notification.getSource())
                 || !(notification.getUserData() instanceof Map<?, ?> progress)
                 || !(progress.get("type") instanceof Integer type)) {
-            return Optional.empty();
+            return status;
         }
         String message = String.valueOf(notification.getMessage());
         return switch (type) {
-            case SUCCESS -> Optional.of(List.of("COMPLETED", message));
-            case ERROR, ABORT -> Optional.of(List.of("FAILED", message));
-            default -> Optional.empty();
+            case NOTIFICATION -> message.startsWith("Preview") ? List.of(IN_PROGRESS, message) : status;
+            case SUCCESS ->
+                Stream.concat(Stream.of("COMPLETED", message), status.stream().skip(1))
+                        .toList();
+            case ERROR, ABORT -> List.of("FAILED", message);
+            default -> status;
         };
     }
 }

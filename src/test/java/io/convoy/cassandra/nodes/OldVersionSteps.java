@@ -210,10 +210,10 @@ abstract class OldVersionSteps {
         assertThat(rig.completeStep(handler, step))
                 .singleElement()
                 .asString()
-                .contains(
+                .matches(
                         node(newNode).has(NodeFeature.PREVIEW_REPAIR)
-                                ? "have equal Merkle trees"
-                                : ROWS + " rows of shop are equal");
+                                ? "All replicas of shop have equal Merkle trees"
+                                : ROWS + " rows of shop are equal.*");
     }
 
     @Test
