@@ -11,6 +11,7 @@ import io.convoy.lab.witness.ErrorTally;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -63,8 +64,11 @@ public final class TableDropper implements AutoCloseable {
     public static void createSchema(CqlClientConfig operator, KeyspaceLayout keyspace) {
         try (CqlSession session = operator.connect(CqlClientConfig.SCHEMA_TIMEOUT)) {
             session.execute(keyspace.createStatement());
-            session.execute(
-                    "GRANT CREATE, SELECT, MODIFY ON KEYSPACE " + keyspace.name() + " TO " + LabAccounts.APPLICATION);
+            // Before Cassandra 4.1, a statement grants only one permission.
+            for (String permission : List.of("CREATE", "SELECT", "MODIFY")) {
+                session.execute(
+                        "GRANT " + permission + " ON KEYSPACE " + keyspace.name() + " TO " + LabAccounts.APPLICATION);
+            }
         }
     }
 

@@ -11,6 +11,7 @@ import com.datastax.oss.driver.api.core.metadata.Node;
 import io.convoy.lab.servers.CassandraJmxOperations;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -48,7 +49,11 @@ final class WitnessStatements {
         adminSession.execute(keyspace.createStatement());
         adminSession.execute("CREATE TABLE IF NOT EXISTS " + keyspace.name()
                 + ".rows (bucket int, number int, payload text, PRIMARY KEY (bucket, number))");
-        adminSession.execute("GRANT SELECT, MODIFY ON KEYSPACE " + keyspace.name() + " TO " + LabAccounts.APPLICATION);
+        // Before Cassandra 4.1, a statement grants only one permission.
+        for (String permission : List.of("SELECT", "MODIFY")) {
+            adminSession.execute(
+                    "GRANT " + permission + " ON KEYSPACE " + keyspace.name() + " TO " + LabAccounts.APPLICATION);
+        }
     }
 
     /**

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A real cluster's whole story under a whole Convoy that is killed again and again: a plan that becomes stale, a rollback, and
- * a second migration to the end ({@code -Pnightly}), while clients write, read and drop tables.
+ * A real cluster's whole story under a whole Convoy that is killed again and again: a plan that becomes stale and, with
+ * {@code -Pnightly}, a rollback and a second migration to the end, while clients write, read and drop tables.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
@@ -85,6 +85,7 @@ class KilledConvoyIT {
 
     @Test
     @Order(2)
+    @Tag("nightly")
     void convoyIsKilledInARebuildAndTheMigrationIsRolledBack() {
         JsonNode before = rig.awaitUnblockedPlan();
         convoy.approvePlan(before);
@@ -160,6 +161,8 @@ class KilledConvoyIT {
     @Test
     @Order(4)
     void nothingWasLostAndNobodyWasRefused() {
+        await().atMost(Duration.ofMinutes(5))
+                .until(() -> rig.clients().dropReport().done() > 0);
         rig.assertNoDataLossOrFailedDrops(presentNodes());
     }
 
@@ -180,12 +183,12 @@ class KilledConvoyIT {
         return hasMoved ? OrdersDemoCluster.newAddresses() : OrdersDemoCluster.oldAddresses();
     }
 
-    private static boolean streams(JsonNode step) {
+    static boolean streams(JsonNode step) {
         return TestConvoy.streamItems(step.at("/progress/parts"))
                 .anyMatch(part -> part.path("detail").asText().contains("streams"));
     }
 
-    private static boolean eachStepWasDoneAtMostOnce(JsonNode run) {
+    static boolean eachStepWasDoneAtMostOnce(JsonNode run) {
         return TestConvoy.streamItems(run.path("steps"))
                 .allMatch(step -> doneAtMostOnce(step, "FORWARD") && doneAtMostOnce(step, "BACK"));
     }
