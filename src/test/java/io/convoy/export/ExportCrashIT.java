@@ -27,23 +27,26 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Two instances export one tenant to MinIO, Kafka and a directory while runs proceed. The instances and both stores are killed in turn,
- * {@code -Dconvoy.export.kills} times in all.
+ * Two instances export one tenant to a store and a directory while runs proceed. The instances and the store are killed in turn, {@code
+ * -Dconvoy.export.kills} times in all.
  */
 @Tag("nightly")
 @Timeout(3600)
 class ExportCrashIT {
 
     private static final Path PLACE = Path.of("target", "export-crash").toAbsolutePath();
-    private static final int KILLS = Integer.getInteger("convoy.export.kills", 40);
+    private static final int KILLS = Integer.getInteger("convoy.export.kills", 30);
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final String LOCATION = "acme-audit";
     private static final String CLUSTER = """
@@ -51,63 +54,63 @@ class ExportCrashIT {
                  datacenters: [{name: old, provider: lab, region: loopback, racks: [{name: r1, nodes: 3}]}]}
             """;
 
-    @Test
-    void everyDestinationHasEachOfTheTenantsRecordsOnce(@TempDir Path files) throws Exception {
-        try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE));
-                MinioServer minio = new MinioServer(files);
-                SingleBroker broker = new SingleBroker("export-crash", "127.57.2")) {
-            minio.createBucket(LOCATION);
-            broker.createTopic(LOCATION);
-            Map<String, String> environment = createEnvironment(postgres, minio, broker, files);
-            try (TestInstance one = new TestInstance(files.resolve("one"), environment);
-                    TestInstance other = new TestInstance(files.resolve("other"), environment)) {
-                start(one.client());
-                for (int kill = 0; kill < KILLS; kill++) {
-                    TestInstance survivor = kill % 4 == 0 ? other : one;
-                    killWhileWriting(survivor.client(), kill % 4, one, other, minio, broker);
-                }
-                ConvoyClient client = one.client();
-                await().atMost(TIMEOUT)
-                        .until(() -> client.get("/runs")
-                                        .path("items")
-                                        .valueStream()
-                                        .filter(run ->
-                                                run.path("state").asText().equals("SUCCEEDED"))
-                                        .count()
-                                == 2);
-                Instant end = client.readNow().plusSeconds(2);
-                JsonNode exports = await().atMost(TIMEOUT)
-                        .until(() -> client.get("/exports").path("items"), all -> all.valueStream()
-                                .allMatch(export -> Instant.parse(
-                                                export.path("caughtUpAt").asText())
-                                        .isAfter(end)));
+    @TempDir
+    private Path files;
 
-                assertThat(exports).hasSize(3);
-                for (JsonNode export : exports) {
-                    String store = export.path("store").asText();
-                    Destination destination =
-                            switch (store) {
-                                case "minio" -> TestDestinations.openBucket(minio, LOCATION);
-                                case "topics" -> new KafkaDestination(broker.bootstrapServers(), LOCATION, "");
-                                default -> new DirectoryDestination(files, LOCATION);
-                            };
-                    List<JsonNode> records = ExportedRecords.verifyAndRead(
-                            destination,
-                            SegmentSeal.parse(export.path("lastSeal").asText()));
-                    System.out.println(
-                            store + ": " + records.size() + " records in " + export.path("segments") + " segments");
-                    assertThat(listValues(records, "sequence"))
-                            .as(store)
-                            .isEqualTo(
-                                    query(
-                                            postgres,
-                                            "select sequence from audit_entry"
-                                                    + " where subject in ('ours', 'cluster:ours') or subject like 'export:%' order by 1"));
-                    assertThat(listValues(records, "position"))
-                            .as(store)
-                            .isEqualTo(
-                                    query(postgres, "select position from run_log where cluster = 'ours' order by 1"));
+    private interface Killer {
+        void killAndRestart(ConvoyClient client) throws IOException;
+    }
+
+    @Test
+    void aBucketGetsEachOfTheTenantsRecordsOnce() throws Exception {
+        try (MinioServer minio = new MinioServer(files)) {
+            minio.createBucket(LOCATION);
+            exportUnderKills(
+                    "minio", minio.convoyEnvironment(), () -> TestDestinations.openBucket(minio, LOCATION), client -> {
+                        minio.kill();
+                        await().atMost(TIMEOUT)
+                                .until(() ->
+                                        client.get("/exports").toString().contains("bucket " + LOCATION + " failed"));
+                        minio.restart();
+                    });
+        }
+    }
+
+    @Test
+    void aTopicGetsEachOfTheTenantsRecordsOnce() throws Exception {
+        try (SingleBroker broker = new SingleBroker("export-crash", "127.57.2")) {
+            broker.createTopic(LOCATION);
+            exportUnderKills(
+                    "topics",
+                    defineStore("TOPICS", "kafka", broker.bootstrapServers()),
+                    () -> new KafkaDestination(broker.bootstrapServers(), LOCATION, ""),
+                    client -> broker.kill());
+        }
+    }
+
+    private void exportUnderKills(
+            String store, Map<String, String> storeSettings, Supplier<Destination> destination, Killer storeKiller)
+            throws IOException, SQLException {
+        try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE))) {
+            Map<String, String> environment = createEnvironment(postgres, storeSettings);
+            try (TestInstance one = new TestInstance(PLACE.resolve(store + "-one"), environment);
+                    TestInstance other = new TestInstance(PLACE.resolve(store + "-other"), environment)) {
+                ConvoyClient client = one.client();
+                start(client, store);
+                for (int kill = 0; kill < KILLS; kill++) {
+                    switch (kill % 3) {
+                        case 0 -> killWhileWriting(other.client(), survivor -> killAndRestart(one));
+                        case 1 -> killWhileWriting(client, storeKiller);
+                        default -> killWhileWriting(client, survivor -> killAndRestart(other));
+                    }
                 }
+
+                Map<String, SegmentSeal> seals = awaitCatchUp(client);
+                assertComplete(postgres, destination.get(), Objects.requireNonNull(seals.get(store)));
+                assertComplete(
+                        postgres,
+                        new DirectoryDestination(files, LOCATION),
+                        Objects.requireNonNull(seals.get("files")));
                 assertThat(
                                 query(
                                         postgres,
@@ -123,15 +126,42 @@ class ExportCrashIT {
         }
     }
 
+    /** Waits until the runs have ended and everything is delivered, and returns each store's last seal. */
+    private static Map<String, SegmentSeal> awaitCatchUp(ConvoyClient client) {
+        await().atMost(TIMEOUT)
+                .until(() -> client.get("/runs").path("items").valueStream().allMatch(run -> run.path("state")
+                        .asText()
+                        .equals("SUCCEEDED")));
+        Instant end = client.readNow().plusSeconds(2);
+        return await().atMost(TIMEOUT)
+                .until(() -> client.get("/exports").path("items"), all -> all.valueStream()
+                        .allMatch(export -> Instant.parse(
+                                        export.path("caughtUpAt").asText())
+                                .isAfter(end)))
+                .valueStream()
+                .collect(Collectors.toMap(
+                        export -> export.path("store").asText(),
+                        export -> SegmentSeal.parse(export.path("lastSeal").asText())));
+    }
+
+    /** Compares a destination with the database. Aftercare continues after a run, so its entries are left out on both sides. */
+    private static void assertComplete(TestPostgres postgres, Destination destination, SegmentSeal seal)
+            throws SQLException {
+        List<JsonNode> records = ExportedRecords.verifyAndRead(destination, seal).stream()
+                .filter(record -> !record.path("act").asText().startsWith("aftercare."))
+                .toList();
+        System.out.println(seal.export() + ": " + records.size() + " records in " + seal.number() + " segments");
+        assertThat(listValues(records, "sequence"))
+                .isEqualTo(query(
+                        postgres,
+                        "select sequence from audit_entry where act not like 'aftercare.%'"
+                                + " and (subject in ('ours', 'cluster:ours') or subject like 'export:%') order by 1"));
+        assertThat(listValues(records, "position"))
+                .isEqualTo(query(postgres, "select position from run_log where cluster = 'ours' order by 1"));
+    }
+
     /** Kills one process while audit entries are being written and segments delivered. */
-    private static void killWhileWriting(
-            ConvoyClient client,
-            int victim,
-            TestInstance one,
-            TestInstance other,
-            MinioServer minio,
-            SingleBroker broker)
-            throws IOException {
+    private static void killWhileWriting(ConvoyClient client, Killer killer) throws IOException {
         long segments = countSegments(client);
         AtomicBoolean isWriting = new AtomicBoolean(true);
         CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {
@@ -144,17 +174,7 @@ class ExportCrashIT {
         });
         try {
             await().atMost(TIMEOUT).until(() -> writer.isDone() || countSegments(client) > segments);
-            switch (victim) {
-                case 0 -> killAndRestart(one);
-                case 1 -> {
-                    minio.kill();
-                    await().atMost(TIMEOUT)
-                            .until(() -> client.get("/exports").toString().contains("bucket " + LOCATION + " failed"));
-                    minio.restart();
-                }
-                case 2 -> killAndRestart(other);
-                default -> broker.kill();
-            }
+            killer.killAndRestart(client);
         } finally {
             isWriting.set(false);
             writer.join();
@@ -176,8 +196,8 @@ class ExportCrashIT {
                 .orElseThrow();
     }
 
-    private static void start(ConvoyClient client) {
-        List.of("minio", "topics", "files")
+    private static void start(ConvoyClient client, String otherStore) {
+        List.of(otherStore, "files")
                 .forEach(store ->
                         client.post("/exports", Map.of("tenant", "acme", "store", store, "location", LOCATION)));
         String inventory = "apiVersion: convoy/v1\nkind: Inventory\nfleet: crash\nclusters:\n"
@@ -197,20 +217,19 @@ class ExportCrashIT {
         await().atMost(TIMEOUT).until(() -> client.get("/runs").path("items").size() == 2);
     }
 
-    private static Map<String, String> createEnvironment(
-            TestPostgres postgres, MinioServer minio, SingleBroker broker, Path files) {
+    private Map<String, String> createEnvironment(TestPostgres postgres, Map<String, String> storeSettings) {
         Map<String, String> environment = new HashMap<>(postgres.environment());
-        environment.putAll(minio.convoyEnvironment());
-        environment.putAll(Map.of(
-                "CONVOY_AUDIT_DIRECTORY", files.resolve("audit").toString(),
-                "QUARKUS_LOG_CONSOLE_JSON_ENABLED", "true",
-                "CONVOY_EXPORT_STORES_TOPICS_TYPE", "kafka",
-                "CONVOY_EXPORT_STORES_TOPICS_ENDPOINT", broker.bootstrapServers(),
-                "CONVOY_EXPORT_STORES_TOPICS_LOCATIONS", "{tenant}-audit",
-                "CONVOY_EXPORT_STORES_FILES_TYPE", "directory",
-                "CONVOY_EXPORT_STORES_FILES_ENDPOINT", files.toString(),
-                "CONVOY_EXPORT_STORES_FILES_LOCATIONS", "{tenant}-audit"));
+        environment.putAll(storeSettings);
+        environment.putAll(defineStore("FILES", "directory", files.toString()));
+        environment.put("CONVOY_EXPORT_EVERY", "1s");
+        environment.put("CONVOY_AUDIT_DIRECTORY", files.resolve("audit").toString());
+        environment.put("QUARKUS_LOG_CONSOLE_JSON_ENABLED", "true");
         return environment;
+    }
+
+    private static Map<String, String> defineStore(String name, String type, String endpoint) {
+        String prefix = "CONVOY_EXPORT_STORES_" + name;
+        return Map.of(prefix + "_TYPE", type, prefix + "_ENDPOINT", endpoint, prefix + "_LOCATIONS", "{tenant}-audit");
     }
 
     private static List<String> listValues(List<JsonNode> records, String field) {
