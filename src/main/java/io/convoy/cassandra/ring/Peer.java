@@ -5,6 +5,7 @@ import io.convoy.inventory.model.Endpoint;
 import java.net.InetAddress;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A Cassandra node as {@code system.local} or the table of peers lists it.
@@ -23,14 +24,29 @@ public record Peer(
         String schemaVersion,
         int tokenCount) {
 
-    static Peer fromLocalRow(Row row, int nativePort) {
+    static Peer fromLocalRow(Row row, Endpoint reachedAt) {
         return of(
-                row, readAddress(row, "broadcast_address"), new Endpoint(readAddress(row, "rpc_address"), nativePort));
+                row,
+                readAddress(row, "broadcast_address"),
+                chooseCqlEndpoint(row.getInetAddress("rpc_address"), reachedAt));
     }
 
     static Peer fromPeerRow(Row row, int defaultPort) {
         int port = row.getColumnDefinitions().contains("native_port") ? row.getInt("native_port") : defaultPort;
-        return of(row, readAddress(row, "peer"), new Endpoint(readAddress(row, "native_address"), port));
+        return of(
+                row,
+                readAddress(row, "peer"),
+                chooseCqlEndpoint(row.getInetAddress("native_address"), new Endpoint(readAddress(row, "peer"), port)));
+    }
+
+    /**
+     * Returns the listed address with the fallback's port, or the fallback if the address is a wildcard. Before Cassandra
+     * 4.1, a node lists its own {@code rpc_address} even if that is {@code 0.0.0.0}.
+     */
+    static Endpoint chooseCqlEndpoint(@Nullable InetAddress listed, Endpoint fallback) {
+        return listed == null || listed.isAnyLocalAddress()
+                ? fallback
+                : new Endpoint(listed.getHostAddress(), fallback.port());
     }
 
     private static Peer of(Row row, String address, Endpoint cqlEndpoint) {

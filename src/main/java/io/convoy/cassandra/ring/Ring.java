@@ -65,8 +65,7 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
                 Objects.requireNonNull(localRow.getString("cluster_name")),
                 Objects.requireNonNull(localRow.getString("partitioner")),
                 Stream.concat(
-                                Stream.of(Peer.fromLocalRow(
-                                        localRow, node.endpoint().port())),
+                                Stream.of(Peer.fromLocalRow(localRow, node.endpoint())),
                                 peerRows.stream()
                                         .map(row -> Peer.fromPeerRow(
                                                 row, node.endpoint().port())))
@@ -79,7 +78,7 @@ public record Ring(String clusterName, String partitioner, List<Peer> peers, Str
         Row localRow = node.queryRows(SELECT_LOCAL).get(0);
         Map<String, List<Long>> tokens = new TreeMap<>();
         if (String.valueOf(localRow.getString("partitioner")).endsWith("Murmur3Partitioner")) {
-            tokens.put(Peer.fromLocalRow(localRow, node.endpoint().port()).address(), parseTokens(localRow));
+            tokens.put(Peer.fromLocalRow(localRow, node.endpoint()).address(), parseTokens(localRow));
             readPeerRows(node, localRow)
                     .forEach(row -> tokens.put(
                             Peer.fromPeerRow(row, node.endpoint().port()).address(), parseTokens(row)));
