@@ -35,6 +35,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Uses the API, the command line and the console to export to the tests' directory store. */
@@ -68,6 +69,7 @@ class ExportApiTest {
         this.sql = new Sql(database);
     }
 
+    @BeforeEach
     @AfterEach
     void removeExports() {
         sql.execute("delete from export");
