@@ -29,6 +29,9 @@ class LicencesIT {
             "MIT-0",
             "Public Domain");
 
+    /** Its parent POM and its source files offer Apache-2.0, but its own POM lists only the other licences. */
+    private static final String SCIM_SDK = "pkg:maven/com.unboundid.product.scim2/scim2-sdk-common@5.0.0";
+
     @Test
     void everyComponentMayBePassedOn() throws IOException {
         JsonNode components = new ObjectMapper()
@@ -41,6 +44,7 @@ class LicencesIT {
         List<String> others = elements(components)
                 .filter(component -> licences(component).noneMatch(FREE::contains))
                 .map(component -> component.path("purl").asText())
+                .filter(purl -> !purl.equals(SCIM_SDK + "?type=jar"))
                 .toList();
         assertThat(others).isEmpty();
     }

@@ -87,6 +87,9 @@ public class DirectoryWriter {
         addMembers(entry.id(), added);
         removeMembers(entry.id(), removed);
         Map<String, Object> details = new TreeMap<>();
+        if (!previous.nameKey().equals(content.nameKey())) {
+            retireName(entry);
+        }
         if (!previous.name().equals(content.name())) {
             details.put("previousName", previous.name());
             markLinksModified(entry);
@@ -94,8 +97,8 @@ public class DirectoryWriter {
         if (entry.kind() == EntryKind.GROUP) {
             details.put("added", listNames(added));
             details.put("removed", listNames(removed));
-        } else {
-            updateLockouts(entry, content);
+        } else if (!content.isActive()) {
+            lockOut(entry.id(), content);
         }
         String activation = content.isActive() ? "reactivated" : "deactivated";
         recordChange(
@@ -109,19 +112,18 @@ public class DirectoryWriter {
     public void delete(DirectoryEntry entry, Actor actor) {
         markLinksModified(entry);
         sql.execute("delete from directory_entry where id = ?", entry.id());
-        if (entry.kind() == EntryKind.USER) {
-            lockOut(entry.id(), entry.content());
-        }
+        retireName(entry);
         recordChange(actor, entry.kind(), "deleted", entry.content(), Map.of());
     }
 
-    /** Locks out a name that a user gives up too, because Entra ID renames a user whom it deactivates. */
-    private void updateLockouts(DirectoryEntry user, EntryContent content) {
-        if (!user.content().nameKey().equals(content.nameKey())) {
-            lockOut(user.id(), user.content());
-        }
-        if (!content.isActive()) {
-            lockOut(user.id(), content);
+    /** Ends the access that a deleted or renamed entry's name gave. Entra ID renames a user whom it deactivates. */
+    private void retireName(DirectoryEntry entry) {
+        if (entry.kind() == EntryKind.USER) {
+            lockOut(entry.id(), entry.content());
+        } else {
+            sql.execute(
+                    "insert into directory_retired_group values (?) on conflict do nothing",
+                    entry.content().nameKey());
         }
     }
 

@@ -42,10 +42,10 @@ public class UserDirectory {
                 EntryContent.toNameKey(userName));
     }
 
-    /** Returns whether a group with this display name is provisioned, ignoring case. */
+    /** Returns whether a group with this display name is or ever was provisioned, ignoring case. */
     public boolean hasGroup(String displayName) {
         return sql.isTrue(
-                "select true from directory_entry where kind = 'GROUP' and name_key = ?",
+                "select ? in (select name_key from directory_entry where kind = 'GROUP' union all select name_key from directory_retired_group)",
                 EntryContent.toNameKey(displayName));
     }
 }

@@ -51,7 +51,6 @@ public class ScimCommands {
     public void replace(Target target, ObjectNode body, Actor actor) {
         DirectoryEntry entry = lockAndRead(target);
         ObjectNode resource = normalize(target.type(), body);
-        // Only an explicit value reactivates a user.
         if (!entry.content().isActive() && !resource.has("active")) {
             resource.put("active", false);
         }
@@ -87,34 +86,37 @@ public class ScimCommands {
     }
 
     private void save(ScimResourceType type, DirectoryEntry entry, List<Link> links, ObjectNode resource, Actor actor) {
+
         List<Link> members = type.kind() == EntryKind.GROUP ? links : List.of();
         Set<UUID> wanted = readMemberIds(resource);
         List<Link> removed =
                 members.stream().filter(member -> !wanted.contains(member.id())).toList();
         Set<UUID> added = new LinkedHashSet<>(wanted);
         members.forEach(member -> added.remove(member.id()));
-        writer.update(entry, toContent(type, resource, Optional.of(entry.id())), requireUsers(added), removed, actor);
+        writer.update(entry, toContent(type, resource, Optional.of(entry)), requireUsers(added), removed, actor);
     }
 
     private static ObjectNode normalize(ScimResourceType type, ObjectNode body) {
         return type.root().normalize(body) instanceof ObjectNode resource ? resource : ScimJson.createObject();
     }
 
-    private EntryContent toContent(ScimResourceType type, ObjectNode resource, Optional<UUID> ownId) {
+    private EntryContent toContent(ScimResourceType type, ObjectNode resource, Optional<DirectoryEntry> previous) {
         String name = readIdentifier(resource, type.nameAttribute())
                 .filter(text -> !text.isBlank())
                 .orElseThrow(() -> ScimRefusal.invalidValue("'" + type.nameAttribute() + "' is required"));
         if (reader.findByName(type.kind(), name)
-                .filter(other -> !ownId.equals(Optional.of(other.id())))
+                .filter(other -> !previous.map(DirectoryEntry::id).equals(Optional.of(other.id())))
                 .isPresent()) {
             throw ScimRefusal.duplicate("Another " + type.kind().word() + " has the name '" + name + "'");
         }
         ObjectNode attributes = ScimJson.createObject().setAll(resource);
         attributes.remove("members");
+        // Only an explicit value reactivates a user.
+        boolean wasActive = previous.map(entry -> entry.content().isActive()).orElse(true);
         return new EntryContent(
                 name,
                 readIdentifier(resource, "externalId"),
-                resource.path("active").asBoolean(true),
+                resource.path("active").asBoolean(wasActive),
                 attributes.toString());
     }
 

@@ -47,6 +47,8 @@ class ScimApiTest {
                 .body("active", equalTo(false));
         assertThat(findUser("A").active()).isFalse();
         send("PUT", "/Users/" + id, "{'userName':'" + prefix + "a'}").body("active", equalTo(false));
+        patch("/Users/" + id, "{'op':'remove','path':'active'}").body("active", nullValue());
+        assertThat(findUser("a").active()).isFalse();
         patch("/Users/" + id, "{'op':'replace','value':{'active':true}}").statusCode(200);
 
         assertThat(findUser("a").active()).isTrue();
@@ -97,6 +99,10 @@ class ScimApiTest {
         send("DELETE", "/Users/" + first, "").statusCode(204);
         get(group).body("members", nullValue());
         assertThat(findUser("b").groups()).isEmpty();
+        send("DELETE", group, "").statusCode(204);
+        assertThat(directory.hasGroup(prefix))
+                .as("a session's claim to a deleted group must not count again")
+                .isTrue();
     }
 
     @Test
