@@ -98,6 +98,10 @@ class RepairCheck implements AftercareCheck {
     @Override
     public void stop(ItemContext context, boolean isFinal) {
         Cluster cluster = context.cluster().after();
+        context.loadMemory(RepairProgress.class)
+                .filter(progress -> progress.pace().progressAt().isPresent())
+                .ifPresent(progress ->
+                        context.saveMemory(progress.withPace(progress.pace().interrupted())));
         try {
             context.loadMemory(RepairProgress.class)
                     .ifPresent(progress -> progress.reaper().ifPresent(state -> findReaper(cluster)

@@ -10,24 +10,32 @@ import java.util.Optional;
  * rests. It still finishes under constant load: after ten rest periods without progress, one command may run.
  *
  * @param slowAt when clients were last slow
- * @param progressAt when the repair last made progress
+ * @param progressAt when the repair last made progress or was resumed; empty during a pause, a hold or a closed window
  */
-record RepairPace(Optional<Instant> slowAt, Instant progressAt) {
+record RepairPace(Optional<Instant> slowAt, Optional<Instant> progressAt) {
 
     private static final int RESTS_BEFORE_FORCED_PROGRESS = 10;
     private static final Duration STALL_TIMEOUT = Duration.ofHours(1);
 
-    /** Returns whether a wait has lasted so long that an operator must look at it. */
+    /** Returns whether the repair has made no progress for so long that an operator must look at it. */
     boolean isStalled(Instant now) {
-        return now.isAfter(progressAt.plus(STALL_TIMEOUT));
+        return !hasProgressedWithin(STALL_TIMEOUT, now);
+    }
+
+    private boolean hasProgressedWithin(Duration period, Instant now) {
+        return now.isBefore(progressAt.orElse(now).plus(period));
+    }
+
+    RepairPace interrupted() {
+        return new RepairPace(slowAt, Optional.empty());
     }
 
     RepairPace withSample(AdaptiveConcurrencyLimit limit, Instant now) {
-        return limit.isLatencyHigh() ? new RepairPace(Optional.of(now), progressAt) : this;
+        return new RepairPace(limit.isLatencyHigh() ? Optional.of(now) : slowAt, Optional.of(progressAt.orElse(now)));
     }
 
     RepairPace withProgress(Instant now) {
-        return new RepairPace(slowAt, now);
+        return new RepairPace(slowAt, Optional.of(now));
     }
 
     /** Returns how many commands may run at once. Large commands never share a node, whatever this returns. */
@@ -36,7 +44,7 @@ record RepairPace(Optional<Instant> slowAt, Instant progressAt) {
             return Integer.MAX_VALUE;
         }
         if (slowAt.filter(time -> now.isBefore(time.plus(rest))).isPresent()) {
-            return now.isBefore(progressAt.plus(rest.multipliedBy(RESTS_BEFORE_FORCED_PROGRESS))) ? 0 : 1;
+            return hasProgressedWithin(rest.multipliedBy(RESTS_BEFORE_FORCED_PROGRESS), now) ? 0 : 1;
         }
         return limit.concurrency() < AdaptiveConcurrencyLimit.INITIAL.concurrency()
                 ? limit.concurrency()

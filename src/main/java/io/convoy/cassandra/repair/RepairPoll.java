@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -148,6 +149,14 @@ final class RepairPoll {
         String detail = "Keyspace " + keyspace + ": " + status.detail();
         List<String> evidence = progress.listEvidence();
         Optional<Double> fraction = Optional.of(progress.fractionOfCluster());
+        if (Set.of(State.RUNNING, State.ENDING_SOON, State.WAITING).contains(status.state())
+                && progress.pace().isStalled(context.now())) {
+            return new CheckResult.Failed(
+                    detail + ". The repair has made no progress for an hour"
+                            + (status.state() == State.WAITING ? "" : ": check the logs of the nodes, or of Reaper"),
+                    evidence,
+                    Optional.of(WAITING_POLL_INTERVAL));
+        }
         return switch (status.state()) {
             case RUNNING, ENDING_SOON, DONE ->
                 new CheckResult.Running(detail, evidence, fraction, RUNNING_POLL_INTERVAL);
@@ -156,10 +165,7 @@ final class RepairPoll {
                 withholdReason.isPresent()
                         ? new CheckResult.Waiting(withholdReason.get(), evidence, fraction, WAITING_POLL_INTERVAL)
                         : new CheckResult.Running(REST_REASON, evidence, fraction, RUNNING_POLL_INTERVAL);
-            case WAITING ->
-                progress.pace().isStalled(context.now())
-                        ? new CheckResult.Failed(detail, evidence, Optional.of(WAITING_POLL_INTERVAL))
-                        : new CheckResult.Waiting(detail, evidence, fraction, WAITING_POLL_INTERVAL);
+            case WAITING -> new CheckResult.Waiting(detail, evidence, fraction, WAITING_POLL_INTERVAL);
             case FAILED ->
                 new CheckResult.Failed(detail + "; Convoy tries again", evidence, Optional.of(FAILURE_POLL_INTERVAL));
             case STOPPED ->

@@ -39,7 +39,12 @@ record RepairProgress(
 
     static RepairProgress start(List<KeyspaceRepair> keyspaces, Instant now) {
         return new RepairProgress(
-                now, keyspaces, 0, Optional.empty(), Optional.empty(), new RepairPace(Optional.empty(), now));
+                now,
+                keyspaces,
+                0,
+                Optional.empty(),
+                Optional.empty(),
+                new RepairPace(Optional.empty(), Optional.of(now)));
     }
 
     Optional<KeyspaceRepair> findCurrent() {

@@ -14,7 +14,7 @@ class RepairPaceTest {
     private static final Duration REST = Duration.ofMinutes(2);
     private static final AdaptiveConcurrencyLimit SLOW = new AdaptiveConcurrencyLimit(2, true);
 
-    private final RepairPace fresh = new RepairPace(Optional.empty(), START);
+    private final RepairPace fresh = new RepairPace(Optional.empty(), Optional.of(START));
 
     @Test
     void theRepairRestsAfterClientsWereSlowAndThenSpeedsUpWithTheLimit() {
@@ -50,5 +50,15 @@ class RepairPaceTest {
 
         assertThat(fresh.isStalled(later)).isTrue();
         assertThat(fresh.withProgress(START.plus(REST)).isStalled(later)).isFalse();
+    }
+
+    @Test
+    void aNightOutsideTheWindowCountsNeitherAsAStallNorAsRest() {
+        Instant morning = START.plus(Duration.ofHours(12));
+        RepairPace pace = fresh.interrupted().withSample(SLOW, morning);
+
+        assertThat(pace.isStalled(morning)).isFalse();
+        assertThat(pace.limitCommands(SLOW, REST, morning)).isZero();
+        assertThat(pace.isStalled(morning.plus(Duration.ofMinutes(61)))).isTrue();
     }
 }
