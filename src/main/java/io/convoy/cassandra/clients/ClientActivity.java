@@ -109,11 +109,13 @@ record ClientActivity(
         boolean hasUnknownSender = false;
         for (NodeInterval node : intervals) {
             List<String> senders = node.listActiveClients(isWaived.negate(), 0);
-            boolean hasBusyClient = !node.listActiveClients(isWaived.negate(), METADATA_MESSAGES)
+            // An unidentified connection may be idle, so Convoy's own requests must not be attributed to it.
+            boolean hasBusyClient = !node.listActiveClients(
+                            isWaived.or(ConnectedClient::lacksIdentity).negate(), METADATA_MESSAGES)
                     .isEmpty();
             // Cassandra's own writes come from repairs and from a node's first start. Without either, all are a
             // client's.
-            boolean countsAmbiguousWrites = hasBusyClient || (ownReads == OwnReads.NONE && node.hasEarlierSample());
+            boolean countsAmbiguousWrites = ownReads == OwnReads.NONE && node.hasEarlierSample();
             Map<String, Long> nodeRequests = node.countRequests(
                     hasBusyClient ? Set.of() : scannedTables, preparedKeyspaces, countsAmbiguousWrites);
             long total =

@@ -23,8 +23,8 @@ final class ClientMessages {
 
     static final String TOTALS_BLIND_SPOT =
             "Cassandra 3.11 names neither its clients nor the tables of the writes that it coordinates. Cassandra itself also writes"
-                    + " at ONE, ANY and QUORUM, so these writes count only during a quiet time, or if a client was connected"
-                    + " at two successive samples. Thrift connections are not counted, but their requests are.";
+                    + " at ONE, ANY and QUORUM, so these writes count only during a quiet time. Reads of a table that Convoy is comparing"
+                    + " never count. Thrift connections are not counted, but their requests are.";
 
     /**
      * A caveat for the run's report: Convoy's own row comparison between datacenters raises the same read counters as

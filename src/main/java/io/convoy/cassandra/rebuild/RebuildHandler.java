@@ -94,7 +94,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             Outcome outcome = recovery.advance(memory, false)
                     .orElseGet(() -> pollRebuild(step, clusterConnections, cache, recovery, context, memory));
             if (!isFinal(outcome)) {
-                return outcome;
+                return recovery.objectToRepeatedResets(outcome);
             }
             // The cached ring may be outdated. Before ending the step, confirm the outcome with a freshly read ring.
             cache.invalidateRing();

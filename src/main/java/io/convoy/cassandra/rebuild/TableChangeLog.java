@@ -15,18 +15,26 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a rebuild has seen of dropped and truncated tables, and which keyspaces it must therefore copy again. It is
  * stored in the run's notes.
  *
+ * @param begunAt when the tables were first read
  * @param checkedAt when the tables were last read
  * @param completeSince when each completely copied keyspace was first seen complete
  * @param resets the keyspaces whose copy is being deleted, by name
+ * @param causes for each keyspace, the table that caused each of its resets
  * @param rows the changes for the run's report: time, table, change and consequence
  */
 record TableChangeLog(
-        Instant checkedAt, Map<String, Instant> completeSince, Map<String, Reset> resets, List<List<String>> rows) {
+        Instant begunAt,
+        Instant checkedAt,
+        Map<String, Instant> completeSince,
+        Map<String, Reset> resets,
+        Map<String, List<String>> causes,
+        List<List<String>> rows) {
 
     /** How long a node may take to record a truncation; this is Cassandra's default timeout for one. */
     private static final Duration TRUNCATION_TIME = Duration.ofMinutes(1);
@@ -44,11 +52,12 @@ record TableChangeLog(
     TableChangeLog {
         completeSince = Map.copyOf(completeSince);
         resets = Collections.unmodifiableMap(new TreeMap<>(resets));
+        causes = Map.copyOf(causes);
         rows = List.copyOf(rows);
     }
 
     static TableChangeLog startAt(Instant now) {
-        return new TableChangeLog(now, Map.of(), Map.of(), List.of());
+        return new TableChangeLog(now, now, Map.of(), Map.of(), Map.of(), List.of());
     }
 
     /**
@@ -61,6 +70,7 @@ record TableChangeLog(
     TableChangeLog withChanges(
             List<TableChange> changes, Instant now, ToIntFunction<String> newReplicas, Predicate<String> isWaived) {
         Map<String, Reset> nextResets = new TreeMap<>(resets);
+        Map<String, List<String>> nextCauses = new HashMap<>(causes);
         List<List<String>> nextRows = new ArrayList<>(rows);
         for (TableChange change : changes) {
             Optional<String> exemption = findExemption(change, isWaived);
@@ -68,6 +78,11 @@ record TableChangeLog(
                 Reset running = nextResets.get(change.keyspace());
                 int replicas = running == null ? newReplicas.applyAsInt(change.keyspace()) : running.replicas();
                 nextResets.put(change.keyspace(), new Reset(change, replicas, false));
+                if (running == null) {
+                    nextCauses.merge(change.keyspace(), List.of(change.table()), (earlier, latest) -> Stream.concat(
+                                    earlier.stream(), latest.stream())
+                            .toList());
+                }
             }
             if (nextRows.size() < MAX_ROWS) {
                 nextRows.add(List.of(
@@ -77,7 +92,17 @@ record TableChangeLog(
                         exemption.orElse("the keyspace is deleted on the new nodes and copied again")));
             }
         }
-        return new TableChangeLog(now, completeSince, nextResets, nextRows);
+        return new TableChangeLog(begunAt, now, completeSince, nextResets, nextCauses, nextRows);
+    }
+
+    /** Lists the tables that have caused the resets of keyspaces that were reset more than once and are still incomplete. */
+    List<String> listRepeatedCauses() {
+        return causes.entrySet().stream()
+                .filter(keyspace -> keyspace.getValue().size() > 1 && !completeSince.containsKey(keyspace.getKey()))
+                .flatMap(keyspace -> keyspace.getValue().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Returns why the change needs no new copy of its keyspace, or empty if it does. */
@@ -94,11 +119,13 @@ record TableChangeLog(
 
     TableChangeLog withCompleteKeyspaces(Set<String> keyspaces, Instant now) {
         return new TableChangeLog(
+                begunAt,
                 checkedAt,
                 keyspaces.stream()
                         .collect(Collectors.toMap(
                                 keyspace -> keyspace, keyspace -> completeSince.getOrDefault(keyspace, now))),
                 resets,
+                causes,
                 rows);
     }
 
@@ -109,6 +136,6 @@ record TableChangeLog(
                 keyspace, (name, reset) -> reset.isCleared() ? null : new Reset(reset.cause(), reset.replicas(), true));
         Map<String, Instant> stillComplete = new HashMap<>(completeSince);
         stillComplete.remove(keyspace);
-        return new TableChangeLog(checkedAt, stillComplete, nextResets, rows);
+        return new TableChangeLog(begunAt, checkedAt, stillComplete, nextResets, causes, rows);
     }
 }

@@ -14,6 +14,7 @@ import io.convoy.cassandra.ring.Ring;
 import io.convoy.cassandra.ring.SchemaReader;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.Measurement;
+import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
 import io.convoy.execution.run.StepContext;
 import io.convoy.execution.run.StepMemory;
@@ -100,6 +101,30 @@ final class TableChangeRecovery {
                 .put(logKey(), log.withCompleteKeyspaces(complete, context.now())));
     }
 
+    /**
+     * Turns the outcome of a running rebuild into a request to the operator once a keyspace has been reset twice, because
+     * a periodic job could otherwise keep the copy from ever ending. The rebuild continues meanwhile.
+     */
+    Outcome objectToRepeatedResets(Outcome outcome) {
+        if (!(outcome instanceof Outcome.Waiting waiting)) {
+            return outcome;
+        }
+        List<StepObjection> objections = findLog().stream()
+                .flatMap(log -> log.listRepeatedCauses().stream())
+                .map(
+                        table -> StepObjection.waivable(
+                                "table",
+                                table,
+                                "Stop the job that truncates it or creates it again. If it is waived, the new nodes may keep its truncated rows, and it is not compared."))
+                .toList();
+        return StepObjections.raise(
+                        context,
+                        "The copy continues, but it has had to start over more than once because tables were truncated or created again",
+                        objections,
+                        waiting.checkAgainAfter())
+                .orElse(outcome);
+    }
+
     /** Adds what the checks have found to the evidence of a finished rebuild. */
     Outcome addEvidence(Outcome outcome) {
         if (!(outcome instanceof Outcome.Done done)) {
@@ -108,8 +133,10 @@ final class TableChangeRecovery {
         List<String> evidence = new ArrayList<>(done.evidence());
         List<List<String>> rows = findLog().map(TableChangeLog::rows).orElse(List.of());
         if (rows.isEmpty()) {
-            evidence.add(
-                    "The tables' ids and the nodes' truncation records show no drop or truncation during the copy");
+            findLog()
+                    .ifPresent(log -> evidence.add(
+                            "The tables' ids and the nodes' truncation records show no drop or truncation since "
+                                    + DurationText.formatInstant(log.begunAt())));
         }
         rows.stream()
                 .map(row -> row.get(1) + " was " + row.get(2) + " during the copy. Consequence: " + row.get(3))

@@ -65,6 +65,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -146,9 +147,6 @@ abstract class OldVersionProtection {
                 "ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1, 'dc_new': 1}");
         awaitSchemaAgreement();
         startSlowRebuild();
-        assertThat(observeNodes())
-                .extracting(ObservedNode::lifecycle, ObservedNode::fullyAvailable)
-                .containsExactly(tuple(NodeLifecycle.RUNNING, false), tuple(NodeLifecycle.REBUILDING, false));
 
         execute("DROP TABLE shop.staging");
         limitStreams(200);
@@ -162,8 +160,6 @@ abstract class OldVersionProtection {
                 client -> false);
         assertThat(activity.requests()).isEmpty();
         assertThat(readNewNode()).hasSize(10);
-        await().atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(observeNodes()).hasSize(2).allMatch(ObservedNode::fullyAvailable));
     }
 
     @Test
@@ -295,6 +291,23 @@ abstract class OldVersionProtection {
                 .contains(200);
         assertThat(probe.readStorageServiceAttribute("StreamThroughputMbPerSec"))
                 .contains(200);
+    }
+
+    @Test
+    @Order(7)
+    @Tag("nightly")
+    void theStatusShowsBothEndsOfAStreamAsNotFullyAvailable() {
+        writeFiles("orders");
+        startSlowRebuild();
+
+        assertThat(observeNodes())
+                .extracting(ObservedNode::lifecycle, ObservedNode::fullyAvailable)
+                .containsExactly(tuple(NodeLifecycle.RUNNING, false), tuple(NodeLifecycle.REBUILDING, false));
+
+        limitStreams(200);
+        finishRebuild();
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(observeNodes()).hasSize(2).allMatch(ObservedNode::fullyAvailable));
     }
 
     private void startSlowRebuild() {

@@ -6,10 +6,12 @@ import io.convoy.cassandra.model.ClientName;
 import io.convoy.execution.guard.StepObjections;
 import io.convoy.execution.notes.StepObjection;
 import io.convoy.execution.run.Outcome;
+import io.convoy.execution.run.StepContext;
 import io.convoy.plan.model.CassandraStep.CheckEmptyDatacenter;
 import io.convoy.plan.model.CassandraStep.ProveNoClients;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -46,6 +48,29 @@ class UnidentifiedClientsTest {
         assertThat(clients.poll(handler, PROOF, 11)).isNotInstanceOf(Outcome.Done.class);
         assertThat(clients.poll(handler, PROOF, 11)).isInstanceOf(Outcome.Done.class);
         assertThat(clients.notes.listMeasurements().get(0).unobserved()).contains(ClientMessages.TOTALS_BLIND_SPOT);
+    }
+
+    @Test
+    void convoysOwnRequestsAreNotAttributedToAnUnidentifiedConnection() {
+        clients.newNode.clients.put(ClientName.UNIDENTIFIED, ConnectedClient.unidentified(2));
+        ClientSample before = sampleNewNode();
+        clients.newNode.ambiguousWrites = Optional.of(45L);
+        clients.newNode.countScan();
+        ClientSample after = sampleNewNode();
+        clients.newNode.countReads(1);
+
+        assertThat(ClientActivity.between(before, after, ClientActivity.OwnReads.POSSIBLE, Set.of(), client -> false)
+                        .isQuiet())
+                .isTrue();
+        assertThat(ClientActivity.between(
+                                after, sampleNewNode(), ClientActivity.OwnReads.POSSIBLE, Set.of(), client -> false)
+                        .activeClients())
+                .containsExactly(ClientName.UNIDENTIFIED);
+    }
+
+    private ClientSample sampleNewNode() {
+        StepContext context = clients.contextAfter(15);
+        return clients.sampleDatacenter(context.cluster(), FakeClients.NEW_DATACENTER, context.now());
     }
 
     @Test

@@ -59,6 +59,19 @@ class TableChangesTest {
     }
 
     @Test
+    void aTableIsNamedFromItsKeyspacesSecondResetUntilTheCopyIsComplete() {
+        TableChangeLog first = addChange(addChange(TableChangeLog.startAt(START), TRUNCATION, 3), TRUNCATION, 0)
+                .withNextStage("shop")
+                .withNextStage("shop");
+        TableChangeLog second = addChange(first, TRUNCATION, 3);
+
+        assertThat(first.listRepeatedCauses()).isEmpty();
+        assertThat(second.listRepeatedCauses()).containsExactly("shop.orders");
+        assertThat(second.withCompleteKeyspaces(Set.of("shop"), START).listRepeatedCauses())
+                .isEmpty();
+    }
+
+    @Test
     void aTruncationNeedsNoNewCopyOnlyIfItCameWellAfterTheKeyspaceWasComplete() {
         TableChangeLog complete = TableChangeLog.startAt(START).withCompleteKeyspaces(Set.of("shop"), START);
 
