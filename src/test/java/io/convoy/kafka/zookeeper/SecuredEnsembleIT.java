@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,8 +84,7 @@ class SecuredEnsembleIT {
                 .contains("is not the superuser")
                 .doesNotContain("super:wrong");
 
-        startObservers(SecuredZooKeeper.digestOf("super:another"));
-        assertThat(joinObservers())
+        assertThat(joinObservers(startObservers(SecuredZooKeeper.digestOf("super:another"))))
                 .isInstanceOfSatisfying(Outcome.Blocked.class, blocked -> assertThat(blocked.reason())
                         .contains("127.38.4.1:2281", "superDigest"));
 
@@ -93,6 +93,7 @@ class SecuredEnsembleIT {
     }
 
     @Test
+    @Tag("nightly")
     void anEnsembleOfZooKeeper34IsForkedAndCleaned() {
         newServers = List.of(new Endpoint("127.38.4.1", 2181), new Endpoint("127.38.4.2", 2181));
         startOldServers(layoutOf(2, Map.of()).withVersion("3.4.14"));
@@ -120,7 +121,7 @@ class SecuredEnsembleIT {
     /** Returns the evidence of the cleaning, after checking that it deleted only the copy of the tenant's znodes. */
     private List<String> joinForkAndClean() {
         ZooKeeperMigration migration = startObservers(SUPER_DIGEST);
-        assertThat(joinObservers()).isInstanceOf(Outcome.Done.class);
+        assertThat(joinObservers(migration)).isInstanceOf(Outcome.Done.class);
         CleanMetadata clean = new CleanMetadata(migration.newServers(), migration.sourceNames(), migration.chroot());
         try (KafkaRig rig = createRig(Optional.of(SecuredZooKeeper.SUPERUSER))) {
             assertThat(rig.pollUntil(new CleanMetadataHandler(), clean, outcome -> true))
@@ -174,10 +175,9 @@ class SecuredEnsembleIT {
         }
     }
 
-    private Outcome joinObservers() {
+    private Outcome joinObservers(ZooKeeperMigration migration) {
         try (KafkaRig rig = createRig(Optional.of(SecuredZooKeeper.SUPERUSER))) {
-            ZooKeeperMigration migration =
-                    EnsembleReader.readMigration(rig.cluster()).orElseThrow();
+
             JoinObservers step = new JoinObservers(
                     "new", migration.newServers(), migration.sourceNames(), Optional.of(migration.observerSettings()));
             return rig.pollUntil(new JoinObserversHandler(), step, outcome -> !(outcome instanceof Outcome.Waiting));
