@@ -17,6 +17,8 @@ final class Findings {
     private final List<String> unchecked = new ArrayList<>();
     private final List<String> oldNames = new ArrayList<>();
     private final List<String> facts = new ArrayList<>();
+    private final List<String> uncheckedElsewhere = new ArrayList<>();
+    private final List<String> oldNamesElsewhere = new ArrayList<>();
 
     void addProblem(String text) {
         problems.add(text);
@@ -30,13 +32,36 @@ final class Findings {
         oldNames.add("Still names " + name + ": " + location);
     }
 
+    /** Adds a rule or dashboard that may belong to another tenant. The evidence only counts it. */
+    void addUncheckedElsewhere(String text) {
+        uncheckedElsewhere.add("Not checked: " + text);
+    }
+
+    /** Adds a query that may belong to another tenant. The evidence only counts it. */
+    void addOldNameElsewhere(String name, String location) {
+        oldNamesElsewhere.add("Still names " + name + ": " + location);
+    }
+
+    /** Returns the findings that only the server's log may show. */
+    List<String> listConfidential() {
+        return Stream.of(uncheckedElsewhere, oldNamesElsewhere)
+                .flatMap(Findings::limit)
+                .toList();
+    }
+
     void addFact(String text) {
         facts.add(text);
     }
 
     /** A problem fails the item. What could not be checked keeps it open, because a person must check that. */
     CheckResult toResult(Duration pollAfter) {
-        List<String> evidence = Stream.of(problems, unchecked, oldNames, facts)
+        List<String> evidence = Stream.of(
+                        problems,
+                        unchecked,
+                        count(uncheckedElsewhere, "Not checked"),
+                        oldNames,
+                        count(oldNamesElsewhere, "Without any data, and still naming the old side"),
+                        facts)
                 .flatMap(Findings::limit)
                 .toList();
         if (!problems.isEmpty()) {
@@ -46,15 +71,23 @@ final class Findings {
                     evidence,
                     Optional.of(pollAfter));
         }
-        return unchecked.isEmpty()
+        int uncheckedCount = unchecked.size() + uncheckedElsewhere.size();
+        return uncheckedCount == 0
                 ? new CheckResult.Done(
                         "Prometheus scrapes the new nodes and no old one, and the checked queries have data for the new nodes",
                         evidence)
                 : new CheckResult.Open(
-                        "No problem was found, but " + Plurals.format(unchecked.size(), "part")
+                        "No problem was found, but " + Plurals.format(uncheckedCount, "part")
                                 + " could not be checked: check by hand, then confirm this item",
                         evidence,
                         Optional.of(pollAfter));
+    }
+
+    private static List<String> count(List<String> lines, String label) {
+        return lines.isEmpty()
+                ? List.of()
+                : List.of(label + ": " + Plurals.format(lines.size(), "query or file", "queries or files")
+                        + " that may concern other clusters; see the server's log");
     }
 
     private static Stream<String> limit(List<String> lines) {

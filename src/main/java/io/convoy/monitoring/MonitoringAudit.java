@@ -69,6 +69,9 @@ record MonitoringAudit(
         dashboards.ifPresentOrElse(
                 comparison::compareDashboards,
                 () -> findings.addFact("No dashboard was checked, because convoy.monitoring.dashboards is not set"));
+        if (comparison.listCoveringQueries().isEmpty()) {
+            findings.addUnchecked("alert rules and dashboards, because no query had data for the old nodes");
+        }
         return comparison.listCoveringQueries();
     }
 

@@ -16,10 +16,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jboss.logging.Logger;
 
 /** The aftercare item {@code monitoring}. It repeats a {@link MonitoringAudit} until that finds no problem. */
 @Singleton
 class MonitoringCheck implements AftercareCheck {
+    private static final Logger LOG = Logger.getLogger(MonitoringCheck.class);
     private static final Duration DUE_AFTER = Duration.ofDays(3);
 
     /** For this long after a move the monitoring is likely being changed, so the check is repeated more often. */
@@ -83,6 +85,9 @@ class MonitoringCheck implements AftercareCheck {
                 context.loadMemory(Memory.class).map(Memory::covering).orElse(Set.of());
         context.saveMemory(new Memory(
                 audit.run(listNodes(context.cluster()), run.createdAt(), run.changedAt(), covering, findings)));
+        if (!findings.listConfidential().isEmpty()) {
+            LOG.infof("Monitoring of %s: %s", run.cluster(), String.join("; ", findings.listConfidential()));
+        }
         return findings.toResult(
                 context.now().isBefore(run.changedAt().plus(TRANSITION)) ? TRANSITION_INTERVAL : INTERVAL);
     }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * Compares what alert rules and dashboards find on the old and on the new side.
  *
  * <p>It compares each selector of a query rather than the query's result. A healthy alert has no result, and a sum over
- * the fleet has one even if this cluster's series are missing. Queries that concern only other clusters are not named,
+ * the fleet has one even if this cluster's series are missing. Queries that do not cover this cluster are not named,
  * because tenants read the evidence.
  */
 final class QueryComparison {
@@ -50,7 +50,7 @@ final class QueryComparison {
     void compareAlerts(List<MonitoredQuery> rules) {
         List<String> invalid = new ArrayList<>();
         int compared = compareAll(rules, invalid);
-        invalid.forEach(findings::addUnchecked);
+        invalid.forEach(findings::addUncheckedElsewhere);
         findings.addFact("Compared " + Plurals.format(compared, "alert rule") + " with series of the old nodes");
     }
 
@@ -69,9 +69,12 @@ final class QueryComparison {
             List<String> invalid = new ArrayList<>();
             int ofCluster = compareAll(dashboard.queries(), invalid);
             compared += ofCluster;
-            // A dashboard without any usable query may concern this cluster too.
-            if (ofCluster > 0 || invalid.size() == dashboard.queries().size()) {
-                Stream.concat(dashboard.unchecked().stream(), invalid.stream()).forEach(findings::addUnchecked);
+            Stream<String> unchecked = Stream.concat(dashboard.unchecked().stream(), invalid.stream());
+            if (ofCluster == 0 && invalid.size() == dashboard.queries().size()) {
+                // A dashboard without any usable query may concern this cluster or another.
+                unchecked.forEach(findings::addUncheckedElsewhere);
+            } else if (ofCluster > 0) {
+                unchecked.forEach(findings::addUnchecked);
                 dashboard.savedValues().forEach((location, value) -> findOldName(value)
                         .ifPresent(name -> findings.addOldName(name, location)));
             }
@@ -107,13 +110,14 @@ final class QueryComparison {
         List<String> withOldSeries =
                 selectors.stream().filter(oldSide::hasSeries).toList();
         boolean covers = coveredEarlier || !withOldSeries.isEmpty();
-        findOldName(query.expression())
-                .filter(name -> covers
-                        || selectors.stream().noneMatch(selector -> oldSide.hasResult("count(" + selector + ")")))
-                .ifPresent(name -> findings.addOldName(name, location));
+        Optional<String> oldName = findOldName(query.expression());
         if (!covers) {
+            oldName.filter(name ->
+                            selectors.stream().noneMatch(selector -> oldSide.hasResult("count(" + selector + ")")))
+                    .ifPresent(name -> findings.addOldNameElsewhere(name, location));
             return false;
         }
+        oldName.ifPresent(name -> findings.addOldName(name, location));
         List<String> lost = withOldSeries.stream()
                 .filter(selector -> !newSide.hasSeries(selector) && !isReplaced(selector, selectors))
                 .toList();

@@ -1,5 +1,6 @@
 package io.convoy.report;
 
+import io.convoy.aftercare.AftercareItem;
 import io.convoy.aftercare.AftercareService;
 import io.convoy.aftercare.ClusterAftercare;
 import io.convoy.base.Actor;
@@ -11,6 +12,7 @@ import io.convoy.evidence.EvidenceReports;
 import io.convoy.execution.engine.RunService;
 import io.convoy.execution.run.Run;
 import io.convoy.inventory.model.Quoted;
+import io.convoy.program.decide.WithholdReason;
 import io.convoy.readiness.ControlService;
 import io.convoy.wave.admission.RosterCache;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -63,7 +65,7 @@ public class EvidenceBundles {
         List<EvidenceBundle.Missing> missing = new ArrayList<>();
         for (ClusterName cluster : clusters) {
             try {
-                entries.add(toEntry(cluster, reports.createReport(cluster, actor)));
+                entries.add(toEntry(cluster, reports.createReport(cluster, actor), scope));
             } catch (Refusal e) {
                 missing.add(new EvidenceBundle.Missing(cluster, e.detail()));
             }
@@ -90,7 +92,7 @@ public class EvidenceBundles {
         return waves;
     }
 
-    private EvidenceBundle.Entry toEntry(ClusterName cluster, EvidenceDocument document) {
+    private EvidenceBundle.Entry toEntry(ClusterName cluster, EvidenceDocument document, ReportScope scope) {
         Evidence evidence = document.evidence();
         return new EvidenceBundle.Entry(
                 cluster,
@@ -100,6 +102,16 @@ public class EvidenceBundles {
                         .find(cluster)
                         .filter(found -> found.run().equals(evidence.run()))
                         .map(ClusterAftercare::items)
-                        .orElse(List.of()));
+                        .orElse(List.of())
+                        .stream()
+                        .map(item -> redact(item, scope))
+                        .toList());
+    }
+
+    /** An item that waits quotes the hold's reason, which may name another customer. */
+    static AftercareItem redact(AftercareItem item, ReportScope scope) {
+        return !scope.isWholeFleet() && WithholdReason.revealsOtherClusters(item.detail())
+                ? item.withDetail("The migration team has put this work on hold")
+                : item;
     }
 }

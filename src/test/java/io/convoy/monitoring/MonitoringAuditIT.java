@@ -35,6 +35,7 @@ class MonitoringAuditIT {
              {alert: NodeDown, expr: up == 0},
              {alert: NoReads, expr: 'sum(reads_total{cluster="orders", dc="%1$s"}) == 0'},
              {alert: NoReadsInSum, expr: 'dc:reads:sum{cluster="orders", dc="%1$s"} == 0'},
+             {alert: NeighbourWithoutData, expr: 'errors{dc="use1"} > 0'},
              {alert: Neighbour, expr: 'dc:reads:sum{cluster="rival", dc="use1"} == 0'}]""";
     private static final String DASHBOARD = """
             {"title": "Cassandra", "templating": {"list": [
@@ -82,7 +83,9 @@ class MonitoringAuditIT {
                             line -> assertThat(line).contains("Still names use1", "NoReads "),
                             line -> assertThat(line).contains("Still names use1", "NoReadsInSum "),
                             line -> assertThat(line).contains("Still names use1", "variable $dc"));
-            assertThat(broken.toString()).doesNotContain("Neighbour", "rival");
+            assertThat(broken.toString())
+                    .doesNotContain("Neighbour", "rival")
+                    .contains("still naming the old side: 1 query");
 
             prometheus
                     .remove(OLD)
