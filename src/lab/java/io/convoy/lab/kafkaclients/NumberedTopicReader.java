@@ -6,9 +6,11 @@ import io.convoy.lab.servers.LabKafkaClientFactory;
 import io.convoy.lab.witness.NumberedRecord;
 import io.convoy.lab.witness.ReceivedRecords;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 
 /** Reads a topic of numbered records from its beginning to its end. */
@@ -27,12 +29,13 @@ final class NumberedTopicReader {
     }
 
     private static List<TopicPartition> awaitPartitions(Consumer<byte[], byte[]> consumer, String topic) {
-        // Brokers learn of a new topic shortly after the controller does.
-        if (!LabWaits.waitUntil(
-                METADATA_TIMEOUT, () -> !consumer.partitionsFor(topic).isEmpty())) {
+        // Brokers learn of a new topic shortly after the controller does. The first answer that lists it is kept,
+        // because a second request may reach a broker that does not know it yet.
+        List<PartitionInfo> partitions = new ArrayList<>();
+        if (!LabWaits.waitUntil(METADATA_TIMEOUT, () -> partitions.addAll(consumer.partitionsFor(topic)))) {
             throw new LabException("There is no topic " + topic);
         }
-        return consumer.partitionsFor(topic).stream()
+        return partitions.stream()
                 .map(partition -> new TopicPartition(topic, partition.partition()))
                 .toList();
     }
