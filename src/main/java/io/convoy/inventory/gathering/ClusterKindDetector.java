@@ -41,4 +41,15 @@ public final class ClusterKindDetector {
                 .map(OtherProduct::describe)
                 .or(() -> NameMeaning.of(text).exclusion().map(reason -> "is neither Cassandra nor Kafka"));
     }
+
+    /** Returns whether the cell, or the mapping's default for an empty one, names Kafka. */
+    public static boolean isKafka(String cell, SourceMapping mapping) {
+        return parseKindName(
+                        cell.isEmpty()
+                                ? mapping.findDefault(Column.KIND)
+                                        .map(kind -> kind.text())
+                                        .orElse("")
+                                : cell)
+                .equals(Optional.of("kafka"));
+    }
 }

@@ -5,6 +5,7 @@ import io.convoy.inventory.file.ImportNotes;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.model.Quoted;
 import java.text.Normalizer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,6 +36,8 @@ final class ClusterNameResolver {
     /** Holds one broker's row for each cluster name and environment. */
     private final Map<List<String>, FactRow> brokerRows = new LinkedHashMap<>();
 
+    private final Map<String, List<FactRow>> brokerRowsByStem = new HashMap<>();
+
     ClusterNameResolver(SourceMapping mapping, List<FactRow> rows, ImportNotes notes) {
         this.mapping = mapping;
         this.notes = notes;
@@ -64,7 +67,11 @@ final class ClusterNameResolver {
             kindsByName.computeIfAbsent(name, key -> new TreeSet<>()).add(row.getText(Column.KIND));
         }
         if (row.getText(Column.KIND).equals("kafka") && !row.isController()) {
-            brokerRows.putIfAbsent(List.of(name, environmentOf(row)), row);
+            if (brokerRows.putIfAbsent(List.of(name, environmentOf(row)), row) == null) {
+                brokerRowsByStem
+                        .computeIfAbsent(removeRoleWords(row), stem -> new ArrayList<>())
+                        .add(row);
+            }
         }
     }
 
@@ -102,9 +109,7 @@ final class ClusterNameResolver {
     /** Finds the brokers that are named like the controller, or the only brokers if its name says nothing but its role. */
     private Optional<FactRow> findBrokerRow(FactRow controller) {
         String stem = removeRoleWords(controller);
-        List<FactRow> candidates = brokerRows.values().stream()
-                .filter(broker -> removeRoleWords(broker).equals(stem))
-                .toList();
+        List<FactRow> candidates = brokerRowsByStem.getOrDefault(stem, List.of());
         if (candidates.isEmpty() && stem.isEmpty()) {
             candidates = List.copyOf(brokerRows.values());
         }

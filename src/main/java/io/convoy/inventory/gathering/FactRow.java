@@ -133,8 +133,13 @@ public final class FactRow {
 
     /** Marks the row's nodes as dedicated KRaft controllers. */
     public FactRow asController() {
+        return asControllerInAnyMode().with(Column.METADATA, "kraft");
+    }
+
+    /** Marks the row's nodes as controllers of a cluster whose brokers may still use ZooKeeper. */
+    public FactRow asControllerInAnyMode() {
         isController = true;
-        return with(Column.KIND, "kafka").with(Column.METADATA, "kraft");
+        return with(Column.KIND, "kafka");
     }
 
     boolean isController() {

@@ -15,6 +15,9 @@ import java.util.Set;
 /** Refuses to merge rows that share a cluster name but provably describe different clusters. */
 final class IdentityCheck {
 
+    /** Bounds the time of the check. A name that stands for this many clusters is refused in any case. */
+    private static final int MAX_GROUPS = 1000;
+
     /** Rows of one aspect that are connected by common values, and where the first of them is. */
     private record Group(SourceLocation location, Set<String> values) {
 
@@ -60,7 +63,9 @@ final class IdentityCheck {
                 .filter(group -> !Collections.disjoint(group.values(), identity.values()))
                 .toList();
         if (connected.isEmpty()) {
-            groups.add(new Group(location, new LinkedHashSet<>(identity.values())));
+            if (groups.size() < MAX_GROUPS) {
+                groups.add(new Group(location, new LinkedHashSet<>(identity.values())));
+            }
             return;
         }
         connected.get(0).values().addAll(identity.values());

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What the name of a host group, machine, service or role says about the software that runs there.
@@ -29,6 +30,8 @@ public record NameMeaning(List<String> kinds, boolean isController, Optional<Str
             "(?<![a-z])(postgres[a-z]*|mysql|maria[a-z]*|oracle|mssql|sql server|redis|valkey|memcached|mongo[a-z]*|couch[a-z]*|elastic[a-z]*"
                     + "|opensearch|solr|clickhouse|hbase|hadoop|spark|flink|neo4j|influx[a-z]*|rabbitmq|activemq|pulsar|nats"
                     + "|redpanda|etcd|consul|vault|nginx|haproxy|jenkins|grafana|prometheus|alertmanager|kibana|cadence)(?![a-z])");
+
+    private static final Pattern NODE_ROLE = Pattern.compile("(?i)broker|seed|kafka|cassandra");
 
     private static final int MAX_LENGTH = 256;
 
@@ -61,6 +64,16 @@ public record NameMeaning(List<String> kinds, boolean isController, Optional<Str
         return mapping.clusters().containsKey(name)
                 ? new NameMeaning(meaning.kinds, meaning.isController, Optional.empty())
                 : meaning;
+    }
+
+    /** Reads a list of roles such as {@code broker,zookeeper}. A server is a node if one of its roles says so. */
+    public static NameMeaning ofRoles(String roles) {
+        return Stream.of(roles.split("[,;/+]"))
+                .filter(role -> NODE_ROLE.matcher(role).find())
+                .map(NameMeaning::of)
+                .filter(role -> role.exclusion().isEmpty() && !role.isController())
+                .findFirst()
+                .orElseGet(() -> of(roles));
     }
 
     /** Returns the kind of cluster if the name denotes brokers or Cassandra nodes of exactly one kind. */

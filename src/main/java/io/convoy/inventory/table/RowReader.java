@@ -55,15 +55,14 @@ final class RowReader {
             notes.addIgnored(row.location(), "this row is a total");
             return;
         }
-        NameMeaning role = NameMeaning.of(readRole(row));
+        NameMeaning role = NameMeaning.ofRoles(readRole(row));
         ClusterKindDetector.describeOtherSoftware(kind)
                 .map(reason -> Quoted.of(kind) + " " + reason)
                 .or(() -> role.exclusion().map(reason -> "this host: its role " + reason))
                 .ifPresentOrElse(
                         note -> notes.addIgnored(row.location(), note),
                         () -> addRow(
-                                role.isController()
-                                                && NameMeaning.of(kind).kinds().contains("kafka")
+                                role.isController() && ClusterKindDetector.isKafka(kind, collector.mapping())
                                         ? facts.asController()
                                         : facts,
                                 row));

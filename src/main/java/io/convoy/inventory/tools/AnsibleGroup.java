@@ -73,26 +73,29 @@ final class AnsibleGroup {
         return lineage;
     }
 
-    /** Returns what the group's name says. If it names no product, the nearest ancestor that does supplies it. */
+    /** Returns what the group's name says. If it names no product, a parent supplies it, preferably a parent of nodes. */
     NameMeaning resolveMeaning(SourceMapping mapping) {
+        return resolveMeaning(mapping, 0);
+    }
+
+    private NameMeaning resolveMeaning(SourceMapping mapping, int level) {
         if (meaning.isEmpty()) {
             NameMeaning own = NameMeaning.of(name, mapping);
-            Optional<NameMeaning> inherited =
-                    own.kinds().isEmpty() && own.exclusion().isEmpty()
-                            ? listLineage().stream()
-                                    .skip(1)
-                                    .map(ancestor -> NameMeaning.of(ancestor.name, mapping))
-                                    .filter(candidate -> !candidate.kinds().isEmpty()
-                                            || candidate.exclusion().isPresent())
-                                    .min(Comparator.comparing(
-                                            candidate -> candidate.kinds().isEmpty()))
-                            : Optional.empty();
-            meaning = Optional.of(inherited
-                    .map(ancestor -> new NameMeaning(
-                            ancestor.kinds(),
-                            own.isController() || ancestor.isController(),
-                            ancestor.exclusion().map(reason -> "has a parent that " + reason)))
-                    .orElse(own));
+            // Set the meaning before asking the parents, because a cycle may lead back to this group.
+            meaning = Optional.of(own);
+            if (own.kinds().isEmpty() && own.exclusion().isEmpty()) {
+                parentsWithinDepthLimit(level).stream()
+                        .map(parent -> parent.resolveMeaning(mapping, level + 1))
+                        .filter(parent ->
+                                !parent.kinds().isEmpty() || parent.exclusion().isPresent())
+                        .min(Comparator.comparing((NameMeaning parent) ->
+                                        parent.exclusion().isPresent())
+                                .thenComparing(parent -> parent.kinds().size() != 1))
+                        .ifPresent(parent -> meaning = Optional.of(new NameMeaning(
+                                parent.kinds(),
+                                own.isController() || parent.isController(),
+                                parent.exclusion().map(reason -> "has a parent that " + reason))));
+            }
         }
         return meaning.get();
     }
@@ -109,8 +112,10 @@ final class AnsibleGroup {
         String baseName = SUBGROUP_SUFFIX.matcher(name).replaceFirst("");
         return baseName.isEmpty()
                 ? parentsWithinDepthLimit(level).stream()
-                        .filter(parent ->
-                                !parent.resolveMeaning(mapping).kinds().isEmpty())
+                        .filter(parent -> !parent.resolveMeaning(mapping)
+                                        .kinds()
+                                        .isEmpty()
+                                && parent.resolveMeaning(mapping).exclusion().isEmpty())
                         .findFirst()
                         .map(parent -> parent.guessClusterName(mapping, level + 1))
                         .orElse(name)

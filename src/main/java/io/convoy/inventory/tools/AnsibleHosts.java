@@ -12,7 +12,10 @@ import io.convoy.inventory.gathering.NameMeaning;
 import io.convoy.inventory.gathering.OtherProduct;
 import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +43,11 @@ final class AnsibleHosts {
     private static final Set<Column> EXCLUDED_COLUMNS =
             Set.of(Column.NODES, Column.HOST, Column.LOAD, Column.DATA_SIZE, Column.CONTACT_POINTS, Column.METADATA);
 
+    private static final Set<Column> PLACE_COLUMNS = EnumSet.of(
+            Column.DATACENTER, Column.RACK, Column.REGION, Column.PROVIDER, Column.ENVIRONMENT, Column.NODE_SIZE);
+
     private final FactCollector collector;
+    private final Map<String, String> joinedNames = new HashMap<>();
     private final Map<String, AnsibleGroup> groups = new LinkedHashMap<>();
     private final Map<String, Host> hosts = new LinkedHashMap<>();
     private final Map<String, List<Host>> leftOutByReason = new LinkedHashMap<>();
@@ -149,7 +156,7 @@ final class AnsibleHosts {
 
     private void addRow(Host host, String kind) {
         NamedValues variables = resolveVariables(host, kind);
-        Optional<NameMeaning> role = variables.findRole().map(NameMeaning::of);
+        Optional<NameMeaning> role = variables.findRole().map(NameMeaning::ofRoles);
         Optional<String> exclusion = role.flatMap(NameMeaning::exclusion)
                 .map(reason -> "hosts whose role " + reason)
                 .or(() -> variables
@@ -166,10 +173,9 @@ final class AnsibleHosts {
         FactRow row = FactRow.fromTool(host.location())
                 .with(Column.KIND, kind)
                 .with(Column.HOST, host.name().replaceFirst(":\\d+$", ""));
+        boolean isOnlyController = isOnlyController(ownGroups);
         if (kind.equals("kafka")
-                && role.map(NameMeaning::isController)
-                        .filter(isController -> isController)
-                        .orElseGet(() -> isOnlyController(ownGroups))) {
+                && (isOnlyController || role.filter(NameMeaning::isController).isPresent())) {
             row.asController();
         }
         NameMeaning.of(host.name().replaceFirst("\\..*", "")).exclusion().ifPresent(reason -> collector
@@ -186,7 +192,7 @@ final class AnsibleHosts {
                 .forEach(address -> row.with(Column.ADDRESS, address.place(), address.text()));
         row.with(Column.ADDRESS, host.name().matches("[0-9.]+") ? host.name() : "");
         ownGroups.stream()
-                .min(Comparator.comparing(group -> meaningOf(group).isController() != isOnlyController(ownGroups)))
+                .min(Comparator.comparing(group -> meaningOf(group).isController() != isOnlyController))
                 .ifPresent(group -> guessFromGroups(row, group, host));
         Regions.inferProviderAndRegion(row.getText(Column.RACK), row);
         collector.add(row);
@@ -200,34 +206,43 @@ final class AnsibleHosts {
         return !controllerGroups.isEmpty()
                 && controllerGroups.stream()
                         .flatMap(group -> group.listLineage().stream())
-                        .toList()
+                        .collect(Collectors.toSet())
                         .containsAll(kafkaGroups);
     }
 
     /**
      * Merges the variables of the host, of its groups and of the group {@code all}, in that order of precedence. At each
-     * level, separate variable files override the inventory file. Groups of another product do not count.
+     * level, separate variable files override the inventory file. Groups of another product only say where the host is.
      */
     private NamedValues resolveVariables(Host host, String kind) {
         Map<String, Scalar> values = new LinkedHashMap<>(collector.getVariables(host.name()));
         host.variables().forEach(values::putIfAbsent);
-        Stream<AnsibleGroup> ownGroups = host.listGroupsDeepestFirst().stream()
-                .filter(group -> meaningOf(group).exclusion().isEmpty()
-                        && findKind(group).orElse(kind).equals(kind))
-                .flatMap(group -> group.listLineage().stream())
-                .filter(group -> !group.name().equals(ALL_GROUP));
-        Stream.concat(ownGroups, Stream.of(getOrCreateGroup(ALL_GROUP))).forEach(group -> {
-            collector.getVariables(group.name()).forEach(values::putIfAbsent);
-            group.variables().forEach(values::putIfAbsent);
-        });
+        for (AnsibleGroup group : host.listGroupsDeepestFirst()) {
+            boolean isForeign = meaningOf(group).exclusion().isPresent()
+                    || !findKind(group).orElse(kind).equals(kind);
+            group.listLineage().stream()
+                    .filter(member -> !member.name().equals(ALL_GROUP))
+                    .forEach(member -> addVariables(member, isForeign, values));
+        }
+        addVariables(getOrCreateGroup(ALL_GROUP), false, values);
         return new NamedValues(values);
+    }
+
+    private void addVariables(AnsibleGroup group, boolean isForeign, Map<String, Scalar> values) {
+        Stream.of(collector.getVariables(group.name()), group.variables())
+                .flatMap(variables -> variables.entrySet().stream())
+                .filter(variable -> !isForeign
+                        || Column.findByVariableName(variable.getKey())
+                                .filter(PLACE_COLUMNS::contains)
+                                .isPresent())
+                .forEach(variable -> values.putIfAbsent(variable.getKey(), variable.getValue()));
     }
 
     private void guessFromGroups(FactRow row, AnsibleGroup group, Host host) {
         collector.guessValue(
                 row,
                 Column.CLUSTER,
-                joinSeeds(group.guessClusterName(collector.mapping())),
+                joinedNames.computeIfAbsent(group.guessClusterName(collector.mapping()), this::joinSeeds),
                 "inferred from a host group's name");
         collector.guessValue(row, Column.DATACENTER, group.guessDatacenterName(), "inferred from a host group's name");
         List<String> environments = host.groups().stream()
@@ -245,9 +260,15 @@ final class AnsibleHosts {
     /** Returns {@code orders} for the group {@code orders_nodes} if {@code orders_seeds} has the rest of its ring. */
     private String joinSeeds(String cluster) {
         String stem = cluster.replaceFirst("[_-](node|server)s?$", "");
-        return Stream.of("_seed", "_seeds", "-seed", "-seeds", "_seed_nodes")
-                        .anyMatch(suffix -> groups.containsKey(stem + suffix))
-                ? stem
-                : cluster;
+        List<AnsibleGroup> seedGroups = Stream.of("_seed", "_seeds", "-seed", "-seeds", "_seed_nodes")
+                .map(suffix -> groups.get(stem + suffix))
+                .filter(Objects::nonNull)
+                .toList();
+        boolean hasSeparateSeeds = !stem.equals(cluster)
+                && !seedGroups.isEmpty()
+                && hosts.values().stream()
+                        .anyMatch(host -> !Collections.disjoint(host.groups(), seedGroups)
+                                && !host.groups().contains(groups.get(cluster)));
+        return hasSeparateSeeds ? stem : cluster;
     }
 }

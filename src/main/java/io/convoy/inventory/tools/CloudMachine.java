@@ -63,7 +63,10 @@ record CloudMachine(
     private void addRow(FactCollector collector, boolean hasUniqueName) {
         String machineName = resolveName();
         NameMeaning meaning = NameMeaning.of(machineName, collector.mapping());
-        NameMeaning role = NameMeaning.of(tags.toNamedValues().findRole().orElse(""));
+        NameMeaning role = NameMeaning.ofRoles(tags.toNamedValues()
+                .findRole()
+                .filter(stated -> !collector.mapping().clusters().containsKey(machineName))
+                .orElse(""));
         List<String> kinds = Stream.of(
                         role.kinds(),
                         meaning.kinds(),

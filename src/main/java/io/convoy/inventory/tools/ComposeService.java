@@ -28,7 +28,7 @@ record ComposeService(String name, DocumentNode definition, Map<String, String> 
     private static final Set<String> CONFLUENT_BROKER_IMAGES = Set.of("cp-server", "confluent-local");
 
     private static final Pattern SERVER_COMMAND = Pattern.compile(
-            "kafka-server-start|/etc/(confluent|kafka)/docker/run|start-kafka\\.sh|/run\\.sh|cassandra +-[fR]|entrypoint\\.sh( +cassandra|['\" ]*$)|^(cassandra|kafka)$|^-[A-Za-z]\\S*( -\\S+)*$");
+            "kafka-server-start|/etc/(confluent|kafka)/docker/run|start-kafka\\.sh|/run\\.sh|cassandra +-[fR]|entrypoint\\.sh( +cassandra|['\" ]*$)|^(cassandra|kafka)$|^-[A-Za-z]\\S*+(?: -\\S++)*+$");
 
     private static final Pattern CLIENT_COMMAND = Pattern.compile(
             "kafka-(topics|console|configs|acls|mirror|producer|consumer|verifiable)[\\w-]*|cqlsh|nodetool|cassandra-stress|connect-(distributed|standalone|mirror)|zookeeper-server-start|sleep infinity|tail -f");

@@ -47,6 +47,9 @@ final class NodetoolOutputReader implements TextFormatReader {
 
     private static final int MAX_LINE_LENGTH = 4096;
 
+    /** Bounds the time for matching each ring with each description. */
+    private static final int MAX_OUTPUTS = 2000;
+
     @Override
     public ImportFormat format() {
         return ImportFormat.NODETOOL;
@@ -139,20 +142,30 @@ final class NodetoolOutputReader implements TextFormatReader {
                 description.locations.add(line.location());
                 collector.leaveOut(line.location(), "the output of 'nodetool info' for one node");
             } else if (name.matches()) {
+                requireFewOutputs(line);
                 description = new Description(name.group(1).strip());
                 description.locations.add(line.location());
                 descriptions.add(description);
                 ring = Optional.empty();
             } else if (datacenter.matches()) {
                 if (!currentRing().tryStartDatacenter(datacenter.group(1))) {
+                    requireFewOutputs(line);
                     ring = Optional.empty();
                     currentRing().tryStartDatacenter(datacenter.group(1));
                 }
-            } else if (NodetoolRing.isNodeLine(line.text()) && line.text().length() < MAX_LINE_LENGTH) {
+            } else if (line.text().length() >= MAX_LINE_LENGTH) {
+                readLongLine(line);
+            } else if (NodetoolRing.isNodeLine(line.text())) {
                 currentRing().addNode(line);
             } else {
                 readDescriptionLine(line);
             }
+        }
+
+        /** Only the lists of addresses of a large cluster are this long. Their start has the version, if any. */
+        private void readLongLine(TextLine line) {
+            readDescriptionLine(
+                    new TextLine(line.problems(), line.number(), line.text().substring(0, MAX_LINE_LENGTH) + "]"));
         }
 
         private void readDescriptionLine(TextLine line) {
@@ -173,6 +186,16 @@ final class NodetoolOutputReader implements TextFormatReader {
                 Stream.of(addresses.group(1).split(","))
                         .forEach(address ->
                                 description.addresses.add(address.strip().replaceFirst("^([\\d.]+):\\d+$", "$1")));
+            }
+        }
+
+        private void requireFewOutputs(TextLine line) {
+            if (descriptions.size() > MAX_OUTPUTS || precedingDescriptions.size() > MAX_OUTPUTS) {
+                throw line.problems()
+                        .addAndReject(
+                                line.location(),
+                                "The file has more than " + MAX_OUTPUTS
+                                        + " outputs of nodetool: one node's is enough for each cluster");
             }
         }
 

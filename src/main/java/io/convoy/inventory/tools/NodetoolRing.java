@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 /** The output of one {@code nodetool status}: the nodes of one ring. */
 final class NodetoolRing {
 
-    private static final Pattern STATUS = Pattern.compile("[UD?][NLJMS?]\\s+\\S+\\s.*");
+    private static final Pattern STATUS =
+            Pattern.compile("[UD?][NLJMS?]\\s+(\\d++\\.[\\d.]*+(\\s.*)?|\\S+\\s+[?\\d].*)");
 
     /** Matches a node's line. The groups are the address, the load, the load's unit, and the remaining columns. */
     private static final Pattern NODE =

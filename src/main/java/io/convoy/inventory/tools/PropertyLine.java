@@ -18,6 +18,8 @@ import java.util.Properties;
  */
 record PropertyLine(String key, String value, SourceLocation location, int paragraph) {
 
+    private static final int MAX_LENGTH = 8192;
+
     static List<PropertyLine> parseAll(String text, ProblemCollector problems) {
         List<PropertyLine> entries = new ArrayList<>();
         int paragraph = 0;
@@ -28,7 +30,13 @@ record PropertyLine(String key, String value, SourceLocation location, int parag
             if (content.isEmpty()) {
                 paragraph++;
             } else if (!content.startsWith("#") && !content.startsWith("!")) {
-                parse(joinContinuedLines(content, lines), first, paragraph).ifPresent(entries::add);
+                String entry = joinContinuedLines(content, lines);
+                if (entry.length() > MAX_LENGTH) {
+                    problems.notes()
+                            .addIgnored(first.location(), "this entry is longer than " + MAX_LENGTH + " characters");
+                } else {
+                    parse(entry, first, paragraph).ifPresent(entries::add);
+                }
             }
         }
         return entries;

@@ -3,6 +3,7 @@ package io.convoy.inventory.tools;
 import io.convoy.inventory.file.ProblemCollector;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,8 @@ final class ServerBlocks {
             "cluster.id",
             "inter.broker.protocol.version");
 
+    private record OpenBlock(PropertyLine first, Set<String> keys) {}
+
     private ServerBlocks() {}
 
     static List<List<PropertyLine>> split(List<PropertyLine> lines, ProblemCollector problems) {
@@ -48,16 +51,18 @@ final class ServerBlocks {
                 cutBefore(
                                 lines,
                                 (block, line) ->
-                                        line.paragraph() != block.get(0).paragraph())
+                                        line.paragraph() != block.first().paragraph())
                         .stream()
                         .filter(block -> !listDecisiveKeys(block).isEmpty())
                         .toList();
-        List<List<PropertyLine>> byFirstKey =
-                cutBefore(lines, (block, line) -> startsLike(block.get(0), line) && countIds(block) > 0);
+        List<List<PropertyLine>> byFirstKey = cutBefore(
+                lines,
+                (block, line) ->
+                        startsLike(block.first(), line) && ID_KEYS.stream().anyMatch(block.keys()::contains));
         List<List<PropertyLine>> byRepeatedKey = cutBefore(
                 lines,
-                (block, line) -> DECISIVE_KEYS.contains(line.key())
-                        && listDecisiveKeys(block).contains(line.key()));
+                (block, line) ->
+                        DECISIVE_KEYS.contains(line.key()) && block.keys().contains(line.key()));
         boolean hasUniformKeys = byRepeatedKey.stream()
                         .map(ServerBlocks::listDecisiveKeys)
                         .distinct()
@@ -89,18 +94,21 @@ final class ServerBlocks {
         return values;
     }
 
-    /** Refuses blocks of which only some have a listener: that is what a file with an overridden id looks like. */
+    /** Refuses blocks that are neither alike nor complete, which is what one file with an overridden id looks like. */
     private static boolean isUnambiguous(List<List<PropertyLine>> blocks) {
         return blocks.size() > 1
                 && blocks.stream()
                         .allMatch(block ->
                                 countIds(block) == 1 && listOverridden(block).isEmpty())
-                && blocks.stream()
-                                .map(block ->
-                                        listDecisiveKeys(block).stream().anyMatch(key -> key.endsWith("listeners")))
-                                .distinct()
-                                .count()
-                        == 1;
+                && (blocks.stream()
+                                        .map(block -> listDecisiveKeys(block).stream()
+                                                .anyMatch(key -> key.endsWith("listeners")))
+                                        .distinct()
+                                        .count()
+                                == 1
+                        || blocks.stream().allMatch(block -> block.stream()
+                                .anyMatch(line -> line.key().equals("zookeeper.connect")
+                                        || line.key().equals("log.dirs"))));
     }
 
     private static boolean startsLike(PropertyLine first, PropertyLine line) {
@@ -126,12 +134,15 @@ final class ServerBlocks {
     }
 
     private static List<List<PropertyLine>> cutBefore(
-            List<PropertyLine> lines, BiPredicate<List<PropertyLine>, PropertyLine> startsBlock) {
+            List<PropertyLine> lines, BiPredicate<OpenBlock, PropertyLine> startsBlock) {
         List<List<PropertyLine>> blocks = new ArrayList<>();
+        OpenBlock open = null;
         for (PropertyLine line : lines) {
-            if (blocks.isEmpty() || startsBlock.test(blocks.get(blocks.size() - 1), line)) {
+            if (open == null || startsBlock.test(open, line)) {
+                open = new OpenBlock(line, new HashSet<>());
                 blocks.add(new ArrayList<>());
             }
+            open.keys().add(line.key());
             blocks.get(blocks.size() - 1).add(line);
         }
         return blocks;

@@ -140,6 +140,7 @@ final class StrimziResourceReader implements DocumentFormatReader {
                 .addRows(
                         collector,
                         spec.location(),
-                        row -> identify(roles.contains("broker") ? row : row.asController(), document, cluster));
+                        row -> identify(
+                                roles.contains("broker") ? row : row.asControllerInAnyMode(), document, cluster));
     }
 }

@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jboss.logging.Logger;
 
 /**
  * Discovers the clusters that K8ssandra, cass-operator and Strimzi run in one Kubernetes cluster. The inventory entry
@@ -32,6 +33,8 @@ import java.util.stream.Stream;
  */
 @Singleton
 final class KubernetesDiscovery implements PlatformDiscovery {
+
+    private static final Logger LOG = Logger.getLogger(KubernetesDiscovery.class);
 
     private static final List<String> OPTION_KEYS = List.of("kubeconfig", "context", "namespace");
 
@@ -109,8 +112,22 @@ final class KubernetesDiscovery implements PlatformDiscovery {
                 .map(items -> Map.of("apiVersion", "v1", "kind", "List", "items", items));
     }
 
+    /** Skips a resource that describes no Apache Cassandra cluster, such as one of DSE, so that its neighbours are found. */
+    private static Stream<Cluster> importUnlessOtherProduct(Map<String, Object> tree) {
+        try {
+            return ResourceImporter.importClusters(tree, ImportFormat.K8SSANDRA);
+        } catch (Refusal refusal) {
+            if (refusal.problems().stream()
+                    .noneMatch(problem -> problem.message().contains("not Apache Cassandra"))) {
+                throw refusal;
+            }
+            LOG.warnf("Discovery leaves out a Kubernetes resource: %s", refusal.problems());
+            return Stream.empty();
+        }
+    }
+
     private static Stream<Cluster> importCassandra(Map<String, Object> tree, Map<String, String> accessOptions) {
-        return ResourceImporter.importClusters(tree, ImportFormat.K8SSANDRA).map(cluster -> {
+        return importUnlessOtherProduct(tree).map(cluster -> {
             Optional<Access> access = cluster.access()
                     .flatMap(Access::kubernetes)
                     .map(found ->

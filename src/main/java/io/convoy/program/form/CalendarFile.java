@@ -22,6 +22,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -149,11 +151,11 @@ public final class CalendarFile {
         boolean busy =
                 source.getTransparency() == null || !source.getTransparency().isTransparent();
         List<Span> periods = event.listPeriods();
+        Set<Instant> periodStarts = periods.stream().map(Span::from).collect(Collectors.toSet());
         List<Occurrence> candidates = new ArrayList<>();
         event.listStartTimes(now.plus(IMPORT_HORIZON)).stream()
                 .map(startTime -> toOccurrence(event, startTime, busy))
-                .filter(occurrence -> periods.stream().noneMatch(period -> period.from()
-                        .equals(occurrence.span().from())))
+                .filter(occurrence -> !periodStarts.contains(occurrence.span().from()))
                 .forEach(candidates::add);
         periods.forEach(period -> candidates.add(new Occurrence(event.summary(), busy, period, Optional.empty())));
         for (Occurrence occurrence : candidates) {
