@@ -68,6 +68,13 @@ final class VerifyExportCommand implements Callable<Integer> {
     @Nullable
     Instant through;
 
+    @Option(names = "--tenant", description = "Require that the export is this customer's.")
+    @Nullable
+    String tenant;
+
+    @Option(names = "--fleet", description = "Require that the export is the whole fleet's.")
+    boolean isFleet;
+
     @Option(names = "--save", paramLabel = "DIR", description = "Copy the valid segments into this directory.")
     @Nullable
     Path copyDirectory;
@@ -91,6 +98,11 @@ final class VerifyExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        boolean namesOwner = tenant != null || isFleet;
+        if ((tenant != null && isFleet) || (through != null && !namesOwner)) {
+            throw new ParameterException(
+                    command.commandLine(), "Name either --tenant or --fleet: a time cannot show whose export this is");
+        }
         List<SegmentSeal> seals = parseSeals();
         ExportVerifier verifier = new ExportVerifier(keys);
         Optional<Destination> copies = copyDirectory == null
@@ -100,6 +112,9 @@ final class VerifyExportCommand implements Callable<Integer> {
             destination.readAll(copy -> verifier.add(copy)
                     .ifPresent(seal -> copies.ifPresent(
                             directory -> directory.putOnce(seal.path(), copy.content(), Instant.EPOCH))));
+        }
+        if (namesOwner) {
+            verifier.requireOwner(Optional.ofNullable(tenant));
         }
         Verification verification = verifier.finish(seals, Optional.ofNullable(through));
         print(verification);
@@ -168,7 +183,8 @@ final class VerifyExportCommand implements Callable<Integer> {
                     + ", complete through " + export.completeThrough());
         }
         if (knownSeals.isEmpty() && through == null) {
-            lines.add("Later segments could have been deleted. To rule that out, add --against or --through.");
+            lines.add(
+                    "Later segments could have been deleted. To rule that out, add --against, or --through with --tenant.");
         }
         return lines;
     }

@@ -56,6 +56,13 @@ public final class AwsClients {
     }
 
     Destination open(Store store, ExportTarget target, S3Location location) {
+        // Only the external id shows that the role's owner is this tenant.
+        if (target.role().isPresent() && !store.allowsLocation(target) && ignoresExternalId(store, target, location)) {
+            throw new DestinationException(
+                    "The role can be assumed without an external id, so it may belong to another tenant, and Convoy does"
+                            + " not use it. Require the id " + target.externalId()
+                            + " in its trust policy, or choose a location that the store allows");
+        }
         return open(
                 store.endpoint(),
                 location,
@@ -81,7 +88,7 @@ public final class AwsClients {
         try (StsClient sts = openSts(store)) {
             sts.assumeRole(createRequest(store, target, location).build());
             return true;
-        } catch (SdkException e) {
+        } catch (SdkException | IllegalStateException e) {
             if (e instanceof StsException refusal && refusal.statusCode() == HttpURLConnection.HTTP_FORBIDDEN) {
                 return false;
             }

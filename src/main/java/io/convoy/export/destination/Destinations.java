@@ -72,8 +72,7 @@ public class Destinations {
             target.role().ifPresent(role -> passed.add("Assumed " + role));
             destination.check(passed::add);
             if (target.role().isPresent() && getAws().ignoresExternalId(store, target, locate(store, target))) {
-                warnings.add(
-                        "The role can be assumed without the external id, so other tenants could write to its bucket. Use the trust policy below");
+                warnings.add("The role can be assumed without the external id. Use the trust policy below");
             }
         } catch (DestinationException e) {
             problem = Optional.of(String.valueOf(e.getMessage()));

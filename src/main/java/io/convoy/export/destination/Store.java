@@ -95,14 +95,19 @@ public record Store(
                 throw Refusal.invalidAt(
                         "/role", "Store " + name + " does not allow this role. " + describeRule("roles", roles));
             }
-        } else if (target.tenant().isPresent()
-                && locations.stream()
-                        .noneMatch(pattern -> matches(pattern, target.tenant(), target.location(), "(/.*)?"))) {
+        } else if (!allowsLocation(target)) {
             throw Refusal.invalidAt(
                     "/location",
                     "Store " + name + " does not allow this location for the tenant. "
                             + describeRule("locations", locations));
         }
+    }
+
+    /** Returns whether the location is allowed by itself. Any other location needs a role that requires the tenant's external id. */
+    boolean allowsLocation(ExportTarget target) {
+        return target.tenant().isEmpty()
+                || locations.stream()
+                        .anyMatch(pattern -> matches(pattern, target.tenant(), target.location(), "(/.*)?"));
     }
 
     private void requireSuitable(ExportTarget target) {

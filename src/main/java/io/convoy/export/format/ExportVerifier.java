@@ -69,6 +69,19 @@ public final class ExportVerifier {
     }
 
     /**
+     * Requires that the copies added so far belong to this tenant, or to the whole fleet if it is empty. One key signs the exports of all
+     * tenants, so another tenant's files would otherwise pass.
+     */
+    public void requireOwner(Optional<String> tenant) {
+        exports.forEach((export, links) -> {
+            if (!links.values().stream().allMatch(link -> link.tenant().equals(tenant))) {
+                problems.add("Export " + export + " is not an export of "
+                        + tenant.map(name -> "tenant " + name).orElse("the whole fleet"));
+            }
+        });
+    }
+
+    /**
      * Checks that the copies form complete exports.
      *
      * @param knownSeals seals that the server has reported as delivered

@@ -150,6 +150,14 @@ class S3DestinationIT {
         assertThat(CLIENTS.ignoresExternalId(store, createTarget(), location)).isTrue();
     }
 
+    @Test
+    void aRoleThatIgnoresTheExternalIdOpensNoOtherLocation() {
+        assertThatThrownBy(() -> CLIENTS.open(
+                        createStore(minio.endpoint(), List.of("{tenant}-audit")), createTarget(), location))
+                .isInstanceOf(DestinationException.class)
+                .hasMessageContaining("without an external id");
+    }
+
     /** A stub stands in for AWS's STS, and refuses every request. */
     @Test
     void theRoleIsAssumedWithTheTenantsExternalId() throws IOException {
@@ -203,11 +211,15 @@ class S3DestinationIT {
     }
 
     private Store createStore(String sts) {
+        return createStore(sts, List.of("*"));
+    }
+
+    private Store createStore(String sts, List<String> locations) {
         return new Store(
                 "minio",
                 Store.Type.S3,
                 Optional.of(minio.endpoint()),
-                List.of(),
+                locations,
                 List.of(),
                 List.of("*"),
                 "us-east-1",

@@ -133,6 +133,19 @@ class ExportVerifierTest {
     }
 
     @Test
+    void theExportOfAnotherTenantDoesNotPassForTheExpectedOne() {
+        ExportVerifier verifier = new ExportVerifier(List.of(key.publicKey()));
+        copies.forEach(verifier::add);
+        verifier.requireOwner(Optional.of("acme"));
+        assertThat(verifier.finish(List.of(), Optional.of(START)).intact()).isTrue();
+
+        verifier.requireOwner(Optional.of("globex"));
+
+        assertThat(verifier.finish(List.of(), Optional.of(START)).problems())
+                .containsExactly("Export acme-1 is not an export of tenant globex");
+    }
+
+    @Test
     void aDuplicateIsFound() {
         copies.add(copies.get(0));
 

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -114,6 +115,17 @@ class ExportApiTest {
                 .extracting(CommandOutput::out)
                 .asString()
                 .contains("is intact");
+        Function<String, Integer> verifyThrough = option -> CliRunner.runWithoutServer(
+                        "export",
+                        "verify",
+                        "target/exports/" + tenant,
+                        "--key=" + seal.publicKey(),
+                        "--through=" + seal.completeThrough(),
+                        option)
+                .exitCode();
+        assertThat(Stream.of("--tenant=" + tenant, "--tenant=" + neighbour, "--fleet", "--output=json")
+                        .map(verifyThrough))
+                .containsExactly(0, 1, 1, 2);
         Files.delete(Path.of("target/exports", tenant, seal.path()));
         assertThat(CliRunner.runWithoutServer(verify))
                 .returns(1, CommandOutput::exitCode)
