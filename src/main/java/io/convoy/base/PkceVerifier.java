@@ -22,7 +22,10 @@ public record PkceVerifier(String secret) {
         return derive("");
     }
 
-    /** Returns a value that is bound to this secret and does not reveal it. Each purpose gives another value. */
+    /**
+     * Returns a hash of the purpose and this secret, so each purpose gives a different value and none reveals the
+     * secret.
+     */
     public String derive(String purpose) {
         try {
             return BASE64.encodeToString(

@@ -3,14 +3,14 @@ package io.convoy.base;
 import java.util.Map;
 import java.util.Optional;
 
-/** The rules that references to Kubernetes and Vault share. */
+/** Helpers for resolving references to secrets, shared by the Kubernetes and Vault kinds of reference. */
 final class SecretValues {
 
     private SecretValues() {}
 
     /**
-     * Selects the referenced value from a secret's data. If the reference names no key, a secret with {@code username} and {@code password}
-     * yields {@code username:password}, and any other secret must have exactly one key.
+     * Selects the referenced value from a secret's data. If the reference names no key, a secret with {@code username}
+     * and {@code password} yields {@code username:password}, and any other secret must have exactly one key.
      */
     static Optional<String> select(Map<String, String> data, Optional<String> key) {
         if (key.isPresent()) {

@@ -30,7 +30,10 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Reads secrets from Vault's KV engine, and logs in whenever its token is no longer valid. Messages never quote a response. */
+/**
+ * Reads secrets from Vault's KV engine, and logs in again whenever its Vault token is no longer valid. Exception
+ * messages never quote Vault's responses.
+ */
 final class VaultClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -44,9 +47,10 @@ final class VaultClient {
     }
 
     /**
-     * Returns the newest version of a secret by its keys.
+     * Returns the key-value pairs of a secret's newest version.
      *
-     * @throws IllegalStateException if it cannot be read; a {@link NoAnswerException} if Vault is unreachable or sealed
+     * @throws IllegalStateException if the secret cannot be read; a {@link NoAnswerException} if Vault is unreachable
+     *     or sealed
      */
     Map<String, String> readSecret(String mount, String path) {
         String prefix = "The Vault secret " + mount + "/" + path + " cannot be read: ";
@@ -106,7 +110,7 @@ final class VaultClient {
         Answer get(String path) {
             String current = token.isEmpty() ? logIn("") : token;
             Answer answer = get(path, current);
-            // Vault answers 403 both to an expired token and to a missing permission. Only the first calls for a login.
+            // Vault answers 403 for both an expired token and a missing permission. A token look-up tells them apart.
             boolean hasExpired = answer.status() == HttpURLConnection.HTTP_FORBIDDEN
                     && get("auth/token/lookup-self", current).status() == HttpURLConnection.HTTP_FORBIDDEN;
             return hasExpired ? get(path, logIn(current)) : answer;

@@ -7,7 +7,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The parts of a reference {@code vault:MOUNT/PATH} or {@code vault:MOUNT/PATH#KEY} to a secret in a KV engine of version 2. */
+/**
+ * The parts of a reference {@code vault:MOUNT/PATH} or {@code vault:MOUNT/PATH#KEY} to a secret in a KV engine of
+ * version 2.
+ */
 public record VaultSecretName(String mount, String path, Optional<String> key) {
 
     // No part can be "..", empty or escaped, so a reference cannot change the path of the API request.
@@ -19,7 +22,10 @@ public record VaultSecretName(String mount, String path, Optional<String> key) {
                 new CachingSecretReader(new VaultClient(VaultSettings::fromConfig)::readSecret, System::nanoTime);
     }
 
-    /** Parses a reference. Returns empty for other kinds of reference, and for paths with characters that are not allowed. */
+    /**
+     * Parses a reference. Returns empty for other kinds of reference, and for paths with characters that are not
+     * allowed.
+     */
     public static Optional<VaultSecretName> of(SecretReference reference) {
         Matcher parts = FORM.matcher(reference.value());
         return Optional.of(parts)
@@ -41,8 +47,8 @@ public record VaultSecretName(String mount, String path, Optional<String> key) {
     }
 
     /**
-     * Returns whether this secret matches a {@code MOUNT/PATH} pattern with at most one {@code *}. To protect Convoy's own secrets, the
-     * {@code *} never stands for a part of the path that starts with {@code convoy}.
+     * Returns whether this secret matches a {@code MOUNT/PATH} pattern with at most one {@code *}. To protect Convoy's
+     * own secrets, the {@code *} never stands for a part of the path that starts with {@code convoy}.
      */
     boolean matches(String pattern) {
         int star = pattern.indexOf('*');

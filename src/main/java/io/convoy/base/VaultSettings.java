@@ -7,19 +7,21 @@ import org.eclipse.microprofile.config.Config;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * The {@code convoy.vault} settings. They are read without dependency injection, because references are also resolved outside the server.
+ * The {@code convoy.vault} settings. They are read without dependency injection, because references to secrets are also
+ * resolved outside the server.
  *
- * @param caFile the certificates in PEM form that are trusted instead of the JDK's
+ * @param caFile a PEM file with the certificates to trust instead of the JDK's
  */
 record VaultSettings(String address, Optional<String> namespace, Optional<Path> caFile, Login login) {
 
     private static final String SERVICE_ACCOUNT_TOKEN = "/var/run/secrets/kubernetes.io/serviceaccount/token";
 
     /**
-     * A login with an auth method. The credential is read at every login, so that it can be rotated.
+     * How Convoy logs in with one of Vault's auth methods, AppRole or Kubernetes. The credential is read at every
+     * login, so that it can be rotated.
      *
-     * @param roleField the request's field for {@code role}
-     * @param credentialField the request's field for the value of {@code credential}
+     * @param roleField the name of the login request's JSON field for {@code role}
+     * @param credentialField the name of the login request's JSON field for the value of {@code credential}
      */
     record Login(String mount, String roleField, String role, String credentialField, SecretReference credential) {}
 

@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Turns a token or a session key into a Quarkus {@link SecurityIdentity}, whose roles are the holder's grants. */
+/** Turns a bearer token or a session key into a Quarkus {@link SecurityIdentity} that has the caller's roles. */
 @ApplicationScoped
 class CredentialIdentityProvider implements IdentityProvider<CredentialIdentityProvider.CredentialRequest> {
     static final String UNKNOWN_TOKEN = "Send 'Authorization: Bearer' with a token of this Convoy";
@@ -67,7 +67,7 @@ class CredentialIdentityProvider implements IdentityProvider<CredentialIdentityP
                 .build();
     }
 
-    /** Returns the holder behind an identity; empty for an anonymous one. */
+    /** Returns the user or program that the identity stands for; empty for an anonymous identity. */
     static Optional<TokenHolder> findHolder(@Nullable SecurityIdentity identity) {
         return Optional.ofNullable(identity).map(present -> present.<TokenHolder>getAttribute(HOLDER_ATTRIBUTE));
     }

@@ -22,8 +22,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Convoy's mechanism for Quarkus Security. The console accepts only a session cookie, and every other path only a
- * bearer token. A server that requires neither trusts the name in {@code X-Convoy-Actor}.
+ * Authenticates HTTP requests for Quarkus Security. The web console accepts only a session cookie, and every other path
+ * only a bearer token. If the server does not require authentication, it trusts the name in the header
+ * {@code X-Convoy-Actor}.
  */
 @ApplicationScoped
 public class CredentialMechanism implements HttpAuthenticationMechanism {
@@ -51,7 +52,7 @@ public class CredentialMechanism implements HttpAuthenticationMechanism {
         Uni<SecurityIdentity> identity =
                 identityProviders.authenticate(new CredentialIdentityProvider.CredentialRequest(
                         credential.get(), context.request().remoteAddress().hostAddress()));
-        // A browser keeps the cookie of a session that has ended. That is no failed attempt.
+        // A browser keeps sending the cookie of an ended session, so such a request is treated as having no cookie.
         return credential.get().kind() == Credential.Kind.SESSION_KEY
                 ? identity.onFailure(AuthenticationFailedException.class)
                         .recoverWithUni(() -> trustActorHeader(context))

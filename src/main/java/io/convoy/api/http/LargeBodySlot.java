@@ -6,10 +6,12 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets one request with a large body proceed at a time, because processing one may take two fifths of the server's memory.
+ * Lets only one request with a large body proceed at a time, because processing such a body may take 40 % of the
+ * server's memory.
  *
- * <p>The slot is free once its holder's response has ended or its connection has closed. It asks the response instead of
- * registering an end handler, because the framework replaces that handler when it refuses a body.
+ * <p>The slot is free again once the response to that request has ended or its connection has closed. This class checks
+ * the response's state instead of registering an end handler, because the framework replaces that handler when it
+ * refuses a body.
  */
 final class LargeBodySlot {
 

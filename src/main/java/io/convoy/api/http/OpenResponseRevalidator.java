@@ -23,14 +23,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jboss.logging.Logger;
 
 /**
- * Closes event streams and long polls whose credential has ended or has lost a role. Each credential is looked up once
- * per interval, however many responses it has open.
+ * Closes event streams and long polls whose credential is no longer valid or has lost a role. Each credential is looked
+ * up once per interval, however many open responses use it.
  */
 @ApplicationScoped
 class OpenResponseRevalidator {
     private static final Logger LOG = Logger.getLogger(OpenResponseRevalidator.class);
 
-    /** A deactivation must take effect within five seconds, including the time for the look-ups. */
+    /** A deactivated user must lose access within five seconds, including the time for the look-ups. */
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final Vertx vertx;
@@ -90,7 +90,7 @@ class OpenResponseRevalidator {
 
     private Optional<Grants> findGrants(Credential credential) {
         try {
-            // The look-up is Convoy's own, so it has no client address that could be rate-limited.
+            // No client sent this look-up, so there is no client address to rate-limit.
             return authenticator.findHolder(credential, "").map(TokenHolder::grants);
         } catch (SignInException e) {
             return Optional.empty();

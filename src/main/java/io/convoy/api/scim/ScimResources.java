@@ -109,7 +109,10 @@ class ScimResources {
         return ScimResponses.withBody(200, read(type, id));
     }
 
-    /** Returns a group only if the client asks for attributes, because it may have thousands of members. */
+    /**
+     * Applies a PATCH request. For a group, which may have thousands of members, the response has a body only if the
+     * request has the query parameter {@code attributes}.
+     */
     @PATCH
     @Path("/{type}/{id}")
     @Consumes(MediaType.WILDCARD)
@@ -146,7 +149,7 @@ class ScimResources {
         return Optional.ofNullable(headers.getHeaderString(name));
     }
 
-    /** Converts the query parameters to a search request, which has the same keys. */
+    /** Converts the query parameters to the JSON body of a SCIM search request, which uses the same names. */
     private ObjectNode readQuery() {
         ObjectNode request = ScimJson.createObject();
         uri.getQueryParameters().forEach((name, values) -> request.put(name, String.join(",", values)));

@@ -12,13 +12,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Records the keyspaces whose new replicas a rebuild has withdrawn for a while, so that this change is audited and does
- * not count as drift. If the run ends meanwhile, the replicas are not restored: they would be empty.
+ * Records the keyspaces whose replicas in the new datacenter the rebuild step has temporarily removed, in order to
+ * clear their data there. Each removal is stored as a lease, so that it is audited and does not count as drift. Unlike
+ * other leases, it is not restored if the run ends in the meantime, because the replicas would be empty.
  */
 @Singleton
 public class WithdrawnReplicas extends LeaseRestorer {
 
-    /** Keeps a keyspace's name apart from the other locations of leases, such as {@code reaper}. */
+    /** Distinguishes a keyspace's name from other values of {@link Lease#location()}, such as {@code reaper}. */
     private static final String LOCATION_PREFIX = "keyspace ";
 
     private static final String SETTING_PREFIX = "replicas in ";
@@ -27,7 +28,10 @@ public class WithdrawnReplicas extends LeaseRestorer {
         super(leases, "the withdrawn replicas");
     }
 
-    /** Records the withdrawal, unless that has been done. Call this before the keyspace is altered. */
+    /**
+     * Records that the keyspace's replicas in the datacenter are being removed, unless the keyspace already has such a
+     * record. Call this before the keyspace is altered.
+     */
     public void record(ClusterName cluster, RunId run, String keyspace, String datacenter, int replicas) {
         if (!listDatacentersByKeyspace(cluster).containsKey(keyspace)) {
             leases.acquireLeases(
@@ -45,7 +49,7 @@ public class WithdrawnReplicas extends LeaseRestorer {
                         .toList());
     }
 
-    /** Returns the datacenter in which each affected keyspace may have no replicas now. */
+    /** Maps each recorded keyspace to the datacenter from which its replicas may currently be removed. */
     public Map<String, String> listDatacentersByKeyspace(ClusterName cluster) {
         return selectOwnLeases(leases.listLeases(cluster)).stream()
                 .collect(Collectors.toMap(

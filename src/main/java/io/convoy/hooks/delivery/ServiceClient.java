@@ -19,8 +19,8 @@ import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 
 /**
- * Reads from an outside HTTP service, such as Prometheus, under the address rules for webhooks. It follows no
- * redirects, and a sandbox sends nothing.
+ * Reads from an outside HTTP service, such as Prometheus. It connects only to the addresses that webhooks may reach,
+ * and follows no redirects. A server in sandbox mode sends no requests.
  */
 @Singleton
 public class ServiceClient {

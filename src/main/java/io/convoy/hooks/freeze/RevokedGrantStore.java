@@ -46,7 +46,7 @@ class RevokedGrantStore {
             }
         }
         if (!newGrants.isEmpty()) {
-            // The log keeps the permissions even if the database is restored from an older backup.
+            // The server log still lists the permissions if the database is restored from an older backup.
             LOG.infof("The schema freeze of cluster %s revokes %s", cluster, newGrants);
             audit.record(
                     Actor.CONVOY,
@@ -63,7 +63,10 @@ class RevokedGrantStore {
                 cluster.value());
     }
 
-    /** Deletes all stored permissions of the cluster. Those that are not in {@code restored} had become obsolete. */
+    /**
+     * Deletes all stored permissions of the cluster. The audit entry lists those in {@code restored} as granted again,
+     * and the others as obsolete.
+     */
     void deleteAll(ClusterName cluster, List<DropGrant> restored) {
         List<DropGrant> obsolete = new ArrayList<>(listByCluster(cluster));
         obsolete.removeAll(Set.copyOf(restored));

@@ -1,10 +1,16 @@
 package io.convoy.hooks.permits;
 
-/** What stops a client that changes tables without a permit during a schema freeze, from strongest to weakest. */
+/**
+ * How a Cassandra cluster stops clients from dropping or truncating tables during a schema freeze, if they do not ask
+ * Convoy for a permit first. The constants are ordered from strongest to weakest.
+ */
 public enum FreezeProtection {
     GUARDRAILS("guardrails", "every node refuses drops and truncations"),
 
-    /** The cluster has no guardrails. TRUNCATE needs only MODIFY, which cannot be revoked without stopping all writes. */
+    /**
+     * The cluster has no guardrails, so Convoy revokes DROP permissions. TRUNCATE stays possible: it needs only MODIFY,
+     * which cannot be revoked without stopping all writes.
+     */
     REVOKED_PERMISSIONS(
             "revoked-permissions",
             "only superusers can drop tables and keyspaces, because DROP is revoked. This Cassandra version has no"

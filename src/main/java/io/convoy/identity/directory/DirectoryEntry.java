@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * A stored user or group.
+ * A user or group that the identity provider has provisioned in Convoy through SCIM.
  *
  * @param version a number that grows whenever the entry or its memberships change
  */

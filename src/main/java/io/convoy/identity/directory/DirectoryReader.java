@@ -12,7 +12,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
-/** Reads the directory's users and groups, in the order of their creation and in the caller's transaction, if any. */
+/**
+ * Reads the users and groups that the identity provider has provisioned. Lists are in order of creation. Queries run in
+ * the caller's transaction, if there is one.
+ */
 @ApplicationScoped
 public class DirectoryReader {
 
@@ -47,7 +50,10 @@ public class DirectoryReader {
                 .get(0);
     }
 
-    /** Returns the groups of each given user, or the members of each given group. An entry without any is absent. */
+    /**
+     * Returns the groups of each given user, or the members of each given group. An id without any is absent from the
+     * map.
+     */
     public Map<UUID, List<Link>> readLinks(EntryKind kind, Collection<UUID> ids) {
         String own = kind == EntryKind.USER ? "user_id" : "group_id";
         String other = kind == EntryKind.USER ? "group_id" : "user_id";
@@ -72,7 +78,10 @@ public class DirectoryReader {
                 toArrayParameter(ids));
     }
 
-    /** Converts the ids to one SQL parameter. Its static type keeps the array from being spread over several. */
+    /**
+     * Converts the ids to one SQL array parameter. The return type is {@code Object}, so that a varargs call does not
+     * spread the array over several parameters.
+     */
     static Object toArrayParameter(Collection<UUID> ids) {
         return ids.toArray(UUID[]::new);
     }

@@ -6,12 +6,12 @@ import java.util.Set;
 import java.util.UUID;
 
 /**
- * What the directory says about a user name.
+ * The state of a user name in the directory, which holds the users that the identity provider has provisioned.
  *
- * @param active false if the user is deactivated or deleted, or has been renamed
+ * @param active false if the user is deactivated or deleted, or now has another name
  * @param groups the display names of the user's groups
- * @param lastDeactivated when the name last lost its access. Sessions and tokens from before that time stay invalid
- *     after a reactivation.
+ * @param lastDeactivated when a user with this name was last deactivated, deleted or renamed. Sessions and tokens from
+ *     before that time stay invalid after a reactivation.
  */
 public record DirectoryUser(
         UUID id, String userName, boolean active, Set<String> groups, Optional<Instant> lastDeactivated) {

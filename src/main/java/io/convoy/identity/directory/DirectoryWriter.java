@@ -17,8 +17,8 @@ import java.util.UUID;
 import javax.sql.DataSource;
 
 /**
- * Changes the directory and audits each change, in the caller's transaction. The caller takes {@link #lock()} before it
- * reads what it is going to change.
+ * Changes the provisioned users and groups and audits each change, in the caller's transaction. The caller must call
+ * {@link #lock()} before it reads what it is going to change.
  */
 @ApplicationScoped
 @Transactional(TxType.MANDATORY)
@@ -41,7 +41,7 @@ public class DirectoryWriter {
         sql.execute("select pg_advisory_xact_lock(hashtextextended('user directory', 0))");
     }
 
-    /** Stores a new user or group. A user has no members. */
+    /** Stores a new user or group. For a user, {@code members} is empty. */
     public UUID create(EntryKind kind, EntryContent content, List<Link> members, Actor actor) {
         UUID id = UUID.randomUUID();
         Instant now = clock.instant();
@@ -116,7 +116,10 @@ public class DirectoryWriter {
         recordChange(actor, entry.kind(), "deleted", entry.content(), Map.of());
     }
 
-    /** Ends the access that a deleted or renamed entry's name gave. Entra ID renames a user whom it deactivates. */
+    /**
+     * Records that a deleted or renamed entry's old name no longer gives access. Renaming counts too, because Entra ID
+     * renames a user whom it deactivates.
+     */
     private void retireName(DirectoryEntry entry) {
         if (entry.kind() == EntryKind.USER) {
             lockOut(entry.id(), entry.content());
@@ -155,7 +158,9 @@ public class DirectoryWriter {
         }
     }
 
-    /** Gives a new version to the entries whose representation names this one. */
+    /**
+     * Increments the versions of a user's groups or a group's members, because their SCIM resources refer to the entry.
+     */
     private void markLinksModified(DirectoryEntry entry) {
         markModified(listIds(reader.readLinks(entry.kind(), List.of(entry.id())).getOrDefault(entry.id(), List.of())));
     }

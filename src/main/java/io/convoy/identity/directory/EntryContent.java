@@ -6,9 +6,9 @@ import java.util.Optional;
 /**
  * The part of a user or group that the identity provider writes, apart from a group's members.
  *
- * @param name a user's name or a group's display name, which is unique for its kind when case is ignored
+ * @param name a user's name or a group's display name. It is unique among users or among groups, ignoring case.
  * @param externalId the provider's own identifier
- * @param attributes a JSON object with all attributes, including those that the other components repeat
+ * @param attributes a JSON object with all SCIM attributes, including those that this record also has as fields
  */
 public record EntryContent(String name, Optional<String> externalId, boolean isActive, String attributes) {
 

@@ -2,7 +2,7 @@ package io.convoy.identity.directory;
 
 import java.util.Locale;
 
-/** The two kinds of entry in the directory. */
+/** The kinds of entry that an identity provider can provision in Convoy's user directory. */
 public enum EntryKind {
     USER,
     GROUP;

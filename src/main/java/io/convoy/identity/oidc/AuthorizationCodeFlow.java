@@ -16,8 +16,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Signs a browser in with the authorization code flow. The flow's {@code state} and {@code nonce} are derived from the
- * PKCE verifier, which the browser keeps in a cookie. Any instance can therefore finish a sign-in.
+ * Signs a browser in with OpenID Connect's authorization code flow. The flow's {@code state} and {@code nonce} are
+ * derived from the PKCE verifier, which the browser keeps in a cookie. Any Convoy instance can therefore finish a
+ * sign-in that another one started.
  */
 @ApplicationScoped
 public class AuthorizationCodeFlow {
@@ -46,7 +47,7 @@ public class AuthorizationCodeFlow {
         }
     }
 
-    /** A completed sign-in. The provider asks for the ID token again at sign-out. */
+    /** A completed sign-in. The ID token is kept because the provider's logout endpoint expects it. */
     public record SignIn(ProviderUser user, String idToken) {
         @Override
         public String toString() {

@@ -23,15 +23,15 @@ import org.jose4j.jwk.JsonWebKey;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configured identity provider: whether it is available, and its last known metadata. An outage never discards the
- * metadata, and never delays the validation of a token whose key is known.
+ * Tracks whether the OpenID Connect provider is available, and caches its discovery document and signing keys. An
+ * outage of the provider neither discards them nor delays the validation of a token whose key is cached.
  */
 @ApplicationScoped
 public class OidcProvider {
     private static final Logger LOG = Logger.getLogger(OidcProvider.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** Unauthenticated callers can cause a fetch, so its result is reused for this time. */
+    /** The minimum time between two fetches of the provider's metadata, which unauthenticated callers can trigger. */
     private static final Duration MIN_FETCH_INTERVAL = Duration.ofSeconds(2);
 
     /** A key that the provider has withdrawn is accepted for at most this time. */
@@ -83,13 +83,15 @@ public class OidcProvider {
                 () -> new SignInException("This Convoy has no single sign-on: convoy.oidc.issuer is not set"));
     }
 
-    /** Asks the provider, and returns why it cannot be used now; empty if it can. */
+    /** Refreshes the metadata if that is due, and returns why the provider is unavailable; empty if it is available. */
     public Optional<String> findProblem() {
         refresh();
         return problem;
     }
 
-    /** Returns an endpoint of the discovery document, and throws {@link SignInException} if the provider is unavailable. */
+    /**
+     * Returns an endpoint of the discovery document, and throws {@link SignInException} if the provider is unavailable.
+     */
     URI requireEndpoint(String name) {
         findProblem().ifPresent(text -> {
             throw new SignInException(text);

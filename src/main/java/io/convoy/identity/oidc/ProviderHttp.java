@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
-/** Sends requests to the identity provider, and describes their failures in words for the sign-in page. */
+/** Sends requests to the identity provider. The messages of its exceptions are written for the sign-in page. */
 final class ProviderHttp {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -26,7 +26,7 @@ final class ProviderHttp {
         HttpRequest request =
                 builder.header("Accept", "application/json").timeout(timeout).build();
         String subject = "The identity provider at " + request.uri().getAuthority();
-        // The request's own timeout ends with the response's headers.
+        // HttpRequest's timeout covers only the wait for the headers, so the future's timeout limits the body.
         CompletableFuture<HttpResponse<String>> pending =
                 client.sendAsync(request, HttpResponse.BodyHandlers.ofString());
         try {
@@ -62,7 +62,7 @@ final class ProviderHttp {
                 : " cannot be reached from Convoy";
     }
 
-    /** Returns a missing node for a text that is not JSON. */
+    /** Parses JSON. Returns Jackson's {@code MissingNode} if the text is not valid JSON. */
     static JsonNode parse(String text) {
         try {
             return JSON.readTree(text);

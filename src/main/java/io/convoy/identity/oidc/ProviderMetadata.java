@@ -8,7 +8,7 @@ import org.jose4j.jwk.JsonWebKey;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.lang.JoseException;
 
-/** The provider's discovery document and its public signing keys. */
+/** The OpenID Connect provider's discovery document and its public signing keys. */
 record ProviderMetadata(JsonNode discovery, JsonNode keySet, List<JsonWebKey> keys) {
     static ProviderMetadata of(JsonNode discovery, JsonNode keySet) {
         try {

@@ -5,7 +5,10 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/** Stores the provider's metadata, so that an instance that starts while the provider is down can validate its tokens. */
+/**
+ * Stores the identity provider's discovery document and signing keys, so that a Convoy instance that starts while the
+ * provider is down can still validate the provider's tokens.
+ */
 @ApplicationScoped
 class ProviderMetadataStore {
     private final Sql sql;

@@ -23,8 +23,8 @@ import org.jose4j.jwt.consumer.JwtConsumerBuilder;
 import org.jose4j.lang.JoseException;
 
 /**
- * Validates the provider's tokens locally: signature, issuer, audience, expiry and kind. Every method throws {@link
- * SignInException} for a token that it refuses.
+ * Validates the identity provider's JWTs locally: signature, issuer, audience, expiry and kind (access, ID or logout
+ * token). The {@code verify} methods throw {@link SignInException} for a token that they refuse.
  */
 @ApplicationScoped
 public class ProviderTokenVerifier {
@@ -54,7 +54,10 @@ public class ProviderTokenVerifier {
         this.clock = clock;
     }
 
-    /** The sessions that a back-channel logout ends. An empty text means that the provider did not state the value. */
+    /**
+     * Identifies the sessions that a back-channel logout ends, by the claims {@code sub} and {@code sid}. A missing
+     * claim is an empty string.
+     */
     public record Logout(String subject, String providerSession) {}
 
     /** Returns whether a provider is configured and the text has the form of its tokens. */
@@ -123,7 +126,10 @@ public class ProviderTokenVerifier {
         return failure.hasExpired() ? "The token has expired" : "The token's signature or validity period is invalid";
     }
 
-    /** An unknown key may be new, so the provider is asked before the token is refused. */
+    /**
+     * Returns the key that verifies the token. An unknown key may be new, so the provider's keys are refreshed before
+     * the token is refused.
+     */
     private Key requireKey(String token) {
         return findKey(token).orElseGet(() -> {
             Optional<String> problem = provider.findProblem();
@@ -161,7 +167,7 @@ public class ProviderTokenVerifier {
                 groups.add(group.asText());
             }
         }
-        // Some providers send an auth_time of 0 for a program's token.
+        // Some providers send an auth_time of 0 in a token that was issued to a program instead of a person.
         long authenticatedAt = claims.path("auth_time").asLong() > 0
                 ? claims.path("auth_time").asLong()
                 : claims.path("iat").asLong();

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Maps the names of groups to roles. A rule's group may contain {@code {tenant}} once. It then matches any text, which
- * replaces {@code {tenant}} in the scopes of the rule's roles.
+ * Maps the names of user groups to roles. A rule's group name may contain the placeholder {@code {tenant}} once. The
+ * placeholder matches any text, and that text replaces {@code {tenant}} in the scopes of the rule's roles. For example,
+ * a rule for {@code ops-{tenant}} with the role {@code viewer@tenant:{tenant}} gives the group {@code ops-acme} the
+ * role {@code viewer@tenant:acme}.
  */
 public record GroupMapping(List<Rule> rules) {
     private static final String PLACEHOLDER = "{tenant}";
@@ -62,7 +64,10 @@ public record GroupMapping(List<Rule> rules) {
                 .toList());
     }
 
-    /** Returns the names of the groups that the rules have for the tenant of a location. */
+    /**
+     * Returns the rules' group names, with {@code {tenant}} replaced by the location's tenant. If the location has no
+     * tenant, names with that placeholder are omitted.
+     */
     public List<String> listGroupsAt(FleetLocation location) {
         Optional<String> tenant = location.scopes().stream()
                 .filter(scope -> scope.startsWith(TENANT_SCOPE))

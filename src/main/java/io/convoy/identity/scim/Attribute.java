@@ -10,8 +10,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The definition of a SCIM attribute. A resource is a complex attribute too, and has one sub-attribute for each schema
- * extension.
+ * The definition of a SCIM attribute. A whole resource is modelled as a complex attribute too, with each schema
+ * extension as one of its sub-attributes.
  */
 record Attribute(String name, Type type, boolean isMultiValued, boolean isReadOnly, List<Attribute> subAttributes) {
 
@@ -64,8 +64,8 @@ record Attribute(String name, Type type, boolean isMultiValued, boolean isReadOn
     }
 
     /**
-     * Returns the value with the schema's spelling of names and the schema's types, and without empty values and
-     * undefined sub-attributes. The result is the missing node if nothing remains.
+     * Converts the value's names and types to those of the schema, and drops empty values and undefined or read-only
+     * sub-attributes. Returns {@link MissingNode} if nothing remains.
      */
     JsonNode normalize(JsonNode value) {
         if (type == Type.UNKNOWN) {
@@ -116,7 +116,7 @@ record Attribute(String name, Type type, boolean isMultiValued, boolean isReadOn
 
     private JsonNode toObject(JsonNode value) {
         if (!value.isObject()) {
-            // Entra ID sends a manager's id in place of an object with that value.
+            // Entra ID sends a manager as "ID" instead of {"value": "ID"}.
             if (value.isTextual() && findSubAttribute("value").isPresent()) {
                 return ScimJson.createObject().set("value", value);
             }

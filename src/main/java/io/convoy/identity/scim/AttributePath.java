@@ -32,7 +32,7 @@ record AttributePath(List<Segment> segments) {
             parent = parent.findSubAttribute(schema).orElseThrow();
             segments.add(new Segment(parent, Optional.empty()));
         } else if (!path.isRoot()) {
-            // Entra ID names attributes of the enterprise extension, such as the manager, without the extension.
+            // Entra ID omits the URN prefix from attributes of the enterprise extension, such as manager.
             Optional<Attribute> owner =
                     findOwningExtension(type, path.getElement(0).getAttribute());
             owner.ifPresent(attribute -> segments.add(new Segment(attribute, Optional.empty())));

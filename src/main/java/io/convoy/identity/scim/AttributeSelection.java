@@ -17,7 +17,10 @@ public record AttributeSelection(List<String> included, List<String> excluded) {
         excluded = List.copyOf(excluded);
     }
 
-    /** Reads the two parameters from a search request, or from query parameters that were converted to one. */
+    /**
+     * Reads {@code attributes} and {@code excludedAttributes} from a search request, or from query parameters that were
+     * converted to one.
+     */
     public static AttributeSelection read(JsonNode request) {
         return new AttributeSelection(readNames(request, "attributes"), readNames(request, "excludedAttributes"));
     }
@@ -37,7 +40,7 @@ public record AttributeSelection(List<String> included, List<String> excluded) {
                 && select(resolve(type, excluded), attribute).stream().allMatch(AttributePath::hasRest);
     }
 
-    /** Removes from the resource what the client does not want, and returns it. */
+    /** Removes the unwanted attributes from the resource in place, and returns the resource. */
     ObjectNode applyTo(ScimResourceType type, ObjectNode resource) {
         ObjectNode mandatory = ScimJson.createObject();
         ALWAYS_RETURNED.forEach(name -> mandatory.set(name, resource.get(name)));
@@ -48,7 +51,9 @@ public record AttributeSelection(List<String> included, List<String> excluded) {
         return resource.setAll(mandatory);
     }
 
-    /** Keeps only the paths if {@code isKept} is true, and otherwise removes them. */
+    /**
+     * Keeps only the attributes at the given paths if {@code isKept} is true, and otherwise removes those attributes.
+     */
     private static void prune(JsonNode value, List<AttributePath> paths, boolean isKept) {
         if (!(value instanceof ObjectNode object)) {
             value.forEach(element -> prune(element, paths, isKept));

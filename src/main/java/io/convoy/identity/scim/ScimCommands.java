@@ -111,7 +111,7 @@ public class ScimCommands {
         }
         ObjectNode attributes = ScimJson.createObject().setAll(resource);
         attributes.remove("members");
-        // Only an explicit value reactivates a user.
+        // A request without the attribute 'active' must not reactivate a user.
         boolean wasActive = previous.map(entry -> entry.content().isActive()).orElse(true);
         return new EntryContent(
                 name,

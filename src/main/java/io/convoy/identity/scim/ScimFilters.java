@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Parses and evaluates SCIM filters. String comparisons ignore case. */
 final class ScimFilters {
 
-    /** Bounds the nesting of a filter, whose evaluation is recursive. */
+    /** Limiting a filter's length also limits its nesting depth, which matters because evaluation is recursive. */
     private static final int MAX_LENGTH = 4096;
 
     private ScimFilters() {}
@@ -38,7 +38,10 @@ final class ScimFilters {
         }
     }
 
-    /** Returns the value that a top-level attribute must equal in every match, so that an index can find the matches. */
+    /**
+     * Returns the value that the filter requires a top-level attribute to equal, if any. The caller can then use a
+     * database index instead of scanning all entries.
+     */
     static Optional<String> findRequiredValue(Filter filter, String attribute) {
         if (filter.getFilterType() == FilterType.AND) {
             return filter.getCombinedFilters().stream()

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Applies a PATCH request to a resource (RFC 7644, section 3.5.2), including the forms that Okta and Entra ID send
- * beyond the RFC. An operation that could not show in the next GET is refused. The only exception is a password, which
- * is discarded.
+ * Applies a PATCH request to a resource (RFC 7644, section 3.5.2), including the non-standard forms that Okta and Entra
+ * ID send. An operation whose effect a later GET could not show, such as setting an undefined attribute, is refused.
+ * The only exception is a password, which is accepted and discarded.
  */
 final class ScimPatch {
 
@@ -71,7 +71,10 @@ final class ScimPatch {
                         () -> ScimRefusal.invalidSyntax("'op' must be add, replace or remove, not '" + text + "'"));
     }
 
-    /** Applies an operation without a path. Each key of its value is a path, which Entra ID uses in full. */
+    /**
+     * Applies an operation that has no {@code path}. Each key of its {@code value} is treated as a path, because Entra
+     * ID sends whole paths there and not only attribute names.
+     */
     private void applyToAttributes(Operation operation, JsonNode attributes) {
         if (!attributes.isObject()) {
             throw ScimRefusal.invalidValue("Without a 'path', the 'value' must be an object");
@@ -106,8 +109,8 @@ final class ScimPatch {
     }
 
     private AttributePath resolve(String text, JsonNode value) {
-        // The syntax does not tell an unknown extension from one of its attributes, so the value and the resource
-        // decide.
+        // A URN can name an unknown extension or one attribute of it. It is taken as an extension if the resource has
+        // an object under that URN, or if the new value is an object and the URN's parent is not a stored extension.
         boolean isUnknownExtension = Attribute.isUrn(text)
                 && type.schemas().stream()
                         .map(schema -> schema.path("id").asText())
@@ -190,7 +193,10 @@ final class ScimPatch {
                         () -> requireDerived(attribute, property.getKey())));
     }
 
-    /** Refuses an unknown sub-attribute, unless it is a label that providers send along with a reference. */
+    /**
+     * Refuses an unknown sub-attribute, except {@code schemas} and any sub-attribute of a reference (an attribute with
+     * {@code $ref}). Providers send labels, such as a display name, along with references.
+     */
     private static void requireDerived(Attribute attribute, String name) {
         if (attribute.findSubAttribute("$ref").isEmpty() && !name.equalsIgnoreCase("schemas")) {
             throw ScimRefusal.badRequest("invalidPath", "'" + attribute.name() + "' has no attribute '" + name + "'");
@@ -223,7 +229,10 @@ final class ScimPatch {
         keepOnePrimary(elements, selected);
     }
 
-    /** Gives the value of an equality filter the schema's type: Entra ID writes {@code primary eq "True"}. */
+    /**
+     * Converts the value in an equality filter to the attribute's type, because Entra ID writes a boolean as a string:
+     * {@code primary eq "True"}.
+     */
     private static Filter normalizeFilter(Filter filter, Attribute attribute) {
         return findComparedAttribute(filter, attribute)
                 .map(compared -> compared.normalize(filter.getComparisonValue()))
@@ -238,7 +247,10 @@ final class ScimPatch {
                 : Optional.empty();
     }
 
-    /** Creates the element that a filter describes. Entra ID sets {@code emails[type eq "work"].value} before it exists. */
+    /**
+     * Adds an element that matches the filter, because Entra ID sets paths such as {@code emails[type eq "work"].value}
+     * when no such element exists yet.
+     */
     private static ObjectNode addElementFor(ArrayNode elements, Optional<Filter> filter, Attribute attribute) {
         if (filter.isEmpty()) {
             return elements.addObject();

@@ -26,7 +26,7 @@ public class ScimQueries {
 
     private final DirectoryReader directory;
 
-    /** The requested part of one type's matches, and the number of all its matches. */
+    /** One page of the matching entries of one resource type, and the total number of matches of that type. */
     private record Matches(List<DirectoryEntry> page, int total) {}
 
     ScimQueries(DirectoryReader directory) {
@@ -88,7 +88,8 @@ public class ScimQueries {
         List<DirectoryEntry> matches = candidates.stream()
                 .filter(entry -> {
                     ObjectNode resource = renderer.render(entry, links.getOrDefault(entry.id(), List.of()));
-                    // A filter may prefix a core attribute with its schema.
+                    // A filter may prefix a core attribute with its schema's URN, so the attributes are repeated under
+                    // that URN.
                     return ScimFilters.matches(
                             filter,
                             resource.set(
@@ -98,7 +99,10 @@ public class ScimQueries {
         return new Matches(matches.stream().skip(offset).limit(limit).toList(), matches.size());
     }
 
-    /** Uses an index for the filters that providers send before each change, and otherwise reads every entry. */
+    /**
+     * Returns the entries that may match the filter. Identity providers search by name, external id or id before each
+     * change, so those filters use an index. Any other filter reads every entry.
+     */
     private List<DirectoryEntry> listCandidates(ScimResourceType type, Filter filter) {
         EntryKind kind = type.kind();
         return ScimFilters.findRequiredValue(filter, type.nameAttribute())

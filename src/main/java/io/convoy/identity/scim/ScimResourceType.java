@@ -97,21 +97,21 @@ public final class ScimResourceType {
         return root;
     }
 
-    /** Omits the password, which Convoy never stores. */
+    /** Returns the standard user schema without the password, which Convoy never stores. */
     private static ObjectNode readUserSchema() {
         ObjectNode schema = readSchema(UserResource.class);
         schema.withArray("attributes").removeIf(attribute -> hasName(attribute, "password"));
         return schema;
     }
 
-    /** Omits the manager's display name, which a server would have to look up. */
+    /** Returns the enterprise extension without the manager's display name, which Convoy would have to look up. */
     private static ObjectNode readEnterpriseSchema() {
         ObjectNode schema = readSchema(EnterpriseUserExtension.class);
         findSubAttributes(schema, "manager").removeIf(attribute -> hasName(attribute, "displayName"));
         return schema;
     }
 
-    /** Reduces a member to a reference to a user, because groups cannot be nested. */
+    /** Returns the group schema, in which a member is only a reference to a user, because groups cannot be nested. */
     private static ObjectNode readGroupSchema() {
         ObjectNode schema = readSchema(GroupResource.class);
         ArrayNode member = findSubAttributes(schema, "members");

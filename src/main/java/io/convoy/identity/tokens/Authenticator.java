@@ -4,7 +4,10 @@ import io.convoy.identity.oidc.ProviderTokenVerifier;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.Optional;
 
-/** Resolves every kind of credential to its holder: Convoy's tokens, the identity provider's tokens and console sessions. */
+/**
+ * Finds the user or program (the holder) that a credential identifies. A credential is a Convoy token, a token of the
+ * identity provider or the key of a console session.
+ */
 @ApplicationScoped
 public class Authenticator {
     private final TokenHolders holders;
@@ -29,13 +32,16 @@ public class Authenticator {
         this.providerUsers = providerUsers;
     }
 
-    /** Returns whether a bearer token is worth a look-up. This method does not block. */
+    /**
+     * Returns whether a bearer token is in the server's tokens file or has the format of a Convoy or identity provider
+     * token. This method does not block.
+     */
     public boolean isWellFormed(String token) {
         return holders.isInFile(token) || TokenText.parse(token).isPresent() || providerTokens.isProviderToken(token);
     }
 
     /**
-     * Returns the credential's holder; empty if Convoy does not know the credential or it has ended.
+     * Returns the credential's holder; empty if the credential is unknown or no longer valid.
      *
      * @param address the client's address, by which {@link UnknownTokenLimiter} counts failed attempts
      * @throws SignInException if a token of the identity provider is refused

@@ -4,7 +4,10 @@ import io.convoy.identity.directory.UserDirectory;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
 
-/** Decides whether a user's deactivation in the directory has ended a credential. A user whom the directory lacks is active. */
+/**
+ * Decides whether a token or session is invalid because its user was deactivated in the SCIM directory. A user who was
+ * never provisioned there counts as active.
+ */
 @ApplicationScoped
 class Deactivations {
     private final UserDirectory directory;
@@ -17,7 +20,9 @@ class Deactivations {
         return directory.find(person).filter(user -> !user.active()).isPresent();
     }
 
-    /** Returns whether the person is deactivated, or has been since the credential was issued. */
+    /**
+     * Returns whether the person is deactivated now, or was deactivated at any time since the credential was issued.
+     */
     boolean hasEnded(String person, Instant issuedAt) {
         return directory
                 .find(person)

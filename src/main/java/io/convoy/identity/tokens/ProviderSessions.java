@@ -42,7 +42,8 @@ public class ProviderSessions {
     private record Session(String person, Set<String> groups, Instant signedInAt) {}
 
     /**
-     * Starts a session and returns its key. The user's other sessions get the groups of this sign-in, even if it is refused.
+     * Starts a session and returns its key. The groups stored with the user's other sessions are updated to those in
+     * this sign-in's token, even if the sign-in is then refused for lack of a role.
      *
      * @throws SignInException if the user is deactivated or has no role
      */
@@ -50,7 +51,7 @@ public class ProviderSessions {
     public String signIn(AuthorizationCodeFlow.SignIn signIn, String address) {
         Instant now = clock.instant();
         ProviderUser user = signIn.user();
-        // This is a new sign-in to Convoy, however old the user's session at the provider is.
+        // Deactivations are compared with the time of this sign-in, not of the possibly older one at the provider.
         TokenHolder holder = users.requireHolder(
                 new ProviderUser(user.name(), user.subject(), user.groups(), now, user.providerSession()));
         String groups = String.join("\n", user.groups());
@@ -105,7 +106,10 @@ public class ProviderSessions {
                 ConsoleSessions.hashToHex(key));
     }
 
-    /** Ends the sessions that belong to one session at the provider, or all of the user's if the provider names none. */
+    /**
+     * Handles a back-channel logout. It ends the console sessions that were started from the named session at the
+     * provider, or all of the user's console sessions if the logout names none.
+     */
     public void signOut(ProviderTokenVerifier.Logout logout) {
         if (logout.providerSession().isEmpty()) {
             sql.execute("delete from provider_session where subject = ?", logout.subject());

@@ -16,11 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Gives the users of the identity provider their roles, from the groups in their tokens and in the directory. */
+/** Determines the roles of the identity provider's users, from the groups in their tokens and in the SCIM directory. */
 @Startup
 @ApplicationScoped
 class ProviderUsers {
-    /** Takes the place of a token's id in the actor of a user who has signed in at the provider. */
+    /**
+     * An actor is named {@code person/tokenId}. A single sign-on user has no Convoy token and is {@code person/sso}.
+     */
     private static final String ACTOR_SUFFIX = "sso";
 
     private final GroupMapping mapping;
@@ -72,7 +74,10 @@ class ProviderUsers {
                         .filter(holder -> !holder.grants().all().isEmpty());
     }
 
-    /** Returns one holder for each mapped group. Convoy cannot list the provider's users, so it assumes that each group has members. */
+    /**
+     * Returns a stand-in user for each configured group that may have a role at the location. Convoy cannot list the
+     * provider's users, so it assumes that each group has members.
+     */
     List<TokenHolder> listGroupsAsHolders(FleetLocation location) {
         return mapping.listGroupsAt(location).stream()
                 .map(group -> new TokenHolder(
@@ -83,7 +88,7 @@ class ProviderUsers {
     private TokenHolder toHolder(String person, Set<String> claimedGroups) {
         Set<String> groups = new HashSet<>(claimedGroups);
         directory.find(person).ifPresent(user -> {
-            // A claim is as old as its token. The directory is current, so it decides for the groups that it has.
+            // A token's groups may be outdated, so the directory overrides them for every group that it knows.
             groups.removeIf(group -> mapping.grantsOf(List.of(group)).all().isEmpty() || directory.hasGroup(group));
             groups.addAll(user.groups());
         });

@@ -11,11 +11,12 @@ import java.util.TreeSet;
 import javax.sql.DataSource;
 
 /**
- * Records who has seen the secret of a token. With single sign-on, a token belongs to the person who created or rotated
- * it, as well as to the person whose name it has. Otherwise an administrator could pass the four-eyes rule alone, with
- * a token under another name.
+ * Records who has seen the secret of a token. With single sign-on, a token belongs both to the person it is named after
+ * and to the person who created or rotated it. Otherwise an administrator could create a token under another name and
+ * pass the four-eyes rule alone.
  *
- * <p>A token of the tokens file passes no ownership on, because it belongs to the server's configuration.
+ * <p>An actor who authenticated with a token from the server's tokens file is not recorded as an owner, because that
+ * token is part of the server's configuration.
  */
 @ApplicationScoped
 public class TokenOwners {
@@ -41,7 +42,7 @@ public class TokenOwners {
 
     /**
      * Records that the actor has seen a token's new secret, and returns the owners of that secret. Earlier owners stay
-     * on record, also after a revocation, because their decisions remain.
+     * on record, even after the token is revoked, because the decisions made with the token still count.
      */
     Set<String> recordOwners(String tokenId, Actor actor) {
         Set<String> owners = new TreeSet<>();

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Binds {@code target.services}, the Kafka Connect clusters and schema registries of a Kafka cluster. */
+/**
+ * Parses and validates the inventory's {@code target.services}, which lists the Kafka Connect clusters and schema
+ * registries of a Kafka cluster.
+ */
 final class KafkaServiceBinder {
 
     static final String KEY = "services";

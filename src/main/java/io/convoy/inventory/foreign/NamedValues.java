@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The variables of an Ansible host or the tags of a cloud resource, in the order of their precedence. They are read for
- * one product: a name that belongs to the other, such as {@code cassandra_version} for a broker, does not count.
+ * The variables of an Ansible host or the tags of a cloud resource, in order of precedence. They are read for either
+ * Cassandra or Kafka, and names that belong to the other product are ignored, such as {@code cassandra_version} on a
+ * Kafka broker.
  */
 public record NamedValues(Map<String, Scalar> values) {
 
@@ -41,7 +42,10 @@ public record NamedValues(Map<String, Scalar> values) {
         return findValue(ROLE).map(Scalar::text);
     }
 
-    /** Returns the kind that a variable such as {@code type=kafka} states. */
+    /**
+     * Returns the kind of cluster, {@code cassandra} or {@code kafka}, that a variable such as {@code type=kafka}
+     * states.
+     */
     public Optional<String> findKind() {
         return values.entrySet().stream()
                 .filter(entry -> Column.findByVariableName(entry.getKey()).equals(Optional.of(Column.KIND)))
@@ -49,7 +53,10 @@ public record NamedValues(Map<String, Scalar> values) {
                 .findFirst();
     }
 
-    /** Returns the product that is installed in Cassandra's place, if only that product's version is set. */
+    /**
+     * Returns the Cassandra-compatible product that a variable such as {@code dse_version} indicates; empty if
+     * {@code cassandra_version} is set too.
+     */
     public Optional<OtherProduct> findOtherProduct() {
         return values.keySet().stream().anyMatch("cassandra_version"::equalsIgnoreCase)
                 ? Optional.empty()
@@ -59,7 +66,9 @@ public record NamedValues(Map<String, Scalar> values) {
                         .findFirst();
     }
 
-    /** Sets the row's columns, except the excluded ones, from the values that apply to the row's kind. */
+    /**
+     * Copies the values that apply to the row's product (Cassandra or Kafka) to its columns, except the excluded ones.
+     */
     public void copyTo(FactRow row, Set<Column> excludedColumns) {
         boolean isKafka = row.getText(Column.KIND).equals("kafka");
         Pattern own = isKafka ? KAFKA_NAME : CASSANDRA_NAME;

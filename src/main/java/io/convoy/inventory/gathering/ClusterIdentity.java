@@ -9,11 +9,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Evidence of which cluster a row belongs to, beyond the cluster's name. Two rows belong to different clusters if they
- * have the same aspect and no value in common, directly or through other rows.
+ * Evidence of which cluster an imported row belongs to, beyond the cluster's name. Two rows belong to different
+ * clusters if their identities have the same {@code aspect} but share no value, either directly or through other rows.
  *
- * @param aspect what the values are, such as {@code ARN} or {@code ring}
- * @param values the ARN, or the members of the ring. The operator can use each as a key under {@code clusters} in a mapping.
+ * @param aspect the kind of identifier, such as {@code ARN} or {@code ring}
+ * @param values the identifiers, such as the ARN or the members of the ring. The operator can use each as a key under
+ *     {@code clusters} in the import's mapping file.
  */
 public record ClusterIdentity(String aspect, Set<String> values) {
 

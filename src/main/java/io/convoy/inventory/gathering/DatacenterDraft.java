@@ -14,7 +14,10 @@ import java.util.Map;
 /** One datacenter of an imported cluster while its nodes are being collected. */
 final class DatacenterDraft {
 
-    /** Nodes as syntax trees, some counted by rack and some named. */
+    /**
+     * The nodes or the controllers of a datacenter, as inventory entries: {@code racks} gives a count for each rack,
+     * and {@code named} lists individual hosts.
+     */
     record Members(List<SourceItem> racks, List<SourceItem> named) {
 
         boolean isEmpty() {
@@ -44,7 +47,10 @@ final class DatacenterDraft {
         return isController ? controllers : nodes;
     }
 
-    /** Adds the keys {@code racks}, {@code nodes} and {@code controllers}. In a tool's output, names replace counts. */
+    /**
+     * Adds the keys {@code racks}, {@code nodes} and {@code controllers} to the datacenter's inventory entries. If the
+     * input is a tool's output instead of a table, and both names and counts its nodes, only the names are kept.
+     */
     void putLayout(Map<String, Entry> entries, boolean fromTable, ProblemCollector problems) {
         boolean areCountsReplaced = !fromTable && !nodes.named().isEmpty();
         if (areCountsReplaced && !nodes.racks().isEmpty()) {

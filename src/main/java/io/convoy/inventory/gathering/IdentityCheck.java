@@ -12,13 +12,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Refuses to merge rows that share a cluster name but provably describe different clusters. */
+/**
+ * Reports a problem if imported rows share a cluster name but their {@link ClusterIdentity identities} prove that they
+ * describe different clusters.
+ */
 final class IdentityCheck {
 
-    /** Bounds the time of the check. A name that stands for this many clusters is refused in any case. */
+    /**
+     * Limits the running time of the check. A cluster name with this many unconnected groups of rows is refused anyway.
+     */
     private static final int MAX_GROUPS = 1000;
 
-    /** Rows of one aspect that are connected by common values, and where the first of them is. */
+    /**
+     * The identifiers of one kind, such as host ids, from rows that overlap and so describe the same cluster.
+     * {@code location} is that of the first row.
+     */
     private record Group(SourceLocation location, Set<String> values) {
 
         String firstValue() {

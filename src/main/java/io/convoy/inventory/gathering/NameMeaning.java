@@ -11,14 +11,18 @@ import java.util.stream.Stream;
  * What the name of a host group, machine, service or role says about the software that runs there.
  *
  * @param kinds {@code cassandra}, {@code kafka}, both or neither
- * @param isController whether the name denotes a dedicated controller
- * @param exclusion why the name denotes something other than a node, as a phrase that follows the name in a note
+ * @param isController whether the name denotes a dedicated KRaft controller
+ * @param exclusion why the name does not denote a Cassandra or Kafka node, as a phrase that follows the name in a
+ *     message, such as "is named like a ZooKeeper server"
  */
 public record NameMeaning(List<String> kinds, boolean isController, Optional<String> exclusion) {
 
     private static final List<String> KINDS = List.of("cassandra", "kafka");
 
-    /** Matches auxiliary services. The second list matches only whole words, which also occur in words such as {@code trinity}. */
+    /**
+     * Matches auxiliary services. The short words in the second part must stand alone, so that {@code init} does not
+     * match {@code trinity}.
+     */
     private static final Pattern AUXILIARY = Pattern.compile(
             "connect|schema|registry|ksql|control[_-]?center|exporter|mirror|manager|monitor|reaper|client|bastion|cruise|akhq|medusa|stargate|kafdrop|burrow|debezium|opscenter|karapace"
                     + "|(?<![a-z])(rest|web|init|setup|create|lag|ui|mm2|lb|proxy|jump(host|box)?|stress|tools)(?![a-z])");
@@ -58,7 +62,10 @@ public record NameMeaning(List<String> kinds, boolean isController, Optional<Str
         return new NameMeaning(kinds, isController, exclusion);
     }
 
-    /** Reads a name like {@link #of}, except that a name which the mapping lists as a cluster is never excluded. */
+    /**
+     * Interprets a name like {@link #of(String)}, but never excludes a name that the operator's mapping file lists as a
+     * cluster.
+     */
     public static NameMeaning of(String name, SourceMapping mapping) {
         NameMeaning meaning = of(name);
         return mapping.clusters().containsKey(name)
@@ -66,7 +73,10 @@ public record NameMeaning(List<String> kinds, boolean isController, Optional<Str
                 : meaning;
     }
 
-    /** Reads a list of roles such as {@code broker,zookeeper}. A server is a node if one of its roles says so. */
+    /**
+     * Interprets a list of roles such as {@code broker,zookeeper}. One role that denotes a broker or a Cassandra node
+     * is enough to make the server a node.
+     */
     public static NameMeaning ofRoles(String roles) {
         return Stream.of(roles.split("[,;/+]"))
                 .filter(role -> NODE_ROLE.matcher(role).find())

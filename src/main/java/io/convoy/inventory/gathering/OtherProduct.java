@@ -24,7 +24,7 @@ public enum OtherProduct {
                 .findFirst();
     }
 
-    /** Returns a phrase that follows the name of what runs this product. */
+    /** Returns the rest of a sentence about a host, image or version, such as "is ScyllaDB, not Apache Cassandra". */
     public String describe() {
         return "is " + title + ", not Apache Cassandra";
     }

@@ -3,10 +3,13 @@ package io.convoy.inventory.gathering;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Tells whether a product has a version, which exposes a number that was taken from another product. */
+/**
+ * Checks whether a number can be a version of Apache Cassandra or Apache Kafka. This detects imported versions that
+ * belong to another product, such as DSE or Confluent Platform.
+ */
 final class PlausibleVersions {
 
-    /** A fourth number marks DataStax's builds of Cassandra. */
+    /** Does not match versions with four numbers, which are DataStax's builds of Cassandra. */
     private static final Pattern CASSANDRA =
             Pattern.compile("([12]\\.[0-2]|3\\.(\\d|1[01])|4\\.[01]|[5-9]\\.0)(\\.\\d{1,2})?([-~+].*)?");
 

@@ -9,11 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Decides the version of each imported cluster. The order of precedence is the mapping's {@code versions}, the mapping's
- * {@code values.version}, a stated version, and a guessed one.
+ * Decides the version of each imported cluster. In order of precedence, it comes from the cluster's entry under
+ * {@code versions} in the operator's mapping file, that file's default {@code values.version}, a version that the
+ * imported files state, or a version guessed from them.
  *
- * <p>{@code values.version} names no cluster. If the import has both products, or is a table of several clusters, it
- * therefore replaces only a missing or implausible version.
+ * <p>The default is not specific to a cluster. If the import has both Cassandra and Kafka clusters, or is a table of
+ * several clusters, {@code isDefaultBinding} is false and the default replaces only a missing or implausible version.
  */
 final class VersionResolver {
 
@@ -28,7 +29,9 @@ final class VersionResolver {
         this.isDefaultBinding = isDefaultBinding;
     }
 
-    /** Returns the cluster's version, which is an implausible one if a problem has been reported for it. */
+    /**
+     * Returns the cluster's version. An implausible version in the files is reported as a problem, but still returned.
+     */
     Optional<Scalar> resolve(String cluster, String kind, List<FactRow> rows) {
         ValueNormalizer normalizer = new ValueNormalizer(problems.notes());
         boolean hasStated =
@@ -72,7 +75,7 @@ final class VersionResolver {
         MergedFacts versions = new MergedFacts("Cluster " + Quoted.of(cluster), problems);
         for (Scalar version : found) {
             versions.add("version", version);
-            // For a table's cell without any number, the inventory's own validation explains the syntax.
+            // If a table's cell is not a version number, the later validation of the inventory reports the syntax.
             boolean isLeftToValidation = isFromTable
                     && !version.text().matches("\\d+(\\.\\d+.*)?")
                     && OtherProduct.findIn(version.text()).isEmpty();

@@ -8,10 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * An entry of {@code target.services}: a Kafka Connect cluster or a schema registry that keeps its state in the Kafka cluster, and so must move with it.
+ * An entry of the inventory's {@code target.services}: a Kafka Connect cluster or a schema registry that keeps its
+ * state in the Kafka cluster, and so must move with it.
  *
- * @param name the id of the group that its processes form, or any name if they form none
- * @param owner the person or team that moves it; if empty, the cluster's team
+ * @param name the id of the Kafka group that the service's processes join, or any name if they join none
+ * @param owner the person or team that moves the service; if empty, the cluster's team
  * @param url the base URL of its REST API before the move
  * @param newUrl the base URL after the move, if it differs
  * @param credentials the reference to {@code user:password} for HTTP basic authentication at both URLs

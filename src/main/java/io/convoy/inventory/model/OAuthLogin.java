@@ -4,7 +4,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The OAuth 2.0 client credentials grant with which Convoy obtains tokens for a Kafka cluster. The client's id and secret are the cluster's {@code credentials}.
+ * The OAuth 2.0 client credentials grant with which Convoy obtains tokens for a Kafka cluster. The client's id and
+ * secret are the cluster's {@code credentials}.
  *
  * @param scope the space-separated scopes to request
  * @param trustStore the certificates for verifying the token endpoint; if empty, Java's default trust store is used

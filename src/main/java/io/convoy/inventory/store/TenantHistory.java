@@ -14,14 +14,20 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 import javax.sql.DataSource;
 
-/** Stores each change of a cluster's tenant, so that audit entries can be attributed later. Writers must hold the lock of the cluster table. */
+/**
+ * Stores each change of a cluster's tenant (its label {@code customer}), so that an audit entry can be attributed to
+ * the tenant of that time. A caller that writes must hold the lock on the cluster table.
+ */
 @ApplicationScoped
 public class TenantHistory {
 
     private static final String TENANT_LABEL = "customer";
     private static final String SELECT = "select cluster, since, tenant from cluster_tenant";
 
-    /** Finds the last import that added the cluster or changed its tenant. A cluster's name needs no escaping in a pattern. */
+    /**
+     * Finds, for each given cluster, the audit sequence number of the last inventory import that added the cluster or
+     * changed its tenant; 0 if there is none. Cluster names contain no characters that would need escaping.
+     */
     private static final String FIND_LAST_IMPORT = """
             with import as materialized (select sequence, at, details from audit_entry where act = 'inventory.imported')
             select name, greatest(0,
@@ -50,7 +56,8 @@ public class TenantHistory {
     /**
      * Records the tenants after an import.
      *
-     * @param importSequence returns the sequence number of the import's audit entry; it is called only if a tenant has changed
+     * @param importSequence returns the sequence number of the import's audit entry; it is called only if a tenant has
+     *     changed
      */
     void recordImport(List<Cluster> clusters, List<ClusterName> removed, LongSupplier importSequence) {
         Map<String, Optional<String>> changed = findChanged(loadAll(), clusters, removed);
@@ -62,7 +69,10 @@ public class TenantHistory {
         }
     }
 
-    /** Records the tenants that were imported by a release without this history, each since the import that set it. */
+    /**
+     * Backfills the tenants of clusters that an older Convoy release imported without recording this history. Each
+     * tenant counts from the import that set it, or from {@code lastSequence} if that import cannot be found.
+     */
     void recordMissing(List<Cluster> clusters, LongSupplier lastSequence) {
         TenantTimeline timeline = loadAll();
         Map<String, Optional<String>> changed = findChanged(timeline, clusters, List.of());

@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The tenants to which clusters have belonged, along the sequence numbers of the audit log. */
+/** The tenants to which clusters have belonged over time. Time is measured in sequence numbers of the audit log. */
 public final class TenantTimeline {
 
     private final Map<String, NavigableMap<Long, Optional<String>>> changes = new HashMap<>();

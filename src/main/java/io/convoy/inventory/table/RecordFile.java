@@ -23,8 +23,8 @@ import java.util.stream.Stream;
  * Reads a list of flat records with fixed keys, such as readiness controls, from YAML, JSON or CSV. A CSV column is
  * named like its key, with spaces between the words: {@code required by} for {@code requiredBy}.
  *
- * @param listKey the YAML key above the list, such as {@code controls}. It may be omitted, and {@code items} is accepted
- *     too, so that an API response can be edited and imported.
+ * @param listKey the YAML key above the list, such as {@code controls}. It may be omitted, and {@code items} is
+ *     accepted too, so that an API response can be edited and imported.
  * @param noun what one record is called in messages, such as {@code control}
  * @param listValuedKeys the keys whose YAML value may be a list, which is joined with spaces
  * @param ignoredKeys the keys that appear only in API responses

@@ -82,7 +82,10 @@ record ComposeService(String name, DocumentNode definition, Map<String, String> 
         return version.matches("\\d+(\\.\\d+){1,3}") && !image().contains("debezium/") ? version : "";
     }
 
-    /** Returns why the service is not a node. A service that the mapping lists as a cluster needs only a fitting image. */
+    /**
+     * Returns why the service is not a Cassandra or Kafka node; empty if it is one. If the operator's mapping file
+     * lists the service as a cluster, only its image is checked.
+     */
     Optional<String> findReasonToLeaveOut(SourceMapping mapping) {
         Optional<OtherProduct> product = OtherProduct.findIn(image());
         if (product.isPresent() || findKind().isEmpty()) {

@@ -38,7 +38,10 @@ final class NodetoolRing {
     private final Set<String> datacenters = new HashSet<>();
     private String datacenter = "";
 
-    /** Starts a datacenter's section. Returns false if this ring has had it already, so that a new output begins. */
+    /**
+     * Starts a datacenter's section. Returns false if this ring already has that datacenter, which means that the
+     * output of another {@code nodetool status} begins.
+     */
     boolean tryStartDatacenter(String name) {
         if (!datacenters.add(name)) {
             return false;

@@ -14,7 +14,8 @@ import java.util.Properties;
 /**
  * One entry of a Java properties file, which may continue over several lines.
  *
- * @param paragraph the number of blank lines before the entry
+ * @param paragraph the number of blank lines between the start of the file and the entry. Entries with the same number
+ *     are in the same paragraph.
  */
 record PropertyLine(String key, String value, SourceLocation location, int paragraph) {
 

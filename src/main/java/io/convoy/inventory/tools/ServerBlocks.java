@@ -13,14 +13,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Splits concatenated {@code server.properties} into one block per server. The keys of a block may have any order, so a
- * split is accepted only if it gives each block one id and no contradiction.
+ * Splits concatenated Kafka {@code server.properties} files into one block per server. Keys can appear in any order, so
+ * several ways of splitting are tried. A split is accepted only if each block has exactly one server id and no
+ * conflicting values for a key that the import uses.
  */
 final class ServerBlocks {
 
     private static final Set<String> ID_KEYS = Set.of("broker.id", "node.id");
 
-    /** The keys that decide what is imported. */
+    /** The keys whose values affect the imported inventory. */
     private static final Set<String> DECISIVE_KEYS = Set.of(
             "broker.id",
             "node.id",
@@ -78,7 +79,9 @@ final class ServerBlocks {
                                 "It is unclear whether these lines describe one server or several, and where each begins: give each server its own file with one id"));
     }
 
-    /** Returns the decisive lines that a later line replaces with another value. */
+    /**
+     * Returns the lines with one of the {@link #DECISIVE_KEYS} whose value a later line overrides with a different one.
+     */
     static List<PropertyLine> listOverridden(List<PropertyLine> block) {
         Map<String, String> values = toMap(block);
         return block.stream()
@@ -94,7 +97,11 @@ final class ServerBlocks {
         return values;
     }
 
-    /** Refuses blocks that are neither alike nor complete, which is what one file with an overridden id looks like. */
+    /**
+     * Returns whether each block clearly describes its own server. A single file that overrides its id also splits into
+     * blocks with one id each. To rule that out, either all or none of the blocks must set listeners, or each must set
+     * {@code zookeeper.connect} or {@code log.dirs}.
+     */
     private static boolean isUnambiguous(List<List<PropertyLine>> blocks) {
         return blocks.size() > 1
                 && blocks.stream()

@@ -15,7 +15,10 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.plain.PlainLoginModule;
 import org.apache.kafka.common.security.scram.ScramLoginModule;
 
-/** Formats the SASL properties of a Kafka client. Convoy's own clients pass secrets; MirrorMaker's settings pass variables instead. */
+/**
+ * Formats the SASL properties of a Kafka client. Callers pass real secrets for Convoy's own clients, and variables that
+ * stand for the secrets when they write MirrorMaker's configuration.
+ */
 public final class SaslProperties {
 
     /** Kafka's client has no timeout for the token endpoint by default, and holds a JVM-wide lock while it logs in. */
@@ -52,7 +55,7 @@ public final class SaslProperties {
                                 .map(store -> formatTrustStoreOptions(store, trustStorePassword))
                                 .orElse("") + ";");
         properties.put(SaslConfigs.SASL_LOGIN_CALLBACK_HANDLER_CLASS, OAuthBearerLoginCallbackHandler.class.getName());
-        // The default validator needs the jose4j library, although only brokers verify a token's signature.
+        // The default validator needs the jose4j library to verify signatures, which only brokers have to do.
         properties.put(SaslConfigs.SASL_OAUTHBEARER_JWT_VALIDATOR_CLASS, ClientJwtValidator.class.getName());
         properties.put(SaslConfigs.SASL_OAUTHBEARER_TOKEN_ENDPOINT_URL, oauth.tokenUrl());
         properties.put(SaslConfigs.SASL_OAUTHBEARER_CLIENT_CREDENTIALS_CLIENT_ID, clientId);

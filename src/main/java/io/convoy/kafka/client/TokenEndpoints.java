@@ -5,9 +5,11 @@ import java.util.List;
 import org.eclipse.microprofile.config.ConfigProvider;
 
 /**
- * Decides which OAuth token endpoints may receive a client secret. Only the server's administrator can allow one, because the author of an inventory could otherwise have a secret sent to any host.
+ * Decides which OAuth token endpoints may receive a client secret. Only the server's administrator can allow one,
+ * because the author of an inventory could otherwise have a secret sent to any host.
  *
- * <p>Kafka's client has its own list, in a system property. Convoy accepts the URLs in that property too, and adds its configured URLs to it.
+ * <p>Kafka's client has its own allow list, in a system property. Convoy accepts the URLs in that property too, and
+ * adds its configured URLs to it.
  */
 final class TokenEndpoints {
 
@@ -17,7 +19,9 @@ final class TokenEndpoints {
 
     private TokenEndpoints() {}
 
-    /** Returns whether the administrator allows the URL. If so, Kafka's client accepts it from now on. */
+    /**
+     * Returns whether the administrator allows the URL. If so, this also adds the URL to the Kafka client's allow list.
+     */
     static synchronized boolean admit(String url) {
         String kafkaUrls = System.getProperty(KAFKA_PROPERTY, "");
         if (Arrays.stream(kafkaUrls.split(",")).map(String::strip).anyMatch(url::equals)) {

@@ -17,7 +17,10 @@ record TopicReader(TopicAndGroupAdmin.ConsumerFactory consumerFactory) {
      */
     private static final int MAX_IDLE_POLLS = 20;
 
-    /** Passes each record to the handler, and returns whether the end was reached. A topic that does not exist yet yields no records. */
+    /**
+     * Passes each record to the handler, and returns whether the end was reached. A topic that does not exist yet
+     * yields no records.
+     */
     boolean readToEnd(String topic, java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> recordHandler) {
         try (Consumer<byte[], byte[]> consumer = consumerFactory.createConsumer()) {
             List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()

@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 /** The version of a ZooKeeper server, and what follows from it for a migration. */
 public record ZooKeeperVersion(int major, int minor, int patch) implements Comparable<ZooKeeperVersion> {
 
-    /** The oldest version that Convoy moves. Earlier observers keep what they receive only in memory. */
+    /**
+     * The oldest version that Convoy migrates. New servers join as observers, and in earlier versions an observer keeps
+     * the data that it receives only in memory.
+     */
     public static final ZooKeeperVersion OLDEST_SUPPORTED = new ZooKeeperVersion(3, 4, 6);
 
     private static final ZooKeeperVersion FIRST_WITH_RECONFIGURATION = new ZooKeeperVersion(3, 5, 0);

@@ -15,9 +15,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Builds the steps in which the owners of Kafka Connect clusters and schema registries move them to the second cluster.
+ * Builds the steps that move services (Kafka Connect clusters and schema registries) from the source Kafka cluster to
+ * the destination. A service's owner stops and starts it, and the steps wait for that.
  *
- * @param prefix the name prefix of MirrorMaker's copies, which may be an empty string; absent if nothing is copied
+ * @param prefix the prefix that MirrorMaker adds to the names of copied topics, which may be an empty string; absent if
+ *     no topics are copied
  */
 record ServiceSteps(TwoClusterMigration migration, Optional<String> prefix) {
 
@@ -53,7 +55,10 @@ record ServiceSteps(TwoClusterMigration migration, Optional<String> prefix) {
                                         + ". What its source connectors wrote there is deleted with that cluster, and is written again only if their source systems still have it."));
     }
 
-    /** Returns the steps that move the registries. They follow the point of no return, because a rollback would lose the ids that the new registry assigns. */
+    /**
+     * Returns the steps that move the schema registries. They come after the point of no return, because a rollback
+     * would lose the schema ids that a new registry assigns.
+     */
     List<StepDraft> moveRegistries(String phase) {
         return new ServiceFinder(migration)
                 .listServices(Kind.SCHEMA_REGISTRY).stream()
@@ -93,7 +98,8 @@ record ServiceSteps(TwoClusterMigration migration, Optional<String> prefix) {
     }
 
     private static StepDraft draft(String phase, String verb, PlannedService service, String datacenter, Step step) {
-        // A group's name may contain any character. The step's number keeps its id unique.
+        // A service is named after its Kafka group, so its name may contain any character. Step ids stay unique even if
+        // two names are reduced to the same text, because each id also has the step's number.
         String name = service.name()
                 .replaceAll("[^A-Za-z0-9]+", "-")
                 .replaceAll("^-|-$", "")

@@ -12,14 +12,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Checks that a Kafka Connect cluster runs on the step's Kafka cluster: by its connectors if its API is known, and otherwise by its group. */
+/**
+ * Checks that a Kafka Connect cluster has started on the Kafka cluster in the step's datacenter. If the inventory has
+ * the URL of its REST API, its connectors are compared with those from before the move. Otherwise its worker group must
+ * have members or, if it had no group, an operator must confirm the start.
+ */
 record ConnectStartCheck(StartService step, StepContext context, ServiceCluster.Factory clusters) {
 
     Outcome check() {
         PlannedService service = step.service();
         ServiceBaseline baseline = new ServiceBaseline(service, context, clusters);
-        // Without a copy of its state, the new Connect cluster starts while the old one still runs, so no earlier step
-        // has read the old one.
+        // If Connect's topics are not copied, the new Connect cluster starts while the old one still runs. No stop step
+        // has recorded the old connectors yet, so they are recorded here.
         Optional<Outcome> incomplete = ServiceApi.find(context.cluster(), service, false)
                 .filter(api -> step.prefix().isEmpty() && !baseline.isComplete())
                 .flatMap(api -> baseline.awaitComplete(baseline.refresh(api)));

@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The connectors of a Kafka Connect cluster, by name. Their configurations are never read, because they contain passwords. */
+/**
+ * The connectors of a Kafka Connect cluster, by name. Their configurations are never read, because they contain
+ * passwords.
+ */
 record Connectors(Map<String, Connector> byName) {
 
     private static final String RUNNING = "RUNNING";
@@ -60,7 +63,10 @@ record Connectors(Map<String, Connector> byName) {
                 status.path("tasks").size());
     }
 
-    /** Adds a later reading. A connector that was seen running keeps that state, because an owner may pause it before stopping the workers. */
+    /**
+     * Merges these connectors with a later snapshot of the same Connect cluster. A connector that was seen running
+     * keeps that state, because the cluster's owner may pause it before stopping the workers.
+     */
     Connectors merge(Connectors later) {
         Map<String, Connector> merged = new TreeMap<>(byName);
         later.byName.forEach((name, connector) ->

@@ -17,18 +17,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Checks whether MirrorMaker has copied everything that the source held at one moment, while producers continue to write. */
+/**
+ * Checks whether MirrorMaker has copied everything that the source held at one moment, while producers continue to
+ * write.
+ */
 interface MirrorCatchUp {
 
-    /** The end offset of each partition at that moment. */
+    /** The end offset of each source partition at the time of {@link MirrorCatchUp#markEnds}. */
     record Mark(Map<String, Long> ends) {}
 
     Mark markEnds(Cluster cluster, String source);
 
-    /** Describes what remains to be copied up to the mark; empty if nothing does. It restarts a dead MirrorMaker. */
+    /**
+     * Describes what remains to be copied up to the mark; empty if nothing does. While there is a backlog, this also
+     * restarts MirrorMaker if it has died.
+     */
     Optional<String> describeBacklog(Mark mark, String source, String destination, StepContext context);
 
-    /** The check on running clusters. */
+    /** The implementation that queries real Kafka clusters. */
     record Live(KafkaConnections connections, MirrorMakerReconciler reconciler) implements MirrorCatchUp {
 
         @Override

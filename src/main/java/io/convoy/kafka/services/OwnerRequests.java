@@ -8,7 +8,10 @@ import io.convoy.plan.model.PlannedService;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the outcomes with which a step waits for the owner of a service. */
+/**
+ * Builds the outcomes with which a step waits for the person or team that owns a Kafka Connect cluster or a schema
+ * registry to stop or start it.
+ */
 record OwnerRequests(PlannedService service, StepContext context) {
 
     /** Waits for an action whose result Convoy detects by itself. */

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that a moved schema registry has every schema under its old id. The old schemas are those that its API served and those in its topic in the source.
- * The new ones are read from its API or, if the inventory has no URL, from its topic in the destination.
+ * Checks that a moved schema registry has every schema under its old id. The expected schemas are those that the old
+ * registry's API served, plus those in its topic in the source cluster. The actual schemas are read from the new
+ * registry's API or, if the inventory has no URL, from its topic in the destination cluster.
  */
 record RegistryStartCheck(StartService step, StepContext context, ServiceCluster.Factory clusters) {
 

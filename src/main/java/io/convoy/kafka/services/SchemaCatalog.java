@@ -29,8 +29,8 @@ record SchemaCatalog(Map<String, Schema> versions) {
     /**
      * One version of a subject.
      *
-     * @param id the id that records carry
-     * @param digest a short digest of the schema's text, regardless of its layout
+     * @param id the schema id that Kafka records carry
+     * @param digest a short digest of the schema's text that ignores formatting
      */
     record Schema(long id, String digest) {
 
@@ -55,7 +55,10 @@ record SchemaCatalog(Map<String, Schema> versions) {
         return subject + "/" + version;
     }
 
-    /** Reads the topic in which Confluent's registry or Karapace stores its schemas. Like a registry, it skips records that it cannot parse. */
+    /**
+     * Reads the topic in which Confluent's registry or Karapace stores its schemas. Like a registry, it skips records
+     * that it cannot parse.
+     */
     static SchemaCatalog readTopic(TopicAndGroupAdmin kafka, String topic) {
         Map<String, Schema> versions = new TreeMap<>();
         kafka.readTopic(topic, record -> applyRecord(record.key(), record.value(), versions));

@@ -8,7 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A reading of a registry through Confluent's REST API. It takes one request for each version, so it is spread over several polls.
+ * The progress of reading all schemas of a registry through Confluent's REST API. Each schema version takes one
+ * request, so the scan is spread over several polls of a step.
  *
  * @param lastSubject the subject after which the next poll continues; an empty string to start at the first
  * @param hasFinished whether all subjects have been read at least once
@@ -19,7 +20,10 @@ record SchemaScan(SchemaCatalog catalog, String lastSubject, boolean hasFinished
 
     static final int REQUESTS_PER_POLL = 300;
 
-    /** Reads further subjects, and starts again after the last one. A known version is not read again, so a later registry at the same URL cannot replace it. */
+    /**
+     * Reads the next batch of subjects. After the last subject, the next call starts again at the first. A version is
+     * never read twice, so the recorded schemas survive if the new registry takes over the same URL.
+     */
     SchemaScan advance(ServiceApi api) {
         Map<String, SchemaCatalog.Schema> versions = new TreeMap<>(catalog.versions());
         TreeSet<String> subjects = new TreeSet<>();

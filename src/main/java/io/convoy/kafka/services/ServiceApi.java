@@ -16,7 +16,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
-/** Reads JSON from the REST API of a Kafka Connect cluster or a schema registry. It sends only GET requests and follows no redirect. */
+/**
+ * Reads JSON from the REST API of a Kafka Connect cluster or a schema registry. It sends only GET requests and follows
+ * no redirect.
+ */
 final class ServiceApi {
 
     private static final int TIMEOUT_MILLIS = 10_000;

@@ -11,7 +11,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The connectors or schemas that a service had in the source cluster. They are read from its API and stored in the run's notes. */
+/**
+ * The connectors of a Kafka Connect cluster, or the schemas of a registry, before its move. They are read from the
+ * service's REST API and stored in the run's notes, to be compared after the move.
+ */
 record ServiceBaseline(PlannedService service, StepContext context, ServiceCluster.Factory clusters) {
 
     static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
@@ -59,7 +62,8 @@ record ServiceBaseline(PlannedService service, StepContext context, ServiceClust
     }
 
     /**
-     * Returns the outcome that holds a step back until the baseline is complete; empty if it is, or if an operator has waived it.
+     * Returns the outcome that holds a step back until the baseline is complete; empty if it is, or if an operator has
+     * waived it.
      *
      * @param failure the result of {@link #refresh}
      */

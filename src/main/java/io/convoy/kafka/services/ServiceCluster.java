@@ -5,7 +5,7 @@ import io.convoy.kafka.client.KafkaConnections;
 import io.convoy.kafka.client.TopicAndGroupAdmin;
 import java.util.List;
 
-/** One Kafka cluster, as the steps that move a service see it. */
+/** The read operations on one Kafka cluster that are needed to move a Kafka Connect cluster or a schema registry. */
 interface ServiceCluster {
 
     String readClusterId();
@@ -24,7 +24,7 @@ interface ServiceCluster {
         return (cluster, datacenter) -> new Live(connections.getTopicAdminForSide(cluster, datacenter));
     }
 
-    /** A running Kafka cluster. */
+    /** The implementation that queries a real Kafka cluster. */
     record Live(TopicAndGroupAdmin admin) implements ServiceCluster {
 
         @Override

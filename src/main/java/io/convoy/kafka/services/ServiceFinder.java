@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Combines the services that run on a Kafka cluster with those that the inventory lists. */
+/**
+ * Finds the services (Kafka Connect clusters and schema registries) that must move with a Kafka cluster. It combines
+ * those that the inventory lists with those that the cluster's groups and topics reveal.
+ */
 public final class ServiceFinder {
 
     /** The default topic and group of Confluent's registry and of Karapace. */
@@ -70,14 +73,17 @@ public final class ServiceFinder {
                 .toList();
     }
 
-    /** Kafka does not reveal which registry writes to which topic, so the default topic counts only for the sole registry or the one with a default name. */
+    /**
+     * Returns the topic in which a registry stores its schemas, if it is known. Kafka does not reveal which registry
+     * writes to which topic, so {@code _schemas} is assumed only if the registry is the only one or has a default name.
+     */
     private Optional<String> findSchemasTopic(String name, int registryCount) {
         return Optional.of(SCHEMAS_TOPIC)
                 .filter(topics::contains)
                 .filter(topic -> registryCount == 1 || name.equals(REGISTRY_GROUP) || name.equals(topic));
     }
 
-    /** Tells the plan's reviewer of each service, of its owner, and of what Convoy can check. */
+    /** Returns one finding for each service, which tells the plan's reviewer who owns it and what Convoy can check. */
     public List<Finding> listFindings() {
         return Arrays.stream(KafkaService.Kind.values())
                 .flatMap(kind -> listServices(kind).stream())

@@ -10,7 +10,10 @@ import io.convoy.plan.model.TwoClusterStep.StartService;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 
-/** Waits until the owner has started a Kafka Connect cluster or a schema registry, and checks it against what it had in the source. */
+/**
+ * Waits until the owner of a Kafka Connect cluster or a schema registry has started it, and compares its connectors or
+ * schemas with those from before the move.
+ */
 @Singleton
 class StartServiceHandler implements StepHandler<StartService, SchemaScan> {
 

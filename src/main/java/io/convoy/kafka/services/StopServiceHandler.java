@@ -16,12 +16,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Waits until the owner has stopped a Kafka Connect cluster or a schema registry.
+ * Waits until the owner of a service (a Kafka Connect cluster or a schema registry) has stopped it.
  *
  * <ol>
  * <li>Before the owner is asked, the service's connectors or schemas are recorded for the check after its start.
- * <li>The service has stopped when its group is empty or, if it forms none, when its API no longer answers.
- * <li>MirrorMaker must then copy its last records. A service that started earlier would miss changes, and a registry could assign an id twice.
+ * <li>The service has stopped when its Kafka group is empty or, if it has no group, when its API no longer answers.
+ * <li>MirrorMaker must then copy the service's last records. If the service started on the destination before that, it
+ *     would miss changes, and a registry could assign a schema id twice.
  * </ol>
  */
 @Singleton

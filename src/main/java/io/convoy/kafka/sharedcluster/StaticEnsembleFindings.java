@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks an ensemble of ZooKeeper 3.4. It does not list its members, so Convoy assembles them from the inventory's
- * servers and compares their number with the leader's count.
+ * Checks whether a ZooKeeper 3.4 ensemble can be migrated. That version does not report its members, so Convoy takes
+ * them from the inventory and compares their number with the leader's count of voters.
  */
 final class StaticEnsembleFindings {
 

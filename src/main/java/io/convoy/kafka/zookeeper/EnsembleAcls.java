@@ -12,12 +12,14 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 
 /**
- * The ACLs of a ZooKeeper ensemble, as far as they affect the migration of one Kafka cluster.
+ * The ACLs of a ZooKeeper ensemble, as far as they affect the migration of one Kafka cluster. They matter most in a
+ * fork, in which new servers split off with a full copy of the data and Convoy deletes other applications' znodes from
+ * that copy.
  *
  * @param saslUsers the SASL users that may change the cluster's znodes
  * @param certificateNames the distinguished names of the certificates that may change them
- * @param protectedPaths the znodes outside the cluster's own below which a fork must create or delete znodes, and
- *     whose ACLs refuse that to an anonymous client
+ * @param protectedPaths the znodes that do not belong to the cluster, whose children a fork must create or delete, and
+ *     whose ACLs forbid that to an anonymous client
  * @param refusal why Convoy may not change the protected paths; empty if it may, or if there are none
  */
 public record EnsembleAcls(
@@ -27,7 +29,7 @@ public record EnsembleAcls(
 
     private static final int FORK_PERMISSIONS = ZooDefs.Perms.READ | ZooDefs.Perms.CREATE | ZooDefs.Perms.DELETE;
 
-    /** The rights are tested on only so many paths, because each test is a request that the whole ensemble logs. */
+    /** Limits the paths on which write access is tested, because the whole ensemble logs each test request. */
     private static final int MAX_TESTED_PATHS = 20;
 
     public EnsembleAcls {
@@ -36,7 +38,10 @@ public record EnsembleAcls(
         protectedPaths = List.copyOf(protectedPaths);
     }
 
-    /** Reads the ACLs, and tests the superuser on every server, because each has its own {@code superDigest}. */
+    /**
+     * Reads the ACLs. If any path is protected, this also tests the superuser's credentials on every server, because
+     * each server has its own {@code superDigest} setting.
+     */
     static EnsembleAcls read(ZooKeeperAccess access, List<Endpoint> servers, String chroot) {
         try (ZnodeClient znodes = ZnodeClient.connect(access, servers)) {
             List<Id> owners = findOwners(znodes, chroot.equals("/") ? "" : chroot);

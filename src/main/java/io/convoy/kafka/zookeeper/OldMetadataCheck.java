@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The aftercare item for the metadata that a Kafka cluster leaves in a ZooKeeper ensemble that it no longer uses. */
+/**
+ * Defines and checks the aftercare item that asks the operator to delete a migrated Kafka cluster's metadata from its
+ * old ZooKeeper ensemble.
+ */
 @Singleton
 final class OldMetadataCheck implements AftercareCheck {
     private static final Duration DUE_AFTER = Duration.ofDays(30);
@@ -79,7 +82,11 @@ final class OldMetadataCheck implements AftercareCheck {
         }
     }
 
-    /** A fork and a move to a second cluster leave metadata behind. A promotion takes the whole ensemble along. */
+    /**
+     * Returns where the migration left metadata behind. That happens when the data moves to a second Kafka cluster, or
+     * when new ZooKeeper servers split off from the old ensemble (a fork). It does not happen when the new servers take
+     * over the whole ensemble (a promotion).
+     */
     private static Optional<OldMetadata> findOldMetadata(MovedCluster cluster) {
         if (cluster.listSteps(TwoClusterStep.FoundCluster.class).findAny().isPresent()) {
             return cluster.before()

@@ -101,7 +101,8 @@ record ZooKeeperAccess(Optional<Tls> tls, Optional<SecretReference> credentials)
     /**
      * Adds the superuser's identity to a session with any of these servers.
      *
-     * @throws KafkaAccessException if the secret cannot be read or may not be sent there; the message names only the reference
+     * @throws KafkaAccessException if the secret cannot be read or may not be sent there; the message names only the
+     *     reference
      */
     void logIn(ZooKeeper client, List<Endpoint> servers) {
         CredentialsPolicy policy = CredentialsPolicy.fromConfig();

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public record ZooKeeperSecuritySettings(Optional<Tls> tls, EnsembleAcls acls) {
 
-    /** The key of {@code zoo.cfg} that makes the servers use TLS with each other. No command reports it. */
+    /** The key of {@code zoo.cfg} that makes the servers use TLS with each other. No four-letter command reports it. */
     public static final String QUORUM_TLS = "sslQuorum";
 
     public static final String SUPER_DIGEST = "DigestAuthenticationProvider.superDigest";
@@ -24,15 +24,23 @@ public record ZooKeeperSecuritySettings(Optional<Tls> tls, EnsembleAcls acls) {
 
     private static final String LOGIN_MODULE = "org.apache.zookeeper.server.auth.DigestLoginModule required ";
 
-    /** The names that a JAAS file accepts in an option's key. A Kerberos principal with a host or realm does not match. */
+    /**
+     * The names that a JAAS file accepts in an option's key. A Kerberos principal with a host or realm does not match.
+     */
     private static final Pattern DIGEST_USER = Pattern.compile("[A-Za-z0-9._-]+");
 
-    /** Returns whether the brokers log in with SASL under a name for which Convoy cannot write a digest login. */
+    /**
+     * Returns whether the operator must supply the JAAS login, because the brokers use a SASL name, such as a Kerberos
+     * principal, for which Convoy cannot generate a digest login.
+     */
     public boolean needsOperatorLogin() {
         return !acls.saslUsers().stream().allMatch(DIGEST_USER.asMatchPredicate());
     }
 
-    /** Returns the new brokers' login. Their TLS settings and {@code zookeeper.set.acl} are inherited like any others. */
+    /**
+     * Returns the JAAS setting with which the new brokers log in to ZooKeeper, if Convoy can generate one. Their TLS
+     * settings and {@code zookeeper.set.acl} are not included, because they are inherited from the old brokers.
+     */
     public Map<String, String> brokerSettings() {
         return acls.saslUsers().stream()
                 .filter(user -> !needsOperatorLogin())

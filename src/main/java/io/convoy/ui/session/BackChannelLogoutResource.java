@@ -14,7 +14,10 @@ import jakarta.ws.rs.core.Response;
 import java.util.Map;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 
-/** Ends the sessions of a user who has signed out at the identity provider. The provider's signature authenticates the request. */
+/**
+ * Ends the sessions of a user who has signed out at the identity provider. The provider's signature authenticates the
+ * request.
+ */
 @Path("/oidc/back-channel-logout")
 @Blocking
 @Produces(MediaType.APPLICATION_JSON)

@@ -25,20 +25,20 @@ import java.util.regex.Pattern;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Signs users in to the console at the identity provider. */
+/** Signs users in to the web console through the OpenID Connect identity provider. */
 @Path(ProviderSignInResource.PATH)
 @Blocking
 @Produces(MediaType.TEXT_HTML)
 class ProviderSignInResource {
     static final String PATH = "/sign-in/provider";
 
-    /** The cookie holds the PKCE verifier and, after a dot, the path to open afterwards in hexadecimal. */
+    /** The cookie holds the PKCE verifier, a dot, and the hex-encoded path to open after the sign-in. */
     private static final String ATTEMPT_COOKIE = "convoy-sign-in";
 
     private static final Pattern ATTEMPT = Pattern.compile("([\\w-]{43})\\.((?:\\p{XDigit}{2})*+)");
     private static final Duration ATTEMPT_LIFETIME = Duration.ofMinutes(30);
 
-    /** Browsers drop cookies of more than 4 KiB. */
+    /** Limits the length of the path in the cookie, because browsers drop cookies of more than 4 KiB. */
     private static final int MAX_NEXT_LENGTH = 1500;
 
     private final AuthorizationCodeFlow flow;
@@ -54,7 +54,10 @@ class ProviderSignInResource {
         this.caller = caller;
     }
 
-    /** The sign-in page has a link to this route, because the Content-Security-Policy lets no form lead to another site. */
+    /**
+     * Redirects the browser to the identity provider. The sign-in page calls this with a link instead of a form,
+     * because the Content-Security-Policy forbids a form to redirect to another site.
+     */
     @GET
     @Operation(hidden = true)
     public Response startSignIn(@QueryParam("next") @Nullable String next, @Context UriInfo uri) {

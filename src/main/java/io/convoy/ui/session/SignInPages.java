@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Creates the pages, cookies and addresses that both ways of signing in use. */
+/** Creates the pages, cookies and URLs that are shared by signing in with a Convoy token and by single sign-on. */
 @ApplicationScoped
 class SignInPages {
     static final String HOME_PATH = "/ui";
@@ -61,8 +61,8 @@ class SignInPages {
     }
 
     /**
-     * Creates a cookie. It is {@code SameSite=Lax}, because a browser omits a strict cookie when the user comes from the
-     * identity provider or follows a link in an e-mail. {@link CsrfFilter} guards the requests that change state.
+     * Creates a cookie. It is {@code SameSite=Lax}, because a browser omits a strict cookie when the user comes from
+     * the identity provider or follows a link in an e-mail. {@link CsrfFilter} guards the requests that change state.
      */
     NewCookie createCookie(String name, String value, String path, Duration lifetime, UriInfo uri) {
         return new NewCookie.Builder(name)
