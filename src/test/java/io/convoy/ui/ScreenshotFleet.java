@@ -86,6 +86,8 @@ final class ScreenshotFleet implements AutoCloseable {
         pages.put("plans", "/ui/plans");
         pages.put("plan", "/ui/clusters/" + inReview + "/plans/latest");
         pages.put("evidence", "/ui/clusters/" + moved.cluster() + "/evidence");
+        pages.put("report", "/ui/report");
+        pages.put("aftercare", "/ui/aftercare");
         pages.put("audit", "/ui/audit");
         pages.put("settings", "/ui/settings");
         return pages;

@@ -94,7 +94,7 @@ record ZooKeeperAccess(Optional<Tls> tls, Optional<SecretReference> credentials)
         try {
             return CONTEXTS.getContext(settings);
         } catch (UnusableStoreException e) {
-            throw new KafkaAccessException("The TLS settings for ZooKeeper are unusable:  " + e.getMessage());
+            throw new KafkaAccessException("The TLS settings for ZooKeeper are unusable: " + e.getMessage());
         }
     }
 
