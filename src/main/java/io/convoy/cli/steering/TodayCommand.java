@@ -52,7 +52,11 @@ final class TodayCommand implements Callable<Integer> {
         JsonNode response = session.client().get("/today");
         AgendaBody agenda = ApiResponses.read(response, AgendaBody.class);
         session.printMessages(List.of(summarize(agenda)));
-        session.printList(response.path("items"), COLUMNS);
+        // The last column takes width from the reasons, so a table leaves it out while the program names no people.
+        boolean omitsPeople = session.isHumanReadable()
+                && response.path("items").valueStream().allMatch(item -> item.path("people")
+                        .isEmpty());
+        session.printList(response.path("items"), omitsPeople ? COLUMNS.subList(0, COLUMNS.size() - 1) : COLUMNS);
         agenda.items().forEach(item -> session.printMessages(formatInstructions(item)));
         return 0;
     }
