@@ -9,7 +9,6 @@ import java.util.Optional;
 import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -36,16 +35,6 @@ class FirstCassandraMoveIT {
 
     @Test
     void anOperatorMovesASecuredClusterWithOnlyTheManual() throws Exception {
-        move(false);
-    }
-
-    @Test
-    @Tag("nightly")
-    void aControlWithholdsTheMoveAndItsAftercareClosesTheCluster() throws Exception {
-        move(true);
-    }
-
-    private void move(boolean withAftercare) throws Exception {
         ExampleTools.requireAnsible(shell);
         ExampleTools.requireOpenTofu(shell);
         ShopClients.build(shell);
@@ -56,7 +45,7 @@ class FirstCassandraMoveIT {
                 "/var/lib/cassandra", host("${node.address}").resolve("data").toString());
         Walkthrough page = shell.followPage("docs/first-migration.md", "Before you start", "Cassandra");
         RunObserver run = new RunObserver(shell, "orders");
-        aftercare = withAftercare ? new AftercareWalk(shell, run, softly, OLD_DATACENTER, OLD_NODES) : null;
+        aftercare = new AftercareWalk(shell, run, softly, OLD_DATACENTER, OLD_NODES);
         StrayClients strays = new StrayClients(shell, run, softly);
         strays.startReaderWithDefaultPolicy(OLD_NODES.get(0));
 
@@ -64,12 +53,7 @@ class FirstCassandraMoveIT {
         ExampleTools.writeSiteFiles(shell, "cassandra/service");
         page.runThrough("convoy import --discover");
         softly.assertThat(shell.run("cat orders.yaml")).contains(OLD_NODES).contains(OLD_DATACENTER, "env:ORDERS_JMX");
-        if (aftercare == null) {
-            page.runThrough("convoy wave start");
-        } else {
-            aftercare.startWaveAgainstAnOpenControl(page);
-        }
-
+        aftercare.startWaveAgainstAnOpenControl(page);
         strays.assertReaderStopsTheRunBeforeItMissesARow();
         strays.runJobDuringTheRebuild(NEW_NODES.get(0));
         run.awaitStep("-cutover");
@@ -105,9 +89,7 @@ class FirstCassandraMoveIT {
         assertOldNodesAreGone();
         assertNewNodesHave(acknowledged);
         assertLoginsAreAsBefore();
-        if (aftercare != null) {
-            aftercare.closeCluster(OLD_NODES, NEW_DATACENTER, NEW_NODES, acknowledged);
-        }
+        aftercare.closeCluster(OLD_NODES, NEW_DATACENTER, NEW_NODES, acknowledged);
         softly.assertThat(shell.execute(
                         "grep -rlE '(admin|jmx|convoy)-secret' convoy.log changeplans new-nodes provisioners/state "
                                 + "orders-evidence.html"))
