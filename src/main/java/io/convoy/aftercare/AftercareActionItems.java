@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Creates one action item for each moved cluster whose aftercare has failed or is overdue. It holds up no other cluster. */
+/**
+ * Creates one action item for each moved cluster whose aftercare has failed or is overdue. Unfinished aftercare does
+ * not delay the migration of any other cluster.
+ */
 @Singleton
 class AftercareActionItems implements ActionItemSource {
 

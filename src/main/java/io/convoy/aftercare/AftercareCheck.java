@@ -3,8 +3,9 @@ package io.convoy.aftercare;
 import java.util.List;
 
 /**
- * One kind of aftercare, such as the repair. Implementations are CDI beans. Convoy polls an item outside any
- * transaction and on one instance at a time. A poll may be repeated after a crash.
+ * One kind of aftercare (work that remains after a cluster has moved), such as a full repair. A check defines the items
+ * that a cluster needs, and does or verifies their work in polls. Implementations are CDI beans. Convoy polls an item
+ * outside any transaction and on one instance at a time. A poll may be repeated after a crash.
  */
 public interface AftercareCheck {
 

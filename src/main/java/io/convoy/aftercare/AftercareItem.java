@@ -10,12 +10,14 @@ import java.util.Optional;
  *
  * @param check the name of the {@link AftercareCheck} that the item belongs to
  * @param manual whether only a person can tell that the item is done
- * @param owner the person or team that answers for the item; empty if neither the program nor the inventory names one
+ * @param owner the person or team that is responsible for the item; empty if none is assigned, and neither the
+ *     program's list of people nor the inventory provides a default
  * @param overdue whether the due date (in UTC) has passed while the item is neither done nor waived
  * @param detail the latest result, or the evidence or reason that an operator gave
  * @param evidence what the latest check measured
  * @param percent how much of the work is done, rounded down; empty if that is unknown
- * @param expectedEnd when work in progress ends at its rate so far, given the program's windows
+ * @param expectedEnd when the work in progress is expected to end, if it keeps its rate so far and runs only inside the
+ *     program's windows
  * @param decidedBy who confirmed or waived the item; {@code convoy} if its check did
  */
 public record AftercareItem(

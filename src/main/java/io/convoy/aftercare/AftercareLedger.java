@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Creates aftercare items and stores the results of their checks, each with its audit entry. The sandbox uses the
- * public methods to write its history.
+ * Creates aftercare items and stores the results of their checks, and audits the items that finish or fail. The methods
+ * that are public let the sandbox invent the past aftercare of its simulated clusters.
  */
 @ApplicationScoped
 @Transactional
@@ -49,7 +49,10 @@ public class AftercareLedger {
         this.sandbox = sandbox;
     }
 
-    /** Creates and returns the items of a succeeded run, unless it has them already. Their due dates count from {@code now}. */
+    /**
+     * Creates and returns the aftercare items of a succeeded run, with due dates counted from {@code now}. Returns an
+     * empty list if the items were created earlier, or if the run was only a rehearsal.
+     */
     public List<ItemDefinition> openItems(RunId run, Instant now) {
         MovedCluster cluster = movedClusters.load(run);
         if (!store.insertMigration(cluster.run()) || cluster.isRehearsal()) {
@@ -84,7 +87,10 @@ public class AftercareLedger {
         recordResult(store.find(new StoredItem.Key(run, item)).orElseThrow(), result, now);
     }
 
-    /** Stores a poll's result. Returns false, and stores nothing, if the poll has been superseded. */
+    /**
+     * Stores a poll's result. Returns false, and stores nothing, if another poll has claimed the item or an operator
+     * has stopped it since this poll began.
+     */
     boolean recordResult(StoredItem claimed, CheckResult result, Instant now) {
         store.lockCluster(claimed.cluster());
         Optional<StoredItem> current = findUnchanged(claimed);
@@ -190,7 +196,10 @@ public class AftercareLedger {
         audit.record(actor, "aftercare." + action, item.cluster().value(), all);
     }
 
-    /** Records the closing of the item's cluster if all its items are settled. The caller holds the cluster's lock. */
+    /**
+     * Writes the audit entry {@code aftercare.closed} if all items of the item's cluster are done or waived. The caller
+     * holds the cluster's lock.
+     */
     void auditIfClosed(StoredItem item, Actor actor) {
         if (store.listItems(item.cluster()).stream()
                 .allMatch(other -> other.state().isSettled())) {

@@ -17,7 +17,10 @@ import java.time.Clock;
 @ApplicationScoped
 class AftercareMonitor {
 
-    /** Limits each check separately, so that backups that take hours cannot delay the repairs. */
+    /**
+     * Limits each check separately, so that backup checks, whose polls can take hours, cannot use up the slots that
+     * repairs need.
+     */
     private static final int MAX_CONCURRENT_POLLS_PER_CHECK = 8;
 
     private final AftercareStore store;
@@ -48,7 +51,8 @@ class AftercareMonitor {
         this.poller = poller;
         this.openings = tasks.create("Creating the aftercare of");
         this.polls = tasks.create("Polling the aftercare item");
-        // These tasks run on the calling thread. They keep one unreadable run from stopping the others.
+        // These tasks run on the calling thread. KeyedTasks is used here only to isolate failures, so that a run that
+        // cannot be read does not keep the other runs from getting their items.
         this.inlineOpenings = new KeyedTasks<>("Creating the aftercare of run", Runnable::run, failures::fire);
         this.clock = clock;
     }

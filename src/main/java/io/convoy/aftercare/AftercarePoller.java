@@ -19,10 +19,10 @@ import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Polls one aftercare item, in three parts like the poll of a run:
+ * Polls one aftercare item, in three steps:
  *
  * <ol>
- *   <li>It claims the item, which increments the item's epoch.
+ *   <li>It claims the item, which increments the item's epoch (a fencing token).
  *   <li>It calls the item's check outside any transaction, and renews the claim meanwhile.
  *   <li>It stores the result, unless the epoch has changed or an operator has stopped the item.
  * </ol>
@@ -120,7 +120,10 @@ class AftercarePoller {
         store.saveStop(item, evidence, retryAfter);
     }
 
-    /** Returns the message of a check's failure. A failure of Convoy's database is not the item's, so it is rethrown. */
+    /**
+     * Returns the message of an exception that a check has thrown. If Convoy's own database has failed, the exception
+     * is rethrown instead, so that it does not count against the item.
+     */
     private static String describeError(StoredItem item, RuntimeException e) {
         if (DatabaseFailure.findIn(e).isPresent()) {
             throw e;

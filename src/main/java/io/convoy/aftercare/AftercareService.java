@@ -80,7 +80,10 @@ public class AftercareService {
         return describe(inventory.get(name).cluster(), requireItems(name), people.load());
     }
 
-    /** Returns a number that changes with any item's state or percentage, which the audit record does not show. */
+    /**
+     * Returns a hash of all items' states and percentages. The console uses it to detect progress, which writes no
+     * audit entry.
+     */
     public long hashProgress() {
         return store.hashProgress();
     }
@@ -133,7 +136,9 @@ public class AftercareService {
         return get(item.cluster());
     }
 
-    /** Takes back a confirmation or waiver, or discards a check's result, so that the item starts from the beginning. */
+    /**
+     * Takes back a confirmation or waiver, or discards a check's result, so that the item starts from the beginning.
+     */
     public ClusterAftercare reopen(ClusterName cluster, String id, Actor actor) {
         StoredItem item = lockItem(cluster, id);
         if (!item.state().isSettled()) {
@@ -149,7 +154,9 @@ public class AftercareService {
         return get(cluster);
     }
 
-    /** Changes the owner or the due date. A null value keeps the current one, and an empty owner restores the default. */
+    /**
+     * Changes the owner or the due date. A null value keeps the current one, and an empty owner restores the default.
+     */
     public ClusterAftercare assign(
             ClusterName cluster, String id, @Nullable String owner, @Nullable String due, Actor actor) {
         StoredItem item = lockItem(cluster, id);
@@ -197,7 +204,10 @@ public class AftercareService {
         return text.strip();
     }
 
-    /** Returns the cluster's items. It creates them if the run has ended so recently that the monitor has not. */
+    /**
+     * Returns the cluster's items, and creates them first if {@link AftercareMonitor} has not yet done so for a run
+     * that has just ended.
+     */
     private List<StoredItem> requireItems(ClusterName cluster) {
         inventory.get(cluster);
         RunId run = movedClusters

@@ -7,7 +7,9 @@ public enum AftercareState {
     /** The item waits for its owner. */
     OPEN,
     RUNNING,
-    /** The work has been started, but waits for a window, a hold's release or a node. */
+    /**
+     * The work has been started, but waits for a window to open, a hold to be released, or a node to become available.
+     */
     WAITING,
     PAUSED,
     FAILED,

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 @ApplicationScoped
 class AftercareStore {
 
-    /** Joins the items to their migration, which must be the cluster's latest. */
+    /** Selects the items of each cluster's latest migration. The table {@code aftercare} has one row per migration. */
     private static final String CURRENT_ITEMS = """
             select * from aftercare_item i join aftercare a using (run_id)
             where not exists (select from aftercare b where b.cluster = a.cluster and b.moved_at > a.moved_at)
@@ -59,7 +59,7 @@ class AftercareStore {
                 """, row -> new RunId(row.getObject(1, UUID.class)));
     }
 
-    /** Returns false if the run has its aftercare already. */
+    /** Records that the run's aftercare has been created. Returns false if that was recorded before. */
     boolean insertMigration(Run run) {
         return sql.execute(
                         "insert into aftercare values (?, ?, ?) on conflict do nothing",
@@ -109,7 +109,10 @@ class AftercareStore {
                 .orElseThrow();
     }
 
-    /** Serialises the changes to a cluster's items, so that exactly one transaction sees the last item settle. */
+    /**
+     * Serialises the changes to a cluster's items, so that exactly one transaction finds that all of them are now done
+     * or waived.
+     */
     void lockCluster(ClusterName cluster) {
         sql.execute("select from aftercare where cluster = ? order by run_id for update", cluster.value());
     }
@@ -122,7 +125,10 @@ class AftercareStore {
                 key.id());
     }
 
-    /** Returns whether the call of {@link AftercareCheck#stop} is outstanding for a settled item that has work to stop. */
+    /**
+     * Returns whether a done or waived item may still have work running: its check has stored memory, and
+     * {@link AftercareCheck#stop} has not succeeded yet.
+     */
     boolean isAwaitingStop(StoredItem.Key key) {
         return sql.isTrue(
                 "select next_poll is not null and memory is not null from aftercare_item where run_id = ? and id = ?",
@@ -173,7 +179,10 @@ class AftercareStore {
                 poll.pollAfter().map(Duration::toMillis).orElse(null));
     }
 
-    /** Stores the result of {@link AftercareCheck#stop}. If the state has changed meanwhile, its poll stays due. */
+    /**
+     * Stores the result of {@link AftercareCheck#stop}. If an operator has changed the item's state during that call,
+     * the time of the next poll is kept, so that the new state is acted on.
+     */
     void saveStop(StoredItem claimed, List<String> evidence, Optional<Duration> retryAfter) {
         update(
                 claimed,

@@ -26,7 +26,10 @@ import org.jboss.logging.Logger;
 @Singleton
 class BackupCheck implements AftercareCheck {
 
-    /** The label with which a cluster selects a program other than the one named after its kind. */
+    /**
+     * The inventory label that names a cluster's backup program. Without the label, the program named {@code cassandra}
+     * or {@code kafka} is used.
+     */
     private static final String LABEL = "backup-check";
 
     private static final Logger LOG = Logger.getLogger(BackupCheck.class);
@@ -37,7 +40,7 @@ class BackupCheck implements AftercareCheck {
     private final ObjectMapper json;
     private volatile boolean isShuttingDown;
 
-    /** The memory of an item whose program has been started and has not ended. */
+    /** Stored with the item while its program runs. A poll that finds it knows that an earlier poll was cut off. */
     record StartedProgram(Instant at, String instance) {}
 
     /** What the program reads from standard input. */
@@ -61,7 +64,10 @@ class BackupCheck implements AftercareCheck {
         return "backup";
     }
 
-    /** Every Cassandra cluster needs a backup. A Kafka cluster often has none, so it gets the item only if it has a program. */
+    /**
+     * Every Cassandra cluster needs a backup. A Kafka cluster often has none, so it gets the item only if a backup
+     * program is configured for it or named in its label.
+     */
     @Override
     public List<ItemDefinition> defineItems(MovedCluster cluster) {
         boolean needsBackup = cluster.after().kind() == ClusterKind.CASSANDRA

@@ -18,8 +18,9 @@ import java.util.function.Consumer;
 import org.eclipse.microprofile.config.Config;
 
 /**
- * A program of the operator's that takes a backup of a cluster and verifies it by a restore. It reads the cluster's
- * description as JSON from standard input, prints its evidence to standard output, and exits with 0 if the backup is good.
+ * An external program, supplied by the operator, that takes a backup of a cluster and verifies it by a restore. It
+ * reads the cluster's description as JSON from standard input, prints its evidence to standard output, and exits with 0
+ * if the backup is good.
  */
 record BackupProgram(String name, List<String> command, ProgramEnvironment environment, Duration timeout) {
 

@@ -33,7 +33,7 @@ public sealed interface CheckResult {
     record Open(String detail, List<String> evidence, Optional<Duration> pollAfter) implements CheckResult {}
 
     /**
-     * Something is wrong, and the item appears among today's action items.
+     * The check has found a problem or could not finish. Operators see the item in their list of action items.
      *
      * @param pollAfter when to try again; if empty, only when an operator starts the item again
      */

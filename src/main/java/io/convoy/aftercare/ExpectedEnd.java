@@ -5,15 +5,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Estimates when long work ends, from its rate so far. */
+/** Estimates when the work on an aftercare item, such as a repair, will end, from its rate so far. */
 final class ExpectedEnd {
 
-    /** No estimate reaches further, because a rate that low says nothing about the end. */
+    /** An end that is further away than this is not reported, because such a low rate gives no useful estimate. */
     private static final Duration HORIZON = Duration.ofDays(730);
 
     private ExpectedEnd() {}
 
-    /** Fits the remaining work into the open times. The result is empty if there is no rate yet, or no end in sight. */
+    /**
+     * Returns the expected end if work happens only during the {@code open} times. The result is empty if no work has
+     * been measured yet, or if the end lies beyond {@link #HORIZON}.
+     *
+     * @param fraction the completed share of the work, from 0 to 1
+     * @param worked the working time that this share has taken
+     */
     static Optional<Instant> estimate(double fraction, Duration worked, OpenTimes open, Instant now) {
         double remainingMillis = (double) worked.toMillis() * (1 - fraction) / fraction;
         if (fraction <= 0 || worked.isZero() || remainingMillis > (double) HORIZON.toMillis()) {

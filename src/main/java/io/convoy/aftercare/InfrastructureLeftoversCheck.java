@@ -87,7 +87,10 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
                 InetAddress::getAllByName);
     }
 
-    /** A name is settled if it does not exist, or if all its addresses are those of the cluster's current nodes. */
+    /**
+     * Checks that none of the old DNS names still leads to an old node. A name passes if it does not exist, or if it
+     * resolves only to addresses of {@code currentHosts}.
+     */
     static CheckResult checkNames(List<String> names, List<String> currentHosts, Resolver resolver) {
         Set<String> current = currentHosts.stream()
                 .flatMap(host -> findAddresses(host, resolver).orElse(List.of()).stream())
@@ -118,7 +121,10 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
                         INTERVAL);
     }
 
-    /** Returns the host's addresses, an empty list if it does not exist, and empty if the lookup fails. */
+    /**
+     * Returns the host's addresses, an empty list if the name does not exist, or an empty {@code Optional} if the
+     * lookup fails.
+     */
     private static Optional<List<String>> findAddresses(String host, Resolver resolver) {
         try {
             return Optional.of(Stream.of(resolver.resolve(host))

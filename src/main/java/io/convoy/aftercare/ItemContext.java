@@ -23,14 +23,14 @@ public interface ItemContext {
     <M> Optional<M> loadMemory(Class<M> type);
 
     /**
-     * Commits the memory at once, as JSON, or clears it.
+     * Stores state for later polls as JSON, and commits it at once. Null clears the stored state.
      *
      * @throws PollSupersededException if another instance has taken the item over
      */
     void saveMemory(@Nullable Object memory);
 
     /**
-     * Commits an intermediate result of a long poll, which continues.
+     * Commits an intermediate result without ending the poll, so that operators see the progress of a long poll.
      *
      * @throws PollSupersededException if an operator has changed the item, or another instance has taken it over
      */

@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 /**
  * A cluster whose migration has succeeded.
  *
- * @param run the run that moved it, from {@code createdAt} to {@code changedAt}
- * @param before the inventory entry with the old datacenters and the target; it equals {@code after} once the cluster
- *     has been given a new target
+ * @param run the run that moved it; the move lasted from the run's {@code createdAt} to its {@code changedAt}
+ * @param before the inventory entry as it was before the move, with the old datacenters and the migration target. Once
+ *     the cluster has been given a target for a further migration, this equals {@code after}.
  * @param after the current inventory entry
  */
 public record MovedCluster(Run run, ChangePlan plan, Cluster before, Cluster after) {

@@ -24,7 +24,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Loads moved clusters, and the program's rules for working on them. Every method uses the caller's transaction. */
+/**
+ * Loads moved clusters, and the holds and windows that restrict when their aftercare may run. Every method uses the
+ * caller's transaction.
+ */
 @ApplicationScoped
 class MovedClusters {
 

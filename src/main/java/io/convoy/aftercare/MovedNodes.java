@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The database or broker nodes that a migration has retired and added. ZooKeeper servers and MirrorMaker workers are not
- * among them.
+ * The Cassandra nodes or Kafka brokers that a migration has retired and added. ZooKeeper servers and MirrorMaker
+ * workers are not among them.
  */
 public record MovedNodes(
         List<PlannedNode> retired,

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One row of {@code aftercare_item}, with its migration.
+ * One row of {@code aftercare_item}, with the cluster and the end time of the migration that it belongs to.
  *
  * @param worked the time for which the check has been working, without waits and pauses
  * @param working whether the time since {@code checkedAt} counts as work

@@ -19,7 +19,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the queries of Grafana dashboards: those of panels, also inside rows, of variables and of annotations. */
+/**
+ * Reads the queries of Grafana dashboards: those of panels (including panels nested in rows), template variables and
+ * annotations.
+ */
 final class DashboardReader {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Pattern LABEL_VALUES =
@@ -40,7 +43,9 @@ final class DashboardReader {
         this.variables = new DashboardVariables(dashboard);
     }
 
-    /** Reads every {@code *.json} file below the directory. It skips hidden files, such as a mounted ConfigMap's copies. */
+    /**
+     * Reads every {@code *.json} file below the directory. It skips hidden files, such as a mounted ConfigMap's copies.
+     */
     static List<Dashboard> readDirectory(Path directory) {
         try (Stream<Path> files = Files.walk(directory, FileVisitOption.FOLLOW_LINKS)) {
             List<Dashboard> dashboards = files.map(directory::relativize)

@@ -51,7 +51,11 @@ final class DashboardVariables {
                 .forEach(variable -> variables.put(variable.path("name").asText(), variable));
     }
 
-    /** Returns the expression without variables, or throws an {@link IllegalArgumentException} that names one without a value. */
+    /**
+     * Returns the expression with its variables replaced.
+     *
+     * @throws IllegalArgumentException if a variable is undefined or has no usable value
+     */
     String resolve(String expression) {
         String withMatchers = LABEL_MATCHER
                 .matcher(expression)

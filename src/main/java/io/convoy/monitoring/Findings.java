@@ -32,17 +32,23 @@ final class Findings {
         oldNames.add("Still names " + name + ": " + location);
     }
 
-    /** Adds a rule or dashboard that may belong to another tenant. The evidence only counts it. */
+    /**
+     * Adds an alert rule or dashboard that could not be checked and may belong to another tenant. The item's evidence,
+     * which tenants can read, only counts such findings.
+     */
     void addUncheckedElsewhere(String text) {
         uncheckedElsewhere.add("Not checked: " + text);
     }
 
-    /** Adds a query that may belong to another tenant. The evidence only counts it. */
+    /**
+     * Adds a query that still names an old node or datacenter and may belong to another tenant. The item's evidence,
+     * which tenants can read, only counts such findings.
+     */
     void addOldNameElsewhere(String name, String location) {
         oldNamesElsewhere.add("Still names " + name + ": " + location);
     }
 
-    /** Returns the findings that only the server's log may show. */
+    /** Returns the findings that may concern other tenants, and may therefore appear only in the server's log. */
     List<String> listConfidential() {
         return Stream.of(uncheckedElsewhere, oldNamesElsewhere)
                 .flatMap(Findings::limit)
@@ -53,7 +59,10 @@ final class Findings {
         facts.add(text);
     }
 
-    /** A problem fails the item. What could not be checked keeps it open, because a person must check that. */
+    /**
+     * Returns a failed result if any problem was found. Otherwise the item is done, unless something could not be
+     * checked: then it stays open for an operator to check by hand.
+     */
     CheckResult toResult(Duration pollAfter) {
         List<String> evidence = Stream.of(
                         problems,

@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks one moved cluster's monitoring once: Prometheus must scrape every new node and no old one, and what had data
- * for the old nodes at the start of the migration must have data for the new nodes now.
+ * Checks one moved cluster's monitoring once: Prometheus must scrape every new node and no old one, and every alert
+ * rule and dashboard query that had data for the old nodes at the start of the migration must have data for the new
+ * nodes now.
  *
  * @param prometheus the server that scrapes the new nodes
  * @param oldPrometheus the server that has the old nodes' history; usually the same
@@ -22,7 +23,14 @@ import java.util.stream.Stream;
  */
 record MonitoringAudit(
         PrometheusClient prometheus, PrometheusClient oldPrometheus, Optional<List<Dashboard>> dashboards) {
-    /** Adds its results to the findings, and returns the locations of all queries that are known to cover the cluster. */
+    /**
+     * Runs the checks and adds their results to {@code findings}. A query <em>covers</em> the cluster if it selected
+     * series of the old nodes.
+     *
+     * @param covering the {@link MonitoredQuery#location() locations} of the queries that earlier audits found to cover
+     *     the cluster
+     * @return those locations, plus the ones that this audit has found
+     */
     Set<String> run(MovedNodes nodes, Instant moveStart, Instant moveEnd, Set<String> covering, Findings findings) {
         List<Target> targets = prometheus.listTargets();
         NodePattern newNodes = NodePattern.of(nodes.added());

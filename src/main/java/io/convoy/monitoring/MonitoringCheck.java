@@ -34,7 +34,10 @@ class MonitoringCheck implements AftercareCheck {
     private final ServiceClient http;
     private final ObservedMembers members;
 
-    /** The item's stored memory: the locations of the queries that have covered the cluster in any check so far. */
+    /**
+     * The state kept between polls: the {@link MonitoredQuery#location() locations} of the queries that any poll so far
+     * has found to select series of the cluster's old nodes.
+     */
     record Memory(Set<String> covering) {}
 
     MonitoringCheck(MonitoringConfig config, ServiceClient http, ObservedMembers members) {
@@ -92,7 +95,10 @@ class MonitoringCheck implements AftercareCheck {
                 context.now().isBefore(run.changedAt().plus(TRANSITION)) ? TRANSITION_INTERVAL : INTERVAL);
     }
 
-    /** Returns the moved nodes. If the plan lacks the new nodes' addresses, as on Kubernetes, the observed nodes are used. */
+    /**
+     * Returns the moved nodes. If the plan lacks the new nodes' addresses, as on Kubernetes, the observed nodes are
+     * used.
+     */
     private MovedNodes listNodes(MovedCluster cluster) {
         MovedNodes planned = MovedNodes.of(cluster);
         if (planned.added().stream().allMatch(node -> node.address().isPresent())) {

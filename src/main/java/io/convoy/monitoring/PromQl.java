@@ -49,7 +49,10 @@ final class PromQl {
         return selector.substring(0, brace + 1) + matcher + (rest.strip().equals("}") ? "" : ",") + rest;
     }
 
-    /** Returns whether the expression's result can be empty because of the values, as that of {@code errors > 0} can. */
+    /**
+     * Returns whether the expression's result can be empty although its series exist, because it filters them, as
+     * {@code errors > 0} does.
+     */
     static boolean filtersByValue(String expression) {
         return FILTER.matcher(expression.replaceAll(MATCHERS + "|" + STRING, ""))
                 .find();

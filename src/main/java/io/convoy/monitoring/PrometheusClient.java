@@ -80,7 +80,10 @@ final class PrometheusClient {
                 .toList();
     }
 
-    /** Returns the labels of each series that the expression has at the time, or by Prometheus' clock now. */
+    /**
+     * Returns the labels of each series in the expression's result at {@code time}, or at Prometheus' current time if
+     * that is empty.
+     */
     List<Map<String, String>> query(String expression, Optional<Instant> time) {
         Map<String, String> form = new HashMap<>(Map.of("query", expression));
         time.ifPresent(at -> form.put("time", at.toString()));

@@ -14,11 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares what alert rules and dashboards find on the old and on the new side.
+ * Compares what alert rules and dashboards find for a moved cluster's old nodes (the old side) and for its new nodes
+ * (the new side). A query <em>covers</em> the cluster if it selects series of the old nodes, or did so in an earlier
+ * check.
  *
  * <p>It compares each selector of a query rather than the query's result. A healthy alert has no result, and a sum over
- * the fleet has one even if this cluster's series are missing. Queries that do not cover this cluster are not named,
- * because tenants read the evidence.
+ * the fleet has one even if this cluster's series are missing. The findings that tenants can read do not name the
+ * queries that do not cover this cluster, because those may belong to other tenants.
  */
 final class QueryComparison {
     private final SideSeries oldSide;
@@ -134,7 +136,10 @@ final class QueryComparison {
         return true;
     }
 
-    /** Returns whether the query also selects the same metric from the new side only, as in {@code m{dc="old"} or m{dc="new"}}. */
+    /**
+     * Returns whether the query also selects the same metric from the new side only, as in {@code m{dc="old"} or
+     * m{dc="new"}}.
+     */
     private boolean isReplaced(String selector, List<String> selectors) {
         return selectors.stream()
                 .anyMatch(other -> metricOf(other).equals(metricOf(selector))
@@ -146,7 +151,10 @@ final class QueryComparison {
         return selector.replaceFirst("(?s)\\s*\\{.*", "");
     }
 
-    /** Looks for an old name in the text's quoted strings, so that a metric or label with the same name does not count. */
+    /**
+     * Looks for the name of an old node or datacenter in the text's quoted strings, so that a metric or label with the
+     * same name does not count.
+     */
     private Optional<String> findOldName(String text) {
         String strings = Pattern.compile(PromQl.STRING + "|/.*/")
                 .matcher(text)

@@ -41,7 +41,10 @@ public record People(List<Person> all) {
                         .toList();
     }
 
-    /** Returns who must handle an action item. Customers' contacts are named only where a customer has a say. */
+    /**
+     * Returns who must handle an action item. Customer contacts are included only for agreeing on a cutover and for
+     * answering a run's question.
+     */
     public List<Person> findResponsible(ActionItem item, ProgramRoster roster) {
         List<ClusterTraits> clusters = item.clusters().stream()
                 .flatMap(cluster -> roster.findMember(cluster).stream())
@@ -64,7 +67,7 @@ public record People(List<Person> all) {
         };
     }
 
-    /** Returns the people who cover at least one of the clusters. */
+    /** Returns the people whose technology and customer match at least one of the clusters. */
     public People restrictTo(List<ClusterTraits> clusters) {
         return new People(all.stream()
                 .filter(person -> clusters.stream().anyMatch(person::covers))

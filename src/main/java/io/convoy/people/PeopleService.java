@@ -38,7 +38,10 @@ public class PeopleService {
                         Optional.ofNullable(row.getString("customer")))));
     }
 
-    /** Replaces all people with those in the file. If the file has problems, this throws a {@code Refusal} and stores nothing. */
+    /**
+     * Replaces all people with those in the file. If the file has problems, this throws a {@code Refusal} and stores
+     * nothing.
+     */
     @Transactional
     public void importPeople(byte[] file, Actor actor) {
         List<Person> people = PeopleFileReader.read(file);

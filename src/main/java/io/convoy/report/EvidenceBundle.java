@@ -13,7 +13,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /**
  * The evidence of all clusters of a wave or of the program.
  *
- * @param missing the covered clusters that have no evidence
+ * @param missing the clusters in the bundle's scope that have no evidence
  * @param controls the readiness controls with their evidence; empty in a bundle for a part of the fleet
  */
 public record EvidenceBundle(

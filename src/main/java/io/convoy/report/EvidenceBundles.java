@@ -50,7 +50,10 @@ public class EvidenceBundles {
         this.clock = clock;
     }
 
-    /** Collects the evidence of one wave, or of all. A wave without a covered cluster is refused like an unknown one. */
+    /**
+     * Collects the evidence of one wave, or of all waves if {@code wave} is empty. A wave that has no cluster in the
+     * scope is refused as if it did not exist.
+     */
     public EvidenceBundle createBundle(ReportScope scope, Optional<String> wave, Actor actor) {
         Map<ClusterName, String> waves = QuarkusTransaction.requiringNew().call(this::readWaves);
         List<ClusterName> clusters = waves.keySet().stream()
@@ -79,7 +82,10 @@ public class EvidenceBundles {
                 scope.isWholeFleet() ? controls.listControls() : List.of());
     }
 
-    /** Returns each cluster's wave, in the program's order. A cluster that has left the program keeps the wave of its run. */
+    /**
+     * Returns each cluster's wave, in the program's order. A cluster that has left the program keeps the wave of its
+     * run.
+     */
     private Map<ClusterName, String> readWaves() {
         Map<ClusterName, String> waves = new LinkedHashMap<>();
         rosterCache
@@ -108,7 +114,10 @@ public class EvidenceBundles {
                         .toList());
     }
 
-    /** An item that waits quotes the hold's reason, which may name another customer. */
+    /**
+     * Hides a waiting item's detail in a report on a part of the fleet if it quotes a hold's reason or the like, which
+     * may name another customer.
+     */
     static AftercareItem redact(AftercareItem item, ReportScope scope) {
         return !scope.isWholeFleet() && WithholdReason.revealsOtherClusters(item.detail())
                 ? item.withDetail("The migration team has put this work on hold")

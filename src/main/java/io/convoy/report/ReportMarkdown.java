@@ -60,7 +60,7 @@ public final class ReportMarkdown {
         return text.toString().stripTrailing() + "\n";
     }
 
-    /** Returns evenly spaced days of the burn-up, with today and the last day. */
+    /** Returns table rows for evenly spaced days of the burn-up chart, always including today and the last day. */
     private static List<List<String>> sampleBurnUp(StatusReport report) {
         List<BurnUp.Point> points = report.burnUp().points();
         LocalDate today = LocalDate.ofInstant(report.schedule().computedAt(), ZoneOffset.UTC);

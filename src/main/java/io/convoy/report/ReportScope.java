@@ -8,7 +8,7 @@ import java.util.Set;
 /**
  * What a report covers, and thereby what it may reveal.
  *
- * @param clusters the covered clusters; empty for the whole fleet
+ * @param clusters the covered clusters; an empty {@code Optional} for the whole fleet
  * @param customer the customer for whom the report is made, if any
  */
 public record ReportScope(Optional<Set<ClusterName>> clusters, Optional<String> customer) {

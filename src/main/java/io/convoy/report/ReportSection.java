@@ -7,7 +7,7 @@ import java.util.function.Function;
  * A section of the status report as text, from which both the Markdown and the HTML are rendered.
  *
  * @param note a sentence above the table, or instead of it if there are no rows
- * @param omitted the number of rows that only the JSON form has
+ * @param omitted the number of rows that were cut off; the report's JSON form has them all
  */
 record ReportSection(String id, String title, String note, List<String> columns, List<List<Cell>> rows, int omitted) {
     private static final int MAX_ROWS = 12;
@@ -29,7 +29,7 @@ record ReportSection(String id, String title, String note, List<String> columns,
         }
     }
 
-    /** Creates a section with the first rows. */
+    /** Creates a section with one row for each of the first {@link #MAX_ROWS} items. */
     static <T> ReportSection of(
             String id, String title, String note, List<String> columns, List<T> items, Function<T, List<Cell>> toRow) {
         return new ReportSection(

@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Words the tables of a status report, with what needs action first. */
+/** Builds the tables of a status report as text. The sections that call for action come first. */
 final class ReportSections {
     private final StatusReport report;
 
@@ -117,7 +117,10 @@ final class ReportSections {
                 ClusterDates::cutover);
     }
 
-    /** Lists a few clusters one by one, and many by wave. The clusters are in the order of their dates. */
+    /**
+     * Creates a section with one row per cluster, or with one row per wave if there are more than eight clusters. The
+     * clusters must be sorted by {@code timeOf}.
+     */
     private static ReportSection describeByWave(
             String id,
             String title,

@@ -113,7 +113,10 @@ public class ReportSubscriptions implements ActionItemSource {
                 returning *""", row -> new Claim(readRow(row), row.getInt("attempts")), now.plus(LEASE), now, now);
     }
 
-    /** Records an attempt's result. After a success, weeks that were missed during an outage are not made up for. */
+    /**
+     * Records an attempt's result. After a success, the next report is due at the next weekly time; reports that were
+     * missed during an outage are not sent.
+     */
     @Transactional
     void settle(Claim claim, WebhookAnswer answer, Instant now) {
         ReportSubscription subscription = claim.subscription();

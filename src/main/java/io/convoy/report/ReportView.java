@@ -23,7 +23,10 @@ record ReportView(StatusReport report) {
     /** A headline figure. */
     record Figure(String label, String value, String note, String tone) {}
 
-    /** A wave's line. The bar's widths and offsets are percentages of the wave's clusters. */
+    /**
+     * One row of the table of waves. The widths and offsets of its progress bar's parts are percentages of the wave's
+     * clusters.
+     */
     record WaveRow(String name, String moved, String end, String slip, String tone, List<Bar> bars) {}
 
     record Bar(String kind, String offset, String width) {}
@@ -160,7 +163,10 @@ record ReportView(StatusReport report) {
         return new ReportSections(report).listAll();
     }
 
-    /** Names the people. Only a customer's report has customer contacts, of whom a fleet may have hundreds. */
+    /**
+     * Returns the names and roles of the report's contacts. Customer contacts are listed only in a customer's own
+     * report, because a fleet may have hundreds of them.
+     */
     public String contacts() {
         return report.people().stream()
                 .filter(person -> report.customer().isPresent() || person.role() != ProgramRole.CUSTOMER_CONTACT)

@@ -9,7 +9,9 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Renders the schedule as CSV with one row per cluster. Times are in UTC, in a form that spreadsheets read as times. */
+/**
+ * Renders the schedule as CSV with one row per cluster. Times are in UTC, in a form that spreadsheets read as times.
+ */
 public final class ScheduleCsv {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -36,7 +38,8 @@ public final class ScheduleCsv {
                         dates.baselineStart(),
                         dates.baselineEnd())
                 .map(time -> time.map(TIME::format).orElse(""));
-        // The slip bypasses the escaping of formulas, which would turn a negative number into text.
+        // The slip is appended separately, because CsvText's protection against formula injection would turn a negative
+        // number into text.
         return CsvText.formatRecord(
                         Stream.of(names, times, Stream.of(dates.neverBecause().orElse("")))
                                 .flatMap(cells -> cells))

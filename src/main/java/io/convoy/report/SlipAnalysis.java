@@ -14,8 +14,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Finds the main cause of a cluster's slip. The slip is the delay of the start plus the growth of the duration, and the
- * larger part decides. A longer run is split further by the recorded attempts of its steps.
+ * Finds the main cause of a cluster's slip, which is the delay of its end against the baseline schedule. The slip has
+ * two parts, a later start and a longer run, and the cause is taken from the larger one. For a longer run, the recorded
+ * attempts of its steps show where the time was lost.
  */
 final class SlipAnalysis {
     private SlipAnalysis() {}
@@ -71,7 +72,11 @@ final class SlipAnalysis {
         return Collections.max(lost.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
-    /** Time from a failure to the next attempt counts as lost to the failure, and any further overrun as lost to the step. */
+    /**
+     * Adds the time that one step has lost to {@code lost}. The wait between a failed attempt and the next counts as
+     * {@link SlipCause#FAILURE}. Time beyond the step's estimate counts as a failure too if the step was retried, and
+     * otherwise as a slow step or a wait for a person.
+     */
     private static void addLostTime(StepReport step, Instant now, Map<SlipCause, Duration> lost) {
         List<Attempt> attempts = step.attempts();
         Duration worked = Duration.ZERO;

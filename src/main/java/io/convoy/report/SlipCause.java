@@ -11,7 +11,7 @@ public enum SlipCause {
     HOLD("A hold stops the start"),
     WAVE("The wave is not started, or is stopped"),
     LATE_START("Started late"),
-    /** The cluster has not started, and nothing that concerns only itself is the reason. */
+    /** The cluster has not started, and the delay comes from other clusters or from a change to the program. */
     KNOCK_ON("Starts later because of earlier work or a changed program"),
     /** The cluster has not started, and is now expected to take longer. */
     LONGER_ESTIMATE("Now expected to take longer");

@@ -21,7 +21,7 @@ import org.eclipse.microprofile.openapi.annotations.media.Schema;
 /**
  * The status of the migration. Every figure is computed from the clusters in the report's {@link ReportScope} only.
  *
- * @param from the start of the period in which {@code moved} lists the finished clusters
+ * @param from the start of the reporting period; {@code moved} lists the clusters that have finished since then
  * @param simulated whether the report comes from a sandbox
  * @param schedule the dates of the program and its waves; its list of clusters is empty
  * @param upcoming the cutovers of the next seven days
@@ -134,7 +134,10 @@ public record StatusReport(
     @Schema(name = "ReportDecision")
     public record Decision(String action, String reason, int heldUp, Optional<Instant> since, List<Person> people) {}
 
-    /** The clusters whose slip has the same main cause, the latest first. Slips overlap in time, so they are not summed. */
+    /**
+     * The clusters whose slip has the same main cause, the most delayed first. Slips overlap in time, so they are not
+     * summed.
+     */
     public record SlipGroup(
             SlipCause cause,
             List<ClusterName> clusters,
@@ -143,8 +146,9 @@ public record StatusReport(
     /**
      * The fleet's costs.
      *
-     * @param priced the sums over the {@code pricedClusters}, whose prices of nodes and disks are all known. Unlike the
-     *     known parts of {@code total}, these can be compared with each other.
+     * @param priced the sums over the {@code pricedClusters}, whose prices of nodes and disks are all known. These sums
+     *     cover the same clusters, so the costs before and after can be compared. Those in {@code total} cannot,
+     *     because each leaves out its own unknown prices.
      * @param unknown the missing prices and other inputs
      */
     public record CostSummary(Costs total, int clusters, Costs priced, int pricedClusters, List<String> unknown) {
@@ -158,7 +162,10 @@ public record StatusReport(
         }
     }
 
-    /** A readiness control. A report on a part of the fleet has no title or owner, and counts only its own clusters. */
+    /**
+     * A readiness control that is unmet, or only accepted for a time. In a report on a part of the fleet, {@code title}
+     * and {@code owner} are empty, and {@code waitingClusters} counts only that report's clusters.
+     */
     public record OpenControl(
             String id, String title, String owner, Optional<LocalDate> due, String problem, int waitingClusters) {}
 

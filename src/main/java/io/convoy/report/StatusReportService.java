@@ -190,7 +190,10 @@ public class StatusReportService {
                 .toList();
     }
 
-    /** Failures and aftercare have their own sections. A customer's only decisions are the questions of its own runs. */
+    /**
+     * Lists the action items that need a decision; failures and aftercare have their own sections in the report. A
+     * report on a part of the fleet lists only the gates at which its own clusters wait for an answer.
+     */
     private static List<Decision> listDecisions(
             List<ActionItem> items, ReportScope scope, People people, FleetStatus fleet) {
         return items.stream()
@@ -220,7 +223,10 @@ public class StatusReportService {
                 || item.remedy() == Remedy.REPLAN_OR_SKIP;
     }
 
-    /** A gate is described by its step's title, which comes from the cluster's own plan. Routine items need no reason. */
+    /**
+     * Returns the text that the report shows below a decision. For a gate it is the step's title, which comes from the
+     * cluster's own plan and so reveals no other customer. Starting a wave and reviewing a plan need no text.
+     */
     private static String describeReason(ActionItem item, FleetStatus fleet) {
         return switch (item.remedy()) {
             case ANSWER_GATE ->

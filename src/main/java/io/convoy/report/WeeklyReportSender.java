@@ -80,7 +80,10 @@ class WeeklyReportSender {
         }
     }
 
-    /** The period starts at the previous report, so that no finished cluster is left out after an outage. */
+    /**
+     * Creates the e-mail. The reporting period starts when the previous report was sent, so that no finished cluster is
+     * left out after an outage.
+     */
     private Email compose(ReportSubscription subscription) {
         ReportScope scope = subscription.customer().isEmpty()
                 ? ReportScope.FLEET

@@ -15,7 +15,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives the clusters that moved in a sandbox's history their aftercare. The latest one's monitoring check has failed. */
+/**
+ * Creates the aftercare items and their results for the clusters that have moved in a sandbox's invented history. The
+ * cluster that moved last gets a failed monitoring check, so that the sandbox shows a failure.
+ */
 @Singleton
 class AftercareHistoryWriter {
     private static final Duration MANUAL_WORK_TAKES = Duration.ofDays(5);

@@ -12,7 +12,10 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 
-/** Gives the sample fleet invented people, readiness controls and rates. A user's own fleet gets none. */
+/**
+ * Seeds a sandbox of the sample fleet with invented people, readiness controls and cost rates. A sandbox of a user's
+ * own fleet gets none of them.
+ */
 @Singleton
 class SampleProgramOffice {
     static final String SAMPLE_FLEET = "fleet-2023";
@@ -28,7 +31,10 @@ class SampleProgramOffice {
             Sofia Rossi,customer-contact,sofia@globex.example,,globex
             """;
 
-    /** The parameters are the last wave, and dates 14 days before and 10 and 60 days after the sandbox's opening. */
+    /**
+     * A format string for the controls' CSV. Its arguments are the name of the last wave, and the dates 14 days before,
+     * 10 days after and 60 days after the sandbox's opening.
+     */
     private static final String CONTROLS = """
             id,title,owner,due,required by,before,state,evidence,reason,until
             CC6.1,Disks in the new accounts are encrypted,security,%2$s,program,start,met,Simulated audit report,,

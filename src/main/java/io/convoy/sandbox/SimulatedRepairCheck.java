@@ -16,7 +16,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** The repair of a Cassandra cluster in a sandbox. It takes longer for more data, and advances only inside the windows. */
+/**
+ * The repair of a Cassandra cluster in a sandbox. It takes longer for more data, and advances only inside the windows.
+ */
 @Singleton
 class SimulatedRepairCheck implements AftercareCheck {
     static final String ITEM = "repair";
@@ -24,12 +26,15 @@ class SimulatedRepairCheck implements AftercareCheck {
     private static final Duration POLL_INTERVAL = Duration.ofHours(1);
     private static final long BYTES_PER_HOUR = 150L << 30;
 
-    /** Of the time before the first poll, one part in this many counts as inside the windows. */
+    /**
+     * The time between the move and the first poll is divided by this number to estimate how much of it was inside the
+     * windows, and so counts as repair work.
+     */
     private static final int ELAPSED_PER_WORKED = 5;
 
     private final SandboxMode sandbox;
 
-    /** The item's stored memory. */
+    /** The state kept between polls: the simulated working time so far, and the epoch second of the last poll. */
     record Memory(long workedSeconds, long polledAtSecond) {}
 
     SimulatedRepairCheck(SandboxMode sandbox) {

@@ -26,7 +26,7 @@ public class VisibleAftercare {
                 .toList();
     }
 
-    /** Hides the reasons for waiting that would reveal other clusters. */
+    /** Hides the reason why an item waits if that reason would reveal clusters that the caller may not see. */
     public ClusterAftercare redact(ClusterAftercare cluster) {
         return new ClusterAftercare(
                 cluster.cluster(),

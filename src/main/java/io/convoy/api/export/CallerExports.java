@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The exports that the caller may see and manage. A tenant's export needs a role for that tenant, and the fleet's a role for the whole fleet. */
+/**
+ * The exports that the caller may see and manage. For a tenant's export the caller needs the permission for that
+ * tenant. For an export of the whole fleet, the caller needs it for the whole fleet.
+ */
 @RequestScoped
 public class CallerExports {
 
@@ -29,7 +32,7 @@ public class CallerExports {
         this.caller = caller;
     }
 
-    /** A store and the patterns of the locations and roles that it allows. Its address is not shown. */
+    /** A store and the patterns of the locations and AWS roles that it allows. Its address is not shown. */
     public record ExportStoreBody(String name, String type, List<String> locations, List<String> roles) {}
 
     public List<ExportReport> listExports() {

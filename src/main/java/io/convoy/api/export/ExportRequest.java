@@ -6,9 +6,11 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to export to a destination, or to test it. Empty texts count as absent, because forms send them.
+ * A request to export to a destination, or to test it. Blank strings count as absent, because HTML forms send them for
+ * empty fields.
  *
- * @param fleet true to export the whole fleet; required without a tenant, so that an omission cannot send every tenant's records to one of them
+ * @param fleet true to export the whole fleet. It must be set explicitly if there is no tenant, so that a forgotten
+ *     {@code tenant} cannot send all tenants' records to one tenant's destination.
  */
 public record ExportRequest(
         @Nullable String tenant,

@@ -21,7 +21,10 @@ import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
 import org.jspecify.annotations.Nullable;
 
-/** Serves and updates the people of the migration program: its managers, its technical leads and the customers' contacts. */
+/**
+ * Serves and updates the people of the migration program: its managers, its technical leads and the customers'
+ * contacts.
+ */
 @Path("/api/v1/people")
 @Tag(name = "People")
 @Blocking

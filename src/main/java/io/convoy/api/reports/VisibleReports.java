@@ -57,7 +57,10 @@ public class VisibleReports {
         return ScheduleCsv.render(schedules.current(), selectScope(customer));
     }
 
-    /** Returns a file to download. HTML is never shown in place, because pages of this server may have no inline styles. */
+    /**
+     * Returns a file to download. HTML is sent as an attachment too, because this server's Content Security Policy
+     * would block a report's inline styles.
+     */
     public static Response toDownload(String content, String mediaType, String fileName) {
         return Response.ok(content, mediaType + ";charset=UTF-8")
                 .header(HttpHeaders.CONTENT_DISPOSITION, "attachment; filename=\"" + fileName + "\"")

@@ -4,13 +4,13 @@ package io.convoy.cassandra.model;
  * The state of the full repair of one keyspace after a poll.
  *
  * @param fraction the share of the keyspace that has been repaired
- * @param detail a clause that describes the state; for a finished repair, its evidence
+ * @param detail the state in words, as part of a sentence; for a finished repair, what was repaired
  */
 public record RepairStatus(State state, double fraction, String detail) {
 
     public enum State {
         RUNNING,
-        /** Only small commands are running, so the next poll should follow at once. */
+        /** Only short repair commands are running on the nodes, so the caller should poll again at once. */
         ENDING_SOON,
         /** Nothing is running, because the caller allowed nothing to start. */
         IDLE,

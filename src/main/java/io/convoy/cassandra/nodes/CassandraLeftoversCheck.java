@@ -23,14 +23,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The aftercare items for what a Cassandra migration leaves behind: Convoy's superuser, and seeds that have left the ring. */
+/**
+ * The aftercare items for what a Cassandra migration leaves behind: Convoy's superuser, and seeds that have left the
+ * ring.
+ */
 @Singleton
 final class CassandraLeftoversCheck implements AftercareCheck {
     private static final String SUPERUSER = "superuser";
     private static final String SEEDS = "seeds";
     private static final Duration DUE_AFTER = Duration.ofDays(14);
 
-    /** The repair logs in as Convoy's superuser, and can take months. */
+    /** The superuser is dropped late, because the full repair logs in with it and can take months. */
     private static final Duration SUPERUSER_DUE_AFTER = Duration.ofDays(120);
 
     private static final Optional<Duration> INTERVAL = Optional.of(Duration.ofHours(6));
@@ -89,7 +92,10 @@ final class CassandraLeftoversCheck implements AftercareCheck {
                 .findFirst();
     }
 
-    /** Reads the roles with the customer's login, because a session of Convoy's own role stops working when that is dropped. */
+    /**
+     * Reads the roles with the customer's login, because Convoy's own superuser can no longer query them once it has
+     * been dropped.
+     */
     private CheckResult checkRole(Cluster cluster, String role) {
         if (connections.logins().findCustomerLogin(cluster).isEmpty()) {
             return new CheckResult.Open(

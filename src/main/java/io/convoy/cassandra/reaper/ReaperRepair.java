@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Has Reaper repair a keyspace: it creates a repair run, follows it, and pauses it while no repair is allowed. */
+/**
+ * Repairs a keyspace through Cassandra Reaper. This class creates a repair run, follows it, and pauses it while no
+ * repair is allowed.
+ */
 public final class ReaperRepair {
 
     private final ReaperClient reaper;
@@ -106,8 +109,8 @@ public final class ReaperRepair {
     }
 
     /**
-     * Pauses the repair run, or aborts it if it is no longer needed, because Reaper postpones its scheduled repairs of a
-     * keyspace while a paused run exists.
+     * Pauses the repair run, or aborts it if {@code isFinal} is true. A run that is no longer needed must not stay
+     * paused, because Reaper postpones its scheduled repairs of a keyspace while a paused run exists.
      */
     public void stop(ReaperRepairProgress progress, boolean isFinal, Consumer<ReaperRepairProgress> store) {
         progress.runId().flatMap(reaper::findRepair).ifPresent(run -> {

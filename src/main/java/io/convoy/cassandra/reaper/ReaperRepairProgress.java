@@ -6,9 +6,10 @@ import java.util.UUID;
 /**
  * The stored state of the repair of one keyspace through Reaper.
  *
- * @param cause the unique text with which the repair run is created, so that it can be found if Reaper's answer is lost
- * @param mayResume whether Convoy has paused the run or has reported its error. Convoy never resumes a run that Reaper's
- *     own operator has paused.
+ * @param cause a unique text for the repair run's {@code cause} field in Reaper, by which Convoy finds the run if the
+ *     response to its creation is lost
+ * @param mayResume whether Convoy may resume the run, because Convoy itself has paused it or has already reported its
+ *     error to the operator. Convoy never resumes a run that Reaper's own operator has paused.
  */
 public record ReaperRepairProgress(String cause, Optional<String> runId, boolean mayResume) {
 

@@ -80,7 +80,10 @@ class RepairCheck implements AftercareCheck {
         }
     }
 
-    /** Waits without reading the nodes, unless running commands still have results to collect. */
+    /**
+     * Pauses the repair while it is not allowed to run, and returns a waiting result without contacting the nodes.
+     * Returns empty if repair commands are still running, because the poll must then collect their results.
+     */
     private Optional<CheckResult> waitIfIdle(ItemContext context, String reason) {
         stop(context, false);
         Optional<RepairProgress> progress = context.loadMemory(RepairProgress.class);

@@ -6,10 +6,11 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Decides how much a repair may do, given the clients' latency. After a sample in which clients were slow, the repair
- * rests. It still finishes under constant load: after ten rest periods without progress, one command may run.
+ * Throttles a repair by the latency of client requests. After a sample with high latency, the repair rests: it starts
+ * no repair command for a configured period. So that it still finishes under constant load, one command may run after
+ * ten such periods without progress.
  *
- * @param slowAt when clients were last slow
+ * @param slowAt when the latency of client requests was last high
  * @param progressAt when the repair last made progress or was resumed; empty during a pause, a hold or a closed window
  */
 record RepairPace(Optional<Instant> slowAt, Optional<Instant> progressAt) {
@@ -38,7 +39,10 @@ record RepairPace(Optional<Instant> slowAt, Optional<Instant> progressAt) {
         return new RepairPace(slowAt, Optional.of(now));
     }
 
-    /** Returns how many commands may run at once. Large commands never share a node, whatever this returns. */
+    /**
+     * Returns how many repair commands may run at once. The code that starts them may run fewer, because it never runs
+     * two large commands on the same node.
+     */
     int limitCommands(AdaptiveConcurrencyLimit limit, Duration rest, Instant now) {
         if (rest.isZero()) {
             return Integer.MAX_VALUE;

@@ -21,8 +21,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * One poll of a cluster's repair. Large commands run on the nodes between polls. While the commands are small, the poll
- * waits for them and starts the next ones, so that the interval between polls does not dominate the repair's duration.
+ * One poll of a cluster's repair. A repair consists of many repair commands, which the nodes run in the background. A
+ * poll leaves large commands running and returns. It waits for small commands and starts the next ones, for up to
+ * {@link #BUDGET}, so that the interval between polls does not dominate the repair's duration.
  */
 final class RepairPoll {
 
@@ -160,7 +161,8 @@ final class RepairPoll {
         return switch (status.state()) {
             case RUNNING, ENDING_SOON, DONE ->
                 new CheckResult.Running(detail, evidence, fraction, RUNNING_POLL_INTERVAL);
-            // A rest counts as work, so that the expected end allows for further rests.
+            // A rest because of high client latency is reported as running. Its time then counts as work, so the
+            // expected end allows for further rests.
             case IDLE ->
                 withholdReason.isPresent()
                         ? new CheckResult.Waiting(withholdReason.get(), evidence, fraction, WAITING_POLL_INTERVAL)

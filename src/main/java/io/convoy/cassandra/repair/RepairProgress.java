@@ -22,7 +22,7 @@ record RepairProgress(
         Optional<ReaperRepairProgress> reaper,
         RepairPace pace) {
 
-    /** Even an empty keyspace takes a moment, about as long as this amount of data. */
+    /** Added to each keyspace's size when progress is computed, because even an empty keyspace takes time to repair. */
     private static final long OVERHEAD_BYTES = 1L << 20;
 
     /**

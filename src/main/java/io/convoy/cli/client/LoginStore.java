@@ -28,7 +28,10 @@ public final class LoginStore {
         this.clock = clock;
     }
 
-    /** Opens the login for a server. Logins are in the directory {@code logins}, beside the contexts file. */
+    /**
+     * Opens the login for a server. Logins are in the directory {@code logins}, beside the file of
+     * {@link ServerContexts}.
+     */
     public static LoginStore forServer(URI server, Map<String, String> environment) {
         String name = URLEncoder.encode(server.resolve("/").toString(), StandardCharsets.UTF_8)
                 .concat(".json");
@@ -87,7 +90,9 @@ public final class LoginStore {
         return clock.instant().plus(REFRESH_MARGIN).isAfter(login.expiresAt());
     }
 
-    /** A provider may end the login if one refresh token is used twice, so concurrent commands refresh one at a time. */
+    /**
+     * A provider may end the login if one refresh token is used twice, so concurrent commands refresh one at a time.
+     */
     private synchronized Optional<StoredLogin> refreshExclusively() {
         Path lockFile = file.resolveSibling(file.getFileName() + ".lock");
         try (FileChannel channel = FileChannel.open(lockFile, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {

@@ -4,7 +4,7 @@ import io.convoy.cli.output.CommandSession;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** The options that name whose records go where. */
+/** The command-line options that select an export's tenant (or the whole fleet) and its destination. */
 final class DestinationOptions {
 
     @Option(

@@ -21,7 +21,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The {@code report} command, which prints or saves the status report. Its subcommands cover the other reports and the weekly e-mail. */
+/**
+ * The {@code report} command, which prints or saves the status report. Its subcommands cover the other reports and the
+ * weekly e-mail.
+ */
 @Command(
         name = "report",
         description = "Print or save the status report, the evidence of a wave, or the schedule; send it weekly.",
@@ -176,7 +179,10 @@ public final class ReportCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** Accepts {@code --customer} before the subcommand too. Ignoring it there would send a customer the whole fleet's report. */
+    /**
+     * Returns the subcommand's {@code --customer}, or else the one given before the subcommand. Ignoring the latter
+     * could send a customer the whole fleet's report.
+     */
     private String chooseCustomer(@Nullable String ofSubcommand) {
         return Objects.requireNonNullElse(ofSubcommand, customer);
     }

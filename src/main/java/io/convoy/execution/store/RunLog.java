@@ -15,13 +15,17 @@ import javax.sql.DataSource;
 /**
  * Keeps the log lines of runs for exports.
  *
- * <p>Transactions commit in another order than they insert, so a reader that followed the lines' ids would skip some. Lines therefore get
- * a position only after their commit, from {@link #assignPositions}. Writers take no lock.
+ * <p>Transactions may commit in a different order than that of the ids they insert, so a reader that paged by id would
+ * skip lines. Lines therefore get a position only after their commit, from {@link #assignPositions}. Writers take no
+ * lock.
  */
 @ApplicationScoped
 public class RunLog {
 
-    /** The update takes its snapshot after the lock has been granted, so it sees the positions of the previous caller. */
+    /**
+     * Numbers the committed lines that have no position yet. The update takes its snapshot after the advisory lock has
+     * been granted, so it sees the positions that the previous holder of the lock assigned.
+     */
     private static final String ASSIGN_POSITIONS = """
             do $$ begin
                 perform pg_advisory_xact_lock(hashtextextended('run_log', 0));
@@ -72,7 +76,10 @@ public class RunLog {
                 limit);
     }
 
-    /** Deletes the lines that are older than a time and not after a position. The last line stays, because positions continue from it. */
+    /**
+     * Deletes the lines that were written before {@code before} and whose position is at most {@code throughPosition}.
+     * The line with the highest position is always kept, because new positions continue from it.
+     */
     public void deleteLines(Instant before, long throughPosition) {
         sql.execute(
                 "delete from run_log where at < ? and position <= ? and position < (select max(position) from run_log)",

@@ -30,7 +30,10 @@ public final class AwsClients {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
 
-    /** The shortest session that STS grants. Every round of deliveries assumes the role anew. */
+    /**
+     * The shortest session that STS grants. It is long enough, because the role is assumed again each time a
+     * destination is opened.
+     */
     private static final int SESSION_SECONDS = 900;
 
     private final AwsCredentialsProvider ownCredentials;
@@ -56,7 +59,8 @@ public final class AwsClients {
     }
 
     Destination open(Store store, ExportTarget target, S3Location location) {
-        // Only the external id shows that the role's owner is this tenant.
+        // A location that the store does not list for this tenant needs a role that requires the tenant's external id,
+        // because nothing else shows that the role belongs to this tenant.
         if (target.role().isPresent() && !store.allowsLocation(target) && ignoresExternalId(store, target, location)) {
             throw new DestinationException(
                     "The role can be assumed without an external id, so it may belong to another tenant, and Convoy does"
@@ -69,7 +73,7 @@ public final class AwsClients {
                 target.role().isEmpty() ? resolveOwnCredentials() : assumeRole(store, target, location));
     }
 
-    /** Returns credentials that are valid only for the location. */
+    /** Assumes the target's role, with a session policy that limits the returned credentials to the location. */
     AwsCredentials assumeRole(Store store, ExportTarget target, S3Location location) {
         try (StsClient sts = openSts(store)) {
             Credentials session = sts.assumeRole(createRequest(store, target, location)

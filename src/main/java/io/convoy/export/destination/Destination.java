@@ -11,17 +11,20 @@ public interface Destination extends AutoCloseable {
     String PROBE_PATH = "convoy-check/probe";
 
     /**
-     * Stores the content under a path unless it is already there. This is safe to repeat after a crash, and to call from several instances
-     * at once. Different content under the path is never replaced, and is an error.
+     * Stores the content under a path unless it is already there. This is safe to repeat after a crash, and to call
+     * from several instances at once. Different content under the path is never replaced, and is an error.
      *
      * @param notBefore a time before which nothing can have been stored under the path
      */
     void putOnce(String path, byte[] content, Instant notBefore);
 
-    /** Tries everything that {@link #putOnce} needs, and reports each operation that has worked. */
+    /**
+     * Tries every operation that {@link #putOnce} needs, and passes a description of each one that succeeds to
+     * {@code passed}.
+     */
     void check(Consumer<String> passed);
 
-    /** Reads every copy of a segment. */
+    /** Passes every stored segment to the reader, including duplicates and older object versions. */
     void readAll(Consumer<StoredCopy> reader);
 
     @Override

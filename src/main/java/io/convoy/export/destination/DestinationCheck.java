@@ -7,9 +7,9 @@ import java.util.Optional;
  * The result of testing a destination.
  *
  * @param passed the operations that have worked
- * @param problem why the next operation has failed
+ * @param problem why the test has failed; empty if it has passed
  * @param warnings what works but is unsafe
- * @param permissions the least that Convoy needs at the destination
+ * @param permissions the minimum permissions that Convoy needs at the destination
  */
 public record DestinationCheck(
         boolean ok,

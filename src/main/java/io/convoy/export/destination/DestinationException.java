@@ -1,6 +1,9 @@
 package io.convoy.export.destination;
 
-/** Thrown when a destination cannot be reached, refuses an operation, or holds something unexpected. The message is shown to the export's tenant. */
+/**
+ * Thrown when a destination cannot be reached, refuses an operation, or holds something unexpected. The message is
+ * shown to the export's tenant.
+ */
 public final class DestinationException extends IllegalStateException {
 
     DestinationException(String message) {
@@ -13,7 +16,7 @@ public final class DestinationException extends IllegalStateException {
                         + " restored from a backup. Remove the export and add it again: it then starts anew under another id");
     }
 
-    /** Returns the message of the innermost cause, which is the only one that libraries keep short. */
+    /** Returns the message of the innermost cause, because client libraries wrap it in much longer messages. */
     static String describeRootCause(Throwable failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {

@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Opens and checks destinations in the configured stores. It applies a store's rules each time, so a stricter rule also stops existing exports. */
+/**
+ * Opens and checks destinations in the configured stores. A store's rules are checked whenever a destination is opened,
+ * so tightening a rule also stops the existing exports that break it.
+ */
 @Startup
 @Singleton
 public class Destinations {

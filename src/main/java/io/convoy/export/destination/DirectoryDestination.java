@@ -22,7 +22,10 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Stores segments as files. A file gets its name by a hard link once it is complete, which fails atomically if the name exists. */
+/**
+ * Stores segments as files. Each is written to a temporary file and then hard-linked to its final name. Creating the
+ * link is atomic and fails if the name exists, so a file is never incomplete or overwritten.
+ */
 public final class DirectoryDestination implements Destination {
 
     private static final String TEMPORARY_SUFFIX = ".tmp";
@@ -88,7 +91,7 @@ public final class DirectoryDestination implements Destination {
         }
     }
 
-    /** Deletes what a killed instance has left of this file. */
+    /** Deletes the temporary files for {@code file} that a killed Convoy instance has left behind. */
     private static void deleteTemporaryFiles(Path directory, Path file) throws IOException {
         try (DirectoryStream<Path> leftovers =
                 Files.newDirectoryStream(directory, "." + file.getFileName() + ".*" + TEMPORARY_SUFFIX)) {

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Whose records go where.
+ * The tenant whose records an export contains, and the destination to which they are written.
  *
  * @param tenant empty for the whole fleet
  * @param location a bucket with an optional prefix, a topic, or a subdirectory
@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public record ExportTarget(
         Optional<String> tenant, String store, String location, Optional<String> role, Optional<String> region) {
 
-    // No part can be "..", a URL or an ARN, or contain a wildcard of an IAM policy.
+    // A segment of a location's path cannot be "..", a URL or an ARN, or contain a wildcard of an IAM policy.
     private static final Pattern LOCATION_PART = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
     private static final int MAX_LOCATION_LENGTH = 200;
     private static final Pattern TENANT = Pattern.compile("[^\\p{Cntrl}]{1,100}");
@@ -43,8 +43,8 @@ public record ExportTarget(
     }
 
     /**
-     * Returns the external id with which the role is assumed. It depends only on the tenant, and no caller can choose it, so one tenant
-     * cannot use a role that trusts another. It is not a secret.
+     * Returns the external id with which the role is assumed. It depends only on the tenant, and no caller can choose
+     * it, so one tenant cannot use a role that trusts another. It is not a secret.
      */
     public String externalId() {
         String owner = tenant.map(name -> "tenant:" + name).orElse("fleet");

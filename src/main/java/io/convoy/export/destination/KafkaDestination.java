@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores each segment as one record in partition 0 of a topic, with its path as the key.
  *
- * <p>Kafka has no conditional write. Instead, all writers of an export use one transactional id. Starting a producer fences the earlier
- * ones and ends their open transaction. Convoy then reads what the topic already has, and writes only what is missing. Readers must use
- * {@code isolation.level=read_committed}.
+ * <p>Kafka has no conditional write. Instead, all writers of an export use one transactional id. Starting a producer
+ * fences the earlier ones and ends their open transaction. Convoy then reads what the topic already has, and writes
+ * only what is missing. Readers must use {@code isolation.level=read_committed}.
  */
 public final class KafkaDestination implements Destination {
 
@@ -50,7 +50,10 @@ public final class KafkaDestination implements Destination {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
 
-    /** The margin for a broker that stamps records with its own clock. */
+    /**
+     * How much earlier than necessary a search by timestamp starts, in case the broker stamps records with its own
+     * clock and that clock is behind.
+     */
     private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(10);
 
     private final Properties common = new Properties();
@@ -58,7 +61,10 @@ public final class KafkaDestination implements Destination {
     private final Map<String, Digest> stored = new HashMap<>();
     private @Nullable Producer<String, byte[]> producer;
 
-    /** One instance writes only one export. {@code clientProperties} is the text of a properties file. */
+    /**
+     * Creates a destination. Each object may write only one export, because its transactional id is derived from the
+     * export's id. {@code clientProperties} is the text of a properties file.
+     */
     public KafkaDestination(String bootstrapServers, String topic, String clientProperties) {
         this.partition = new TopicPartition(topic, 0);
         try {
@@ -115,8 +121,8 @@ public final class KafkaDestination implements Destination {
     }
 
     /**
-     * Reads the committed records from a time up to the high watermark. A consumer's own end offset would stop at another producer's
-     * open transaction, and hide the committed records behind it.
+     * Reads the committed records from a time up to the high watermark. A consumer's own end offset would stop at
+     * another producer's open transaction, and hide the committed records behind it.
      */
     private void scan(Admin admin, Instant from, BiConsumer<String, byte[]> reader)
             throws ExecutionException, InterruptedException {
@@ -222,7 +228,10 @@ public final class KafkaDestination implements Destination {
         void run() throws ExecutionException, InterruptedException;
     }
 
-    /** After a failure the outcome of a transaction is unknown, so the next call takes over again. */
+    /**
+     * Runs the call and translates Kafka's exceptions. A failure leaves the outcome of the transaction unknown, so the
+     * producer is closed, and the next write starts again with {@link #takeOver}.
+     */
     private void call(KafkaCall call) {
         try {
             call.run();

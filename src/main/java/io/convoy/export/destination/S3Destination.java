@@ -22,8 +22,9 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 /**
  * Stores segments as objects, with conditional writes.
  *
- * <p>It looks for versions instead of objects. In a versioned bucket, even a locked one, a delete only adds a marker. The object then
- * seems absent, and a conditional write would store a second version.
+ * <p>To find out whether a segment exists, this class lists object versions instead of objects. In a versioned bucket,
+ * even one with Object Lock, a delete succeeds by adding a delete marker. The object then seems absent, and a
+ * conditional write would store a second version.
  */
 final class S3Destination implements Destination {
 
@@ -55,7 +56,10 @@ final class S3Destination implements Destination {
         }
     }
 
-    /** The probe has a fixed key, so that repeated checks leave only one object in a bucket from which nothing can be deleted. */
+    /**
+     * The probe has a fixed key, so that repeated checks leave only one object in a bucket from which nothing can be
+     * deleted.
+     */
     @Override
     public void check(Consumer<String> passed) {
         String key = location.prefix() + PROBE_PATH;

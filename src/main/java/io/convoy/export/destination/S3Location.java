@@ -18,7 +18,10 @@ public record S3Location(String bucket, String prefix, String region) {
         return new S3Location(parts[0], parts.length == 2 ? parts[1] + "/" : "", region);
     }
 
-    /** Returns the least-privilege policy. Reading lets Convoy find out after a crash whether a segment has arrived. */
+    /**
+     * Returns the least-privilege policy. It includes read access, which lets Convoy find out after a crash whether a
+     * segment has arrived.
+     */
     ObjectNode createPolicy() {
         ObjectNode policy = createEmptyPolicy();
         String bucketArn = "arn:" + findPartition() + ":s3:::" + bucket;
@@ -32,7 +35,10 @@ public record S3Location(String bucket, String prefix, String region) {
         return policy;
     }
 
-    /** Returns the policy that confines an assumed role to this location at AWS. It leaves the role the use of an encrypted bucket's key. */
+    /**
+     * Returns the session policy that confines an assumed role to this location at AWS. It also allows the KMS actions
+     * that a bucket encrypted with a KMS key requires.
+     */
     ObjectNode createPolicyWithKms() {
         ObjectNode policy = createPolicy();
         addStatement(policy, "kms:GenerateDataKey", "kms:Decrypt").put("Resource", "*");

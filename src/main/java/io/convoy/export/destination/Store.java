@@ -11,8 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A store from the server's configuration, with the rules for who may write where. Only the administrator supplies addresses and paths.
- * An export names a store and a location in it.
+ * An S3 service, Kafka cluster or directory that can receive exports, as defined in the server's configuration, with
+ * the rules for which tenant may write where. Only the administrator supplies addresses and paths. An export names a
+ * store and a location in it.
  *
  * @param tenants the only tenants that may use it; empty if all may
  */
@@ -44,7 +45,8 @@ public record Store(
     /**
      * Reads one store's settings.
      *
-     * @throws IllegalStateException if they are invalid; the message repeats no value, because it might be a key
+     * @throws IllegalStateException if they are invalid; the message repeats no value, because a value might be a
+     *     secret key
      */
     static Store parse(String name, ExportConfig.StoreConfig config) {
         String prefix = "convoy.export.stores." + name;
@@ -79,7 +81,9 @@ public record Store(
                 config.properties().map(text -> ConfiguredSecretReferences.parse(prefix + ".properties", text)));
     }
 
-    /** Returns whether the tenant, or the whole fleet if it is empty, may use this store. */
+    /**
+     * Returns whether the tenant may use this store. An empty {@code tenant} stands for an export of the whole fleet.
+     */
     public boolean isOpenTo(Optional<String> tenant) {
         return tenants.isEmpty() || tenant.filter(tenants::contains).isPresent();
     }
@@ -103,7 +107,10 @@ public record Store(
         }
     }
 
-    /** Returns whether the location is allowed by itself. Any other location needs a role that requires the tenant's external id. */
+    /**
+     * Returns whether the target may use its location without an AWS role: it exports the whole fleet, or the location
+     * matches one of {@code locations}. Any other location needs a role that requires the tenant's external id.
+     */
     boolean allowsLocation(ExportTarget target) {
         return target.tenant().isEmpty()
                 || locations.stream()
@@ -128,7 +135,10 @@ public record Store(
                 + (patterns.isEmpty() ? "nothing" : String.join(", ", patterns));
     }
 
-    /** In a pattern, {@code *} matches any text without a slash, and the placeholder matches exactly the tenant's name. */
+    /**
+     * In a pattern, {@code *} matches any text without a slash, and <code>{tenant}</code> matches exactly the tenant's
+     * name.
+     */
     private static boolean matches(String pattern, Optional<String> tenant, String text, String suffixRegex) {
         // A tenant named "acme/x" must not reach into the location of "acme".
         if (pattern.contains(TENANT_PLACEHOLDER)

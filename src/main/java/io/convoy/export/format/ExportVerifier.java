@@ -13,10 +13,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Verifies copies of segments, in any order, against public keys that the caller trusts. It needs no server, and keeps only the seals in memory.
+ * Verifies copies of segments, in any order, against public keys that the caller trusts. It needs no server, and keeps
+ * only the seals in memory.
  *
- * <p>The chain of digests shows that nothing is missing up to the last segment. Only outside knowledge can show that the last segment
- * really is the last: a seal obtained from the server, or a time through which the export must be complete.
+ * <p>The chain of digests shows that nothing is missing up to the last segment. Only outside knowledge can show that
+ * the last segment really is the last: a seal obtained from the server, or a time through which the export must be
+ * complete.
  */
 public final class ExportVerifier {
 
@@ -69,8 +71,8 @@ public final class ExportVerifier {
     }
 
     /**
-     * Requires that the copies added so far belong to this tenant, or to the whole fleet if it is empty. One key signs the exports of all
-     * tenants, so another tenant's files would otherwise pass.
+     * Records a problem unless the copies added so far belong to this tenant, or to the whole fleet if {@code tenant}
+     * is empty. One key signs the exports of all tenants, so another tenant's files would otherwise pass.
      */
     public void requireOwner(Optional<String> tenant) {
         exports.forEach((export, links) -> {

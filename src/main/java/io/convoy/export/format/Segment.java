@@ -32,7 +32,10 @@ public record Segment(Optional<String> tenant, Optional<Digest> previous, List<S
 
     public static final String SUFFIX = ".jsonl.gz";
 
-    /** The most bytes that are read or unpacked. The largest audit entry holds a request body, which is far smaller. */
+    /**
+     * The maximum number of bytes of a segment that are read or unpacked. Real segments are far smaller, because even
+     * the largest audit entry holds only one request body.
+     */
     public static final int MAX_BYTES = 64 << 20;
 
     private static final JsonMapper JSON = new JsonMapper();

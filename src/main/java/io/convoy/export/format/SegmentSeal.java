@@ -9,11 +9,12 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The signature of one segment. Each segment names the digest of the one before it, so a seal also vouches for all earlier segments.
+ * The signature of one segment. Each segment names the digest of the one before it, so a seal also vouches for all
+ * earlier segments.
  *
  * <p>Its text form is one line: {@code convoy-export-1 EXPORT NUMBER DIGEST TIME KEY SIGNATURE}.
  *
- * @param digest the SHA-256 of all lines of the segment before the seal's
+ * @param digest the SHA-256 of the segment's header and records, that is, of all lines except the seal
  * @param completeThrough every audit entry of the export from before this time is in this segment or an earlier one
  */
 public record SegmentSeal(

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param publicKey the only key with which its next segment may be signed
  * @param version increases with every change of the progress; a write that is based on an older version is refused
- * @param cursor how far records have been read into sealed segments
+ * @param cursor the position in the audit record and the run log after which the next segment starts
  * @param lastSeal the seal of the newest segment, whether or not it has been delivered
  * @param caughtUpAt the last time at which nothing was left to deliver
  * @param problem why the last attempt has failed

@@ -9,7 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports stuck exports in {@code today}. They share one item, because one unavailable store stops the exports of many tenants. */
+/**
+ * Reports stuck exports in the operators' list of action items ({@code convoy today}). All of them share one action
+ * item, because one unavailable store stops the exports of many tenants.
+ */
 @ApplicationScoped
 class ExportActionItems implements ActionItemSource {
 

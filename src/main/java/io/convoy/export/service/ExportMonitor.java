@@ -10,7 +10,10 @@ import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 
-/** Starts a round for every export, each on its own thread, and deletes the run log lines that no export needs any more. */
+/**
+ * Periodically runs {@link ExportShipper} for every export, each on its own thread, and deletes the run log lines that
+ * no export needs any more.
+ */
 @ApplicationScoped
 class ExportMonitor {
 

@@ -61,7 +61,10 @@ public class ExportService {
         return table.listAll().stream().map(this::toReport).toList();
     }
 
-    /** Creates an export. If the tenant already exports to that location, the export continues with the given role and region and the current key. */
+    /**
+     * Creates an export. If the tenant already exports to that location, the existing export is kept, and updated with
+     * the target's role and region and the server's current signing key.
+     */
     public ExportReport add(ExportTarget target, Actor actor) {
         requireAllowed(target);
         String publicKey = checkpoints.loadKey().publicKey();
@@ -95,7 +98,10 @@ public class ExportService {
         return saved;
     }
 
-    /** Stops an export. The destination keeps what it has, and the audit entry has the last seal. */
+    /**
+     * Stops an export. The delivered segments stay at the destination, and the audit entry of the removal records the
+     * seal of the last one.
+     */
     @Transactional
     public void remove(String id, Actor actor) {
         table.find(id).filter(export -> table.delete(id)).ifPresent(export -> record(actor, "export.removed", export));
@@ -128,7 +134,10 @@ public class ExportService {
         return ExportReport.of(export, clock.instant(), config.stuckAfter());
     }
 
-    /** The id names the export's directory, so it is never reused. */
+    /**
+     * Creates an id with a random suffix. An id must never be reused, because it names the export's directory at the
+     * destination.
+     */
     private static String createId(ExportTarget target) {
         String name = target.tenant()
                 .orElse("fleet")

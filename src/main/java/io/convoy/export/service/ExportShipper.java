@@ -24,20 +24,23 @@ import org.jspecify.annotations.Nullable;
  * Brings one export up to date, one segment at a time.
  *
  * <ol>
- * <li>It seals the next records, and stores the segment's bytes and the new cursor in one statement.
- * <li>It writes those bytes to the destination, which keeps each path once.
- * <li>It records the delivery.
+ *   <li>It seals the next records, and stores the segment's bytes and the new cursor in one statement.
+ *   <li>It writes those bytes to the destination, which ignores a repeated write of the same segment.
+ *   <li>It records the delivery.
  * </ol>
  *
- * <p>After a crash, 2 is repeated with the same bytes. If several instances work on one export, only one of them succeeds in 1, and all
- * deliver that segment.
+ * <p>After a crash, step 2 is repeated with the same bytes. If several instances work on one export, only one of them
+ * succeeds in step 1, and all deliver that segment.
  */
 @Singleton
 class ExportShipper {
 
     private static final Logger LOG = Logger.getLogger(ExportShipper.class);
 
-    /** Limits a round, so that it ends before the credentials of an assumed role expire. */
+    /**
+     * Limits the steps in one call of {@link #ship}, so that the call ends before the credentials of an assumed role
+     * expire.
+     */
     private static final int MAX_STEPS = 400;
 
     private final ExportTable table;
@@ -69,7 +72,10 @@ class ExportShipper {
         this.heartbeat = heartbeat;
     }
 
-    /** Runs one round. A failure is stored with the export, and the next round tries again. */
+    /**
+     * Runs one round: seals and delivers segments until the export is up to date or {@link #MAX_STEPS} is reached. A
+     * failure is stored with the export, and the next round tries again.
+     */
     void ship(String id) {
         try (Round round = new Round()) {
             for (int step = 0; step < MAX_STEPS; step++) {
@@ -85,7 +91,7 @@ class ExportShipper {
         private @Nullable Destination destination;
         private boolean hasReadEverything;
 
-        /** Takes one step, and returns whether another should follow. */
+        /** Delivers the pending segment, or else seals the next one. Returns whether the round should continue. */
         boolean advanceOrRecordProblem(Export export) {
             try {
                 if (export.hasPendingSegment()) {
@@ -138,7 +144,10 @@ class ExportShipper {
             return true;
         }
 
-        /** A segment with an unannounced key would fail the customer's verification for ever. */
+        /**
+         * Returns the server's signing key, which must be the one recorded for the export. The customer trusts only
+         * that key, so a segment signed with another would never pass verification.
+         */
         private CheckpointSigningKey loadAgreedKey(Export export) {
             CheckpointSigningKey key = keys.get();
             if (!key.publicKey().equals(export.publicKey())) {

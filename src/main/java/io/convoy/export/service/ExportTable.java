@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import javax.sql.DataSource;
 
-/** Reads and writes exports. Each change of progress is one statement that requires the version on which it is based, so instances need no lock. */
+/**
+ * Reads and writes exports. Progress is updated with optimistic locking: an update does nothing if the row's version
+ * has changed since it was read. Convoy instances therefore need no lock.
+ */
 @Singleton
 class ExportTable {
 
@@ -51,7 +54,9 @@ class ExportTable {
         sql.execute("select pg_advisory_xact_lock(hashtextextended('export', 0))");
     }
 
-    /** Creates an export that starts at the first audit entry, or updates the role, region and key of an existing one. */
+    /**
+     * Creates an export that starts at the first audit entry, or updates the role, region and key of an existing one.
+     */
     void save(String id, ExportTarget target, String publicKey, Actor actor, Instant now) {
         sql.execute(
                 """
@@ -77,7 +82,10 @@ class ExportTable {
         return sql.execute("delete from export where id = ?", id) == 1;
     }
 
-    /** Stores a segment's bytes together with the cursor after it. Every attempt to deliver it sends exactly these bytes. */
+    /**
+     * Stores a segment's bytes together with the cursor after it. Every attempt to deliver it sends exactly these
+     * bytes.
+     */
     void saveSegment(Export export, Export.Cursor cursor, Segment segment) {
         sql.execute(
                 "update export set audit_sequence = ?, audit_hash = ?, log_position = ?, last_seal = ?, pending = ?"
@@ -91,7 +99,7 @@ class ExportTable {
                 export.version());
     }
 
-    /** Advances the cursor past records that are not the export's. */
+    /** Advances the cursor past records that do not belong in this export, such as those of other tenants. */
     void saveCursor(Export export, Export.Cursor cursor, Instant caughtUpAt) {
         sql.execute(
                 "update export set audit_sequence = ?, audit_hash = ?, log_position = ?, caught_up_at = ?, problem = null"

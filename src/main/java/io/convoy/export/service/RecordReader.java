@@ -38,11 +38,15 @@ class RecordReader {
      * The lines for one segment.
      *
      * @param cursor the cursor after these lines
-     * @param completeThrough the time before which no audit entry is left; empty if there is more to read
+     * @param completeThrough a time such that every earlier audit entry has now been read; empty if there is more to
+     *     read
      */
     record Batch(List<String> lines, Export.Cursor cursor, Optional<Instant> completeThrough) {}
 
-    /** Reads one page of each log. Calls are serialised, so that hundreds of exports take only one database connection. */
+    /**
+     * Reads one page of the audit record and one of the run log. Calls are serialised, so that hundreds of exports take
+     * only one database connection.
+     */
     synchronized Batch readBatch(Export export) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         // Audit entries get their numbers under a lock that lasts until the commit, so they become visible in order.

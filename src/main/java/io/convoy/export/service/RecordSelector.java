@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides which audit entries and log lines belong in an export, and formats them as JSON lines. A tenant gets what concerned a cluster
- * while it was the tenant's, and the entries about the tenant's own exports.
+ * Decides which audit entries and log lines belong in an export, and formats them as JSON lines. A tenant's export gets
+ * the records about a cluster from the time in which the cluster belonged to that tenant, and the entries about the
+ * tenant's own exports.
  */
 final class RecordSelector {
 
@@ -34,7 +35,10 @@ final class RecordSelector {
     private final Optional<String> tenant;
     private final Optional<TenantTimeline> timeline;
 
-    /** Create the selector after reading the records, so that it knows every change of tenant before them. */
+    /**
+     * Create the selector after reading the records, so that the history it loads includes every change of a cluster's
+     * tenant that precedes those records.
+     */
     RecordSelector(Optional<String> tenant, TenantHistory history) {
         this.tenant = tenant;
         this.timeline = tenant.map(history::loadTimeline);
@@ -84,7 +88,11 @@ final class RecordSelector {
         return ownsCluster(subject, entry.sequence()) && isAboutCluster(entry);
     }
 
-    /** A subject without a prefix can also be a wave, {@code program}, {@code audit} or {@code access}, and a cluster can have any of these names. */
+    /**
+     * Returns whether the entry is about a cluster, judging by its action and details. The subject alone cannot tell:
+     * one without a prefix can also be a wave's name, {@code program}, {@code audit} or {@code access}, and a cluster
+     * can have any of these names.
+     */
     private static boolean isAboutCluster(AuditEntry entry) {
         String action = entry.act().act();
         return action.startsWith("cluster.")
@@ -116,7 +124,10 @@ final class RecordSelector {
                 .toString();
     }
 
-    /** Applies the rule by which the API hides reasons from tenants. */
+    /**
+     * Returns whether the text must be hidden from the tenant, because it gives a reason for waiting that reveals other
+     * clusters. The API applies the same rule.
+     */
     private boolean mustRedact(String text) {
         return tenant.isPresent() && WithholdReason.revealsOtherClusters(text);
     }

@@ -4,10 +4,12 @@ import io.convoy.inventory.model.KafkaService;
 import java.util.Optional;
 
 /**
- * A Kafka Connect cluster or a schema registry that moves to a second Kafka cluster. Its URLs are read from the inventory during the run, so that an operator can correct them.
+ * A Kafka Connect cluster or a schema registry that moves to a second Kafka cluster. Its URLs are read from the
+ * inventory during the run, so that an operator can correct them.
  *
  * @param owner the person or team that stops and starts it
- * @param hasGroup whether its processes formed a group of this name when the plan was made
+ * @param hasGroup whether its processes were members of a Kafka group (as in a consumer group) named {@code name} when
+ *     the plan was made
  * @param schemasTopic the topic in which a registry stores its schemas in Confluent's format, if it is known
  */
 public record PlannedService(

@@ -11,7 +11,10 @@ final class JaasFile {
 
     private JaasFile() {}
 
-    /** Returns the file by its name, with one section for each JAAS setting; empty if there is none. */
+    /**
+     * Returns a map from the file's name to its content, which has one section for each JAAS setting. The map is empty
+     * if there is no JAAS setting.
+     */
     static Map<String, String> render(Map<String, String> settings) {
         String sections = new TreeMap<>(settings)
                 .entrySet().stream()
@@ -22,7 +25,10 @@ final class JaasFile {
         return sections.isEmpty() ? Map.of() : Map.of("jaas.conf", sections);
     }
 
-    /** Returns the order without its JAAS settings, which belong in no other file. */
+    /**
+     * Returns the node order without its JAAS settings, so that they do not end up in the node's other configuration
+     * files.
+     */
     static NodeOrder removeSections(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());
         settings.keySet().removeIf(JaasFile::isSection);

@@ -60,7 +60,10 @@ class ExportsPageResource {
             String ownTenant)
             implements TemplateInstance {}
 
-    /** The result of a check. {@code fields} has the hidden fields that add the checked export, and is empty for an existing one. */
+    /**
+     * The page with the result of a destination check. {@code fields} holds the hidden fields of the form that then
+     * adds the export; it is empty if the export already exists.
+     */
     @CheckedTemplate(basePath = "export", defaultName = CheckedTemplate.HYPHENATED_ELEMENT_NAME)
     record CheckPage(PageView page, DestinationCheck check, Map<String, String> fields) implements TemplateInstance {}
 

@@ -88,7 +88,8 @@ class ReportPageResource {
     @Operation(hidden = true)
     public TemplateInstance showReport(
             @QueryParam("customer") @Nullable String customer, @QueryParam("since") @Nullable String since) {
-        // A reader must not see the figures change, and the report is too costly to create after every poll of a run.
+        // Live updates are off: the figures should not change while they are being read, and the report is too costly
+        // to create again after every poll of a run.
         PageView page = pages.createView(Section.REPORT, "Report").withoutLiveUpdates();
         StatusReport report = reports.createStatus(customer, since);
         boolean wholeFleet = permissions.canSeeAllClusters();
