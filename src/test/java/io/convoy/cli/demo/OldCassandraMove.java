@@ -37,7 +37,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -184,7 +183,6 @@ abstract class OldCassandraMove {
 
     @Test
     @Order(2)
-    @Tag("nightly")
     void theSecondRunMovesEveryRowAlthoughConvoyIsKilledInADecommission() {
         int earlierRuns = convoy.client().get("/runs").path("items").size();
         convoy.approvePlan(rig.awaitUnblockedPlan());
