@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,6 +23,8 @@ class ConfigurationPageTest {
     /** Matches a setting with its default in a {@code @Scheduled} or {@code @ConfigProperty} annotation. */
     private static final Pattern UNMAPPED_SETTING =
             Pattern.compile("(?:\"\\{|name = \")(convoy\\.[a-z.-]+)(?::|\", defaultValue = \")([^}\"]*)");
+
+    private static final Pattern MAPPED_PREFIX = Pattern.compile("@ConfigMapping\\(prefix = \"([^\"]+)\"");
 
     @Test
     void theTableOfSettingsIsGeneratedFromTheMappings() throws IOException {
@@ -48,6 +51,24 @@ class ConfigurationPageTest {
                 .toList();
 
         assertThat(PAGE).content(StandardCharsets.UTF_8).contains(rows);
+    }
+
+    /** The server refuses to start if a file sets a key that lies under a mapping's prefix but is not in that mapping. */
+    @Test
+    void everySettingUnderTheMappedPrefixesIsInItsMapping() throws IOException {
+        String table = Files.readString(PAGE).split(Pattern.quote(TABLE_START), 2)[1];
+        Collection<String> sources = readSources().values();
+        List<String> prefixes = sources.stream()
+                .flatMap(source -> MAPPED_PREFIX.matcher(source).results())
+                .map(prefix -> prefix.group(1) + ".")
+                .toList();
+
+        assertThat(sources.stream()
+                        .flatMap(source -> UNMAPPED_SETTING.matcher(source).results())
+                        .map(setting -> setting.group(1)))
+                .filteredOn(setting -> prefixes.stream().anyMatch(setting::startsWith))
+                .isNotEmpty()
+                .allMatch(setting -> table.contains("`" + setting + "`"));
     }
 
     private static Map<Path, String> readSources() throws IOException {

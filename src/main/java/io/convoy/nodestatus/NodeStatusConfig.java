@@ -30,4 +30,8 @@ interface NodeStatusConfig {
     /** The maximum number of clusters that are probed at the same time. */
     @WithDefault("32")
     int looksAtOnce();
+
+    /** The interval between reads of the nodes' status. Of more than 32 clusters that are not migrating, half are read each time. */
+    @WithDefault("2s")
+    String every();
 }

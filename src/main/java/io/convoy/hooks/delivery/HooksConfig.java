@@ -52,6 +52,18 @@ public interface HooksConfig {
      */
     List<SubscriberConfig> subscribers();
 
+    /** The interval between checks for events to send to subscribers. */
+    @WithDefault("1s")
+    String eventsEvery();
+
+    /** The interval between checks for schema freezes that no run needs. */
+    @WithDefault("10s")
+    String leftoversEvery();
+
+    /** The interval between checks that frozen nodes still refuse drops. */
+    @WithDefault("3s")
+    String monitorEvery();
+
     /** One subscriber. See {@link io.convoy.hooks.subscriptions.HookSubscription} for the meaning of its properties. */
     interface SubscriberConfig {
 

@@ -51,6 +51,21 @@ class HookPostTest {
 
     private record Settings(Duration webhookTimeout) implements HooksConfig {
         @Override
+        public String eventsEvery() {
+            return "off";
+        }
+
+        @Override
+        public String leftoversEvery() {
+            return "off";
+        }
+
+        @Override
+        public String monitorEvery() {
+            return "off";
+        }
+
+        @Override
         public Duration retryAfter() {
             return Duration.ofSeconds(30);
         }
