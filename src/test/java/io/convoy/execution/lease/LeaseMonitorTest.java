@@ -50,6 +50,7 @@ class LeaseMonitorTest {
                         Job.KAFKA_THROTTLES,
                         Job.CASSANDRA_SETTINGS,
                         Job.CASSANDRA_SETTINGS,
+                        Job.CASSANDRA_SETTINGS,
                         Job.PAUSED_OPERATORS);
     }
 

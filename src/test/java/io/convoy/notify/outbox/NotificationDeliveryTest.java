@@ -119,6 +119,9 @@ class NotificationDeliveryTest {
     void cleanUp() {
         deleteRoutes();
         fleet.endActiveRuns();
+        // A run that a failed test leaves active would make every later test's change of the program fail.
+        inTransaction(() -> runStore.findActiveRun(new ClusterName(name))
+                .map(run -> runStore.writeState(run, new RunState.RolledBack(), clock.instant())));
         chat.close();
     }
 
@@ -176,7 +179,8 @@ class NotificationDeliveryTest {
         deliverUntil(() -> listPagerDutyEvents().size() == 1);
         assertThat(listPagerDutyEvents().get(0).getString("payload.summary")).isEqualTo(name + " needs attention");
         assertThat(listPagerDutyEvents().get(0).getString("payload.custom_details.details"))
-                .endsWith("A disk is full");
+                .contains("A disk is full")
+                .doesNotContain("foreign text");
 
         inTransaction(() -> runStore.writeState(
                 runs.findLatest(cluster).orElseThrow(), new RunState.RolledBack(), clock.instant()));
