@@ -22,13 +22,13 @@ class SampleProgramOffice {
 
     private static final String PEOPLE = """
             name,role,email,technology,customer
-            Maria Keller,program-manager,maria@example.com,,
-            Omar Haddad,project-manager,omar@example.com,cassandra,
-            Julia Novak,project-manager,julia@example.com,kafka,
-            Priya Nair,technical-lead,priya@example.com,cassandra,
-            Tom Okafor,technical-lead,tom@example.com,kafka,
-            Alex Chen,customer-contact,alex@acme.example,,acme
-            Sofia Rossi,customer-contact,sofia@globex.example,,globex
+            Program office,program-manager,office@example.com,,
+            Cassandra projects,project-manager,cassandra-projects@example.com,cassandra,
+            Kafka projects,project-manager,kafka-projects@example.com,kafka,
+            Platform lead,technical-lead,platform-lead@example.com,cassandra,
+            Kafka lead,technical-lead,kafka-lead@example.com,kafka,
+            Acme operations,customer-contact,operations@acme.example,,acme
+            Globex operations,customer-contact,operations@globex.example,,globex
             """;
 
     /**
@@ -40,7 +40,7 @@ class SampleProgramOffice {
             CC6.1,Disks in the new accounts are encrypted,security,%2$s,program,start,met,Simulated audit report,,
             CC7.2,Access logs reach the log archive,security,%2$s,program,start,accepted,,Simulated: logs are kept locally for now,%4$s
             PCI-11.4,The new network has passed a penetration test,compliance,%3$s,wave:%1$s,start,gap,,Simulated: two findings are open,
-            dr-plan,The disaster recovery plan names the new regions,Omar Haddad,%3$s,,,open,,,
+            dr-plan,The disaster recovery plan names the new regions,Cassandra projects,%3$s,,,open,,,
             """;
 
     private static final String RATES = """

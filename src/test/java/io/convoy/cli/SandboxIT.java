@@ -111,9 +111,13 @@ class SandboxIT {
                             .startsWith("212 clusters: "));
             assertThat(sandbox.run("report"))
                     .contains(
-                            "of 212 clusters have moved", "Priya Nair", "PCI-11.4", "Saving per month", "Full repair");
+                            "of 212 clusters have moved",
+                            "Platform lead",
+                            "PCI-11.4",
+                            "Saving per month",
+                            "Full repair");
             assertThat(sandbox.run("report", "--customer", "acme"))
-                    .contains("of 11 clusters have moved", "Alex Chen")
+                    .contains("of 11 clusters have moved", "Acme operations")
                     .doesNotContain("globex", "$");
             assertThat(sandbox.get("/reports/status").<Integer>path("aftercare.closed"))
                     .isPositive();
