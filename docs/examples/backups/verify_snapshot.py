@@ -82,22 +82,30 @@ def fetch_snapshot(address, directory):
     """Copies a new snapshot into a data directory. It leaves out the keyspace 'system', which names the cluster's nodes."""
     tag = f"convoy-check-{int(time.time())}"
     size = 0
+    copies = {}
     try:
         call_site("nodetool", address, "snapshot", "-t", tag)
         with subprocess.Popen([SITE, "fetch", address, tag], stdout=subprocess.PIPE) as fetch:
             with tarfile.open(fileobj=fetch.stdout, mode="r|") as archive:
                 for member in archive:
                     parts = PurePosixPath(member.name).parts
-                    if not member.isfile() or ".." in parts or member.name.endswith((".json", ".cql")):
+                    if (
+                        not (member.isfile() or member.islnk())
+                        or ".." in parts
+                        or member.name.endswith((".json", ".cql"))
+                    ):
                         continue
                     at = parts.index(tag)
                     keyspace, table = parts[at - 3 : at - 1]
                     if keyspace != "system":
                         target = directory.joinpath(keyspace, table, *parts[at + 1 :])
                         target.parent.mkdir(parents=True, exist_ok=True)
-                        with target.open("wb") as file:
-                            shutil.copyfileobj(archive.extractfile(member), file)
-                        size += member.size
+                        # Tables can share files through hard links, and tar stores such a file only once.
+                        source = copies[member.linkname].open("rb") if member.islnk() else archive.extractfile(member)
+                        with source, target.open("wb") as file:
+                            shutil.copyfileobj(source, file)
+                        copies[member.name] = target
+                        size += target.stat().st_size
             fetch.stdout.read()
         if fetch.returncode != 0:
             sys.exit(f"The snapshot {tag} could not be fetched from {address}.")
