@@ -84,7 +84,7 @@ class ExportCrashIT {
                     "topics",
                     defineStore("TOPICS", "kafka", broker.bootstrapServers()),
                     () -> new KafkaDestination(broker.bootstrapServers(), LOCATION, ""),
-                    client -> broker.kill());
+                    client -> broker.killAndRestart());
         }
     }
 

@@ -42,9 +42,9 @@ public final class SingleBroker implements AutoCloseable {
         }
     }
 
-    /** Kills the broker. The lab starts it again. */
-    public void kill() {
+    public void killAndRestart() {
         cluster.nodes().forEach(LabNode::kill);
+        cluster.start();
     }
 
     @Override
