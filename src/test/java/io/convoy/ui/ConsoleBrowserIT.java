@@ -1,9 +1,11 @@
 package io.convoy.ui;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks every page of the console in a real browser, over the running program of the sample fleet. */
+@Tag("nightly")
 class ConsoleBrowserIT {
 
     @Test
