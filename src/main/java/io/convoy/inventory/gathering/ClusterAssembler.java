@@ -86,6 +86,10 @@ final class ClusterAssembler {
         if (row.isGuessed(Column.ENVIRONMENT)) {
             row.findValue(Column.ENVIRONMENT).ifPresent(fact -> guessedEnvironments.putIfAbsent(fact.text(), fact));
         }
+        if (row.isHost() && !row.isFromTable()) {
+            // The tag Owner often names the person who started the machine.
+            owner.allowDifferences();
+        }
         OWNER_COLUMNS.forEach(column -> row.copyValue(column, owner, column.header()));
         if (row.isHost()) {
             labels.allowDifferences();
@@ -191,7 +195,8 @@ final class ClusterAssembler {
             problems.add(
                     location,
                     "The files do not say which version " + name + " has: set it in a mapping (--mapping FILE), as in"
-                            + " 'values: {version: 1.2.3}', or import it together with a file that has the version");
+                            + (clusterFacts.has("name") ? " 'versions: {" + name() : " 'values: {version")
+                            + ": 1.2.3}', or import it together with a file that has the version");
         }
         if (datacenters.isEmpty()) {
             problems.add(

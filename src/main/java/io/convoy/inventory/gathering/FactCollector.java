@@ -8,9 +8,9 @@ import io.convoy.inventory.file.SourceItem.Mapping;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceItem.Sequence;
 import io.convoy.inventory.file.SourceLocation;
+import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,7 +33,9 @@ public final class FactCollector {
     private final ProblemCollector problems;
     private final List<FactRow> rows = new ArrayList<>();
     /** The Ansible variables of each host or group, by its name. */
-    private final Map<String, Map<String, Scalar>> variablesByOwner = new HashMap<>();
+    private final Map<String, Map<String, Scalar>> variablesByOwner = new LinkedHashMap<>();
+
+    private final Set<String> requestedOwners = new HashSet<>();
 
     private final Set<String> clustersWithEnvironment = new HashSet<>();
 
@@ -70,12 +72,20 @@ public final class FactCollector {
      * read.
      */
     public void storeVariables(String hostOrGroup, Map<String, Scalar> facts) {
-        variablesByOwner
-                .computeIfAbsent(hostOrGroup, key -> new LinkedHashMap<>())
-                .putAll(facts);
+        Map<String, Scalar> stored = variablesByOwner.computeIfAbsent(hostOrGroup, key -> new LinkedHashMap<>());
+        facts.forEach((name, value) -> {
+            Scalar earlier = stored.putIfAbsent(name, value);
+            if (earlier != null && !earlier.text().equals(value.text())) {
+                problems.add(
+                        value.place(),
+                        "Another file for " + Quoted.of(hostOrGroup) + " gives " + name
+                                + " another value: import each Ansible inventory separately, with its own variables");
+            }
+        });
     }
 
     public Map<String, Scalar> getVariables(String hostOrGroup) {
+        requestedOwners.add(hostOrGroup);
         return variablesByOwner.getOrDefault(hostOrGroup, Map.of());
     }
 
@@ -153,24 +163,18 @@ public final class FactCollector {
      * missing.
      */
     public SourceItem buildDocument(String fleetName) {
-        Map<String, List<FactRow>> rowsByCluster = groupRowsByCluster();
+        noteUnusedVariables();
         Map<String, ClusterAssembler> clusters = new LinkedHashMap<>();
-        rowsByCluster.forEach((name, clusterRows) -> {
+        VersionResolver versions = new VersionResolver(mapping, problems);
+        groupRowsByCluster().forEach((name, clusterRows) -> {
             ClusterAssembler cluster = new ClusterAssembler(clusterRows.get(0), name, mapping, problems);
             clusterRows.forEach(cluster::add);
             clusters.put(name, cluster);
+            versions.add(name, cluster.kind(), clusterRows);
         });
-        boolean hasOneProduct = clusters.values().stream()
-                        .map(ClusterAssembler::kind)
-                        .distinct()
-                        .count()
-                == 1;
-        boolean isOneClusterOrTool = clusters.size() == 1 || rows.stream().noneMatch(FactRow::isFromTable);
-        VersionResolver versions = new VersionResolver(mapping, problems, hasOneProduct && isOneClusterOrTool);
-        rowsByCluster.forEach((name, clusterRows) -> {
-            ClusterAssembler cluster = Objects.requireNonNull(clusters.get(name));
-            versions.resolve(name, cluster.kind(), clusterRows).ifPresent(cluster::setVersion);
-        });
+        versions.resolveAll().forEach((name, version) -> Objects.requireNonNull(clusters.get(name))
+                .setVersion(version));
+
         int problemsBefore = problems.count();
         clusters.values().forEach(cluster -> cluster.fillMissingValues(mapping));
         clusters.values().stream()
@@ -182,6 +186,16 @@ public final class FactCollector {
         return buildDocument(
                 fleetName,
                 clusters.values().stream().map(ClusterAssembler::buildTree).toList());
+    }
+
+    private void noteUnusedVariables() {
+        variablesByOwner.forEach((owner, variables) -> variables.values().stream()
+                .findFirst()
+                .filter(first -> !requestedOwners.contains(owner))
+                .ifPresent(first -> leaveOut(
+                        first.place(),
+                        "these variables: no host or group is called " + Quoted.of(owner)
+                                + "; name the file after the one to which they apply")));
     }
 
     /** Groups the rows by the name of their cluster, and refuses the import if that would merge different clusters. */

@@ -23,18 +23,25 @@ public final class VersionExtractor {
     /** Matches a version such as {@code 4-1-10}, as written in Google Cloud labels, which cannot contain dots. */
     private static final Pattern VERSION_WITHOUT_DOTS = Pattern.compile("\\d{1,2}([-_]\\d{1,3}){1,2}");
 
+    /** Matches the name of a release series in Cassandra's package repositories, such as {@code 311x}. */
+    private static final Pattern RELEASE_SERIES = Pattern.compile("(\\d)(\\d{1,2})x");
+
     private static final int MAX_LENGTH = 128;
 
     private VersionExtractor() {}
 
-    /** Returns the plain version number. Text without a version is returned unchanged. */
+    /** Returns the plain version number. Text without a version, or with another product's, is returned unchanged. */
     public static String extractNumber(String text) {
-        if (text.length() < MAX_LENGTH && VERSION_WITHOUT_DOTS.matcher(text).matches()) {
+        if (text.length() > MAX_LENGTH || OtherProduct.findIn(text).isPresent()) {
+            return text;
+        }
+        if (VERSION_WITHOUT_DOTS.matcher(text).matches()) {
             return text.replaceAll("[-_]", ".");
         }
-        Matcher matcher = PREFIXED_VERSION.matcher(text);
-        return text.length() > MAX_LENGTH || !matcher.matches()
-                ? text
-                : IGNORED_SUFFIX.matcher(matcher.group(1)).replaceFirst("");
+        Matcher matcher = PREFIXED_VERSION.matcher(
+                RELEASE_SERIES.matcher(text).matches()
+                        ? RELEASE_SERIES.matcher(text).replaceFirst("$1.$2")
+                        : text);
+        return matcher.matches() ? IGNORED_SUFFIX.matcher(matcher.group(1)).replaceFirst("") : text;
     }
 }

@@ -52,7 +52,7 @@ class SourcesOfPeopleTest {
     }
 
     static Stream<Example> examples() {
-        return Stream.of("sources.txt", "ambiguous-sources.txt")
+        return Stream.of("sources.txt", "ambiguous-sources.txt", "version-sources.txt")
                 .flatMap(name -> Stream.of(TestFiles.readResource(name).split("(?m)^=== ", -1)))
                 .filter(text -> !text.isBlank())
                 .map(Example::of);
@@ -70,6 +70,11 @@ class SourcesOfPeopleTest {
             assertThat(example.lines("refused")).allSatisfy(expected -> assertThat(refusal.problems())
                     .anyMatch(problem ->
                             (problem.line() + ":" + problem.column() + " " + problem.message()).startsWith(expected)));
+            assertThat(refusal.problems())
+                    .filteredOn(problem -> problem.message().matches(".*(Version '|as in 4\\.1\\.10).*"))
+                    .as("problems with versions")
+                    .extracting(problem -> problem.line() + ":" + problem.column())
+                    .doesNotHaveDuplicates();
         }
     }
 
@@ -99,7 +104,12 @@ class SourcesOfPeopleTest {
     private static InventoryReader.ReadResult read(Example example) {
         List<SourceFile> files =
                 new ArrayList<>(List.of(new SourceFile("file1", example.file().getBytes(UTF_8))));
-        findFile(example, "file", "file2").ifPresent(files::add);
+        example.parts().stream()
+                .map(part -> part.lines().findFirst().orElse(""))
+                .filter(part -> part.matches("file( .+)?"))
+                .forEach(part -> findFile(
+                                example, part, part.equals("file") ? "file2" : part.substring("file ".length()))
+                        .ifPresent(files::add));
         ImportSources sources = new ImportSources(
                 files.size() == 1 ? List.of(new SourceFile("", files.get(0).content())) : files,
                 Optional.empty(),
