@@ -19,6 +19,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The server reads one large body at a time, so a request that fails must not keep the next one waiting. */
 @QuarkusTest
@@ -30,25 +32,56 @@ class LargeUploadsTest {
 
     @Test
     void anUploadOverTheLimitIsToldTheLimit() throws IOException, InterruptedException {
-        HttpResponse<String> response = send(HttpRequest.BodyPublishers.ofByteArray(new byte[18 * MIB]));
+        HttpResponse<String> response = send("text/csv", HttpRequest.BodyPublishers.ofByteArray(new byte[18 * MIB]));
 
         assertThat(response.statusCode()).isEqualTo(413);
         assertThat(response.body()).contains("at most 17 MiB");
         assertThat(uploadLargeFile()).isEqualTo(422);
     }
 
-    @Test
-    void anUploadInChunksThatExceedsTheLimitBlocksNothing() throws InterruptedException {
-        try {
-            assertThat(send(HttpRequest.BodyPublishers.ofInputStream(
-                                    () -> new ByteArrayInputStream(new byte[18 * MIB])))
-                            .statusCode())
-                    .isEqualTo(413);
-        } catch (IOException e) {
-            // The server may close the connection while the client is still sending.
-        }
+    @ParameterizedTest
+    @ValueSource(strings = {"text/csv", "multipart/form-data; boundary=part"})
+    void anUploadInChunksIsToldTheLimitAndBlocksNothing(String type) throws IOException, InterruptedException {
+        String form = "--part\r\nContent-Disposition: form-data; name=\"file\"; filename=\"fleet.csv\"\r\n\r\n"
+                + "x".repeat(30 * MIB) + "\r\n--part--\r\n";
 
+        HttpResponse<String> response = send(type, inChunks(form));
+
+        assertThat(response.statusCode()).isEqualTo(413);
+        assertThat(response.body()).contains("at most").contains(" MiB");
         await().atMost(Duration.ofMinutes(1)).until(() -> uploadLargeFile() == 422);
+    }
+
+    @Test
+    void anUploadInChunksWithinTheLimitIsRead() throws IOException, InterruptedException {
+        HttpResponse<String> response = send(
+                "text/csv",
+                inChunks(
+                        "cluster,kind,version,nodes,datacenter,provider,region\nchunked,kafka,3.9.2,3,east,aws,us-east-1\n"));
+
+        assertThat(response.body()).contains("chunked");
+        assertThat(response.statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void aShortBodyIsLimitedOverHttp2WhereItNeedsNoLength() throws IOException, InterruptedException {
+        HttpClient client =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_2).build();
+        HttpRequest.Builder request = HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + RestAssured.port + "/api/v1/holds/program"))
+                .header("Content-Type", "application/json")
+                .timeout(Duration.ofMinutes(1));
+        // The first request upgrades the connection.
+        client.send(request.GET().build(), HttpResponse.BodyHandlers.discarding());
+
+        HttpResponse<String> response = client.send(
+                request.PUT(inChunks("{\"reason\": \"" + "x".repeat(20_000) + "\"}"))
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+
+        assertThat(response.version()).isEqualTo(HttpClient.Version.HTTP_2);
+        assertThat(response.statusCode()).isEqualTo(413);
+        assertThat(response.body()).contains("at most 16384");
     }
 
     @Test
@@ -75,9 +108,10 @@ class LargeUploadsTest {
                 .statusCode();
     }
 
-    private static HttpResponse<String> send(HttpRequest.BodyPublisher body) throws IOException, InterruptedException {
+    private static HttpResponse<String> send(String type, HttpRequest.BodyPublisher body)
+            throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + RestAssured.port + PATH))
-                .header("Content-Type", "text/csv")
+                .header("Content-Type", type)
                 .timeout(Duration.ofMinutes(1))
                 .POST(body)
                 .build();
@@ -85,5 +119,10 @@ class LargeUploadsTest {
                 .version(HttpClient.Version.HTTP_1_1)
                 .build()
                 .send(request, HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static HttpRequest.BodyPublisher inChunks(String text) {
+        return HttpRequest.BodyPublishers.ofInputStream(
+                () -> new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -17,7 +17,7 @@ final class BodyLimit {
     /** The size above which a body counts as large. An inventory of this size has a few thousand clusters. */
     private static final int LARGE_BODY_BYTES = 1024 * 1024;
 
-    private static final List<String> UNLIMITED_PATHS = List.of(
+    private static final List<String> DOCUMENT_PATHS = List.of(
             "/api/v1/inventory/imports",
             "/api/v1/costs/prices",
             "/ui/costs/prices",
@@ -43,26 +43,29 @@ final class BodyLimit {
      */
     static Optional<EarlyRejection> findRejection(
             String path, @Nullable String contentLength, @Nullable String transferEncoding, long maxDocumentBytes) {
-        if (UNLIMITED_PATHS.stream().anyMatch(path::startsWith)) {
-            return contentLength == null || isWithinLimit(contentLength, maxDocumentBytes)
-                    ? Optional.empty()
-                    : Optional.of(new EarlyRejection(
-                            413,
-                            "Content Too Large",
-                            "The upload has " + contentLength + " bytes; a request may have at most "
-                                    + (maxDocumentBytes >> 20)
-                                    + " MiB (quarkus.http.limits.max-body-size). Split the file"));
-        }
-        if (transferEncoding != null) {
+        if (transferEncoding != null && !acceptsDocuments(path)) {
             return Optional.of(new EarlyRejection(
                     411, "Length Required", "Send the header Content-Length: only documents may be sent in chunks"));
         }
-        return contentLength == null || isWithinLimit(contentLength)
+        long maxBytes = maxBytesOf(path, maxDocumentBytes);
+        return contentLength == null || isWithinLimit(contentLength, maxBytes)
                 ? Optional.empty()
-                : Optional.of(new EarlyRejection(
-                        413,
-                        "Content Too Large",
-                        "The body has " + contentLength + " bytes; at most " + MAX_BYTES + " are read"));
+                : Optional.of(new EarlyRejection(413, "Content Too Large", describeExcess(contentLength, maxBytes)));
+    }
+
+    static long maxBytesOf(String path, long maxDocumentBytes) {
+        return acceptsDocuments(path) ? maxDocumentBytes : MAX_BYTES;
+    }
+
+    static String describeExcess(String byteCount, long maxBytes) {
+        return maxBytes == MAX_BYTES
+                ? "The body has " + byteCount + " bytes; at most " + MAX_BYTES + " are read"
+                : "The upload has " + byteCount + " bytes; a request may have at most " + (maxBytes >> 20)
+                        + " MiB (quarkus.http.limits.max-body-size). Split the file";
+    }
+
+    private static boolean acceptsDocuments(String path) {
+        return DOCUMENT_PATHS.stream().anyMatch(path::startsWith);
     }
 
     /**
@@ -71,10 +74,6 @@ final class BodyLimit {
      */
     static boolean isLarge(@Nullable String contentLength, @Nullable String transferEncoding) {
         return transferEncoding != null || (contentLength != null && !isWithinLimit(contentLength, LARGE_BODY_BYTES));
-    }
-
-    private static boolean isWithinLimit(String contentLength) {
-        return isWithinLimit(contentLength, MAX_BYTES);
     }
 
     private static boolean isWithinLimit(String contentLength, long maxBytes) {

@@ -17,8 +17,11 @@ import jakarta.ws.rs.core.UriInfo;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jboss.resteasy.reactive.server.ServerExceptionMapper;
 
@@ -57,6 +60,10 @@ class ProblemMapper {
 
     @ServerExceptionMapper
     Response mapHttpException(WebApplicationException failure, UriInfo uri, Request request) {
+        Optional<Refusal> sizeRefusal = findSizeRefusal(failure);
+        if (sizeRefusal.isPresent()) {
+            return mapRefusal(sizeRefusal.get(), uri);
+        }
         Response response = failure.getResponse();
         if (failure.getCause() instanceof JsonProcessingException jsonError) {
             return toMalformedJsonResponse(jsonError, uri);
@@ -71,6 +78,15 @@ class ProblemMapper {
                         .header(HttpHeaders.ALLOW, endpoints.describeAllowedMethods(uri.getPath()))
                         .build()
                 : problem;
+    }
+
+    /** Finds the refusal of a body that is too large, which the parsers of JSON and forms wrap in their own exceptions. */
+    private static Optional<Refusal> findSizeRefusal(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .filter(Refusal.class::isInstance)
+                .map(Refusal.class::cast)
+                .filter(refusal -> refusal.kind() == Refusal.Kind.TOO_LARGE)
+                .findFirst();
     }
 
     private String describeStatus(Response response, String path, String method) {
@@ -123,6 +139,10 @@ class ProblemMapper {
 
     @ServerExceptionMapper
     Response mapUnexpectedFailure(Exception failure, UriInfo uri) {
+        Optional<Refusal> sizeRefusal = findSizeRefusal(failure);
+        if (sizeRefusal.isPresent()) {
+            return mapRefusal(sizeRefusal.get(), uri);
+        }
         if (DatabaseFailure.findIn(failure).isPresent()) {
             return toDatabaseUnavailableResponse(failure, uri);
         }
