@@ -8,8 +8,10 @@ import io.convoy.plan.model.PlannedStep;
 import io.convoy.program.decide.CutoverStep;
 import io.convoy.program.decide.Hold;
 import io.convoy.program.decide.NextStep;
+import io.convoy.program.decide.ProgramRoster;
 import io.convoy.program.decide.StepAdmission;
 import io.convoy.program.decide.WithholdReason;
+import io.convoy.program.model.LimitMeasure;
 import io.convoy.program.model.ProgramMember;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Instant;
@@ -18,15 +20,23 @@ import java.util.Optional;
 
 /**
  * Determines, for display, why a run's next step may not start. It repeats the run engine's checks of holds,
- * maintenance windows, the agreed cutover date and readiness controls.
+ * maintenance windows, the agreed cutover date, limits and readiness controls.
  */
 @ApplicationScoped
 public class NextStepReader {
 
     private final DurationCalibrator calibrator;
     private final StartCondition condition;
+    private final RosterCache rosterCache;
+    private final SituationReader situationReader;
 
-    NextStepReader(DurationCalibrator calibrator, StartCondition condition) {
+    NextStepReader(
+            DurationCalibrator calibrator,
+            StartCondition condition,
+            RosterCache rosterCache,
+            SituationReader situationReader) {
+        this.rosterCache = rosterCache;
+        this.situationReader = situationReader;
         this.condition = condition;
         this.calibrator = calibrator;
     }
@@ -45,10 +55,21 @@ public class NextStepReader {
             Instant now) {
         boolean passesPointOfNoReturn = run.state().currentDirection() == RunState.Direction.FORWARD
                 && current.planned().apply() instanceof GeneralStep.PointOfNoReturn;
-        return StepAdmission.findWithholdReason(member, holds, describe(run, steps, current), now)
+        NextStep nextStep = describe(run, steps, current);
+        return StepAdmission.findWithholdReason(member, holds, nextStep, now)
+                .or(() -> passesPointOfNoReturn && !nextStep.started() ? findReachedLimit(member) : Optional.empty())
                 .or(() -> passesPointOfNoReturn
                         ? condition.findObstacleToPointOfNoReturn(member, now).map(WithholdReason.Control::new)
                         : Optional.empty());
+    }
+
+    private Optional<WithholdReason> findReachedLimit(ProgramMember member) {
+        ProgramRoster roster = rosterCache.current();
+        return roster.program().limits().hasBoundOn(LimitMeasure.PAST_RETURN)
+                ? roster.findMember(member.cluster())
+                        .flatMap(scheduled -> StepAdmission.checkPointOfNoReturnLimits(
+                                roster, situationReader.readSituation(roster), scheduled))
+                : Optional.empty();
     }
 
     private NextStep describe(Run run, List<RunReport.StepReport> steps, RunReport.StepReport current) {

@@ -4,7 +4,7 @@ package io.convoy.wave.state;
 public enum MigrationState {
     MOVED("Moved", false),
     MOVING("Moving", false),
-    /** The run's next step waits for a maintenance window, the end of a change freeze, or an agreed cutover date. */
+    /** The run's next step waits for a maintenance window, the end of a change freeze, an agreed cutover date, or room under a limit. */
     WAITING_FOR_WINDOW("Waiting for a window", false),
     /** The run waits for an operator's answer to a question, or for manual work on nodes. */
     WAITING_FOR_PERSON("Waiting for a person", true),

@@ -81,7 +81,8 @@ public record RunStatus(
             return MigrationState.HELD;
         }
         if (withholdReason
-                .filter(WithholdReason.AgreedCutoverAhead.class::isInstance)
+                .filter(reason ->
+                        reason instanceof WithholdReason.AgreedCutoverAhead || reason instanceof WithholdReason.AtLimit)
                 .isPresent()) {
             return MigrationState.WAITING_FOR_WINDOW;
         }

@@ -14,6 +14,8 @@ import io.convoy.execution.run.RunRig;
 import io.convoy.execution.run.RunState;
 import io.convoy.execution.run.RunState.Direction;
 import io.convoy.execution.run.UpcomingStep;
+import io.convoy.execution.store.RunReport;
+import io.convoy.execution.store.RunReport.StepStatus;
 import io.convoy.execution.store.RunStore;
 import io.convoy.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.plan.model.GeneralStep.Gate;
@@ -21,8 +23,11 @@ import io.convoy.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.plan.model.Step;
 import io.convoy.plan.model.Undo;
 import io.convoy.program.decide.HoldScope;
+import io.convoy.program.decide.WithholdReason;
 import io.convoy.wave.PretendedFleet;
 import io.convoy.wave.service.HoldService;
+import io.convoy.wave.state.MigrationState;
+import io.convoy.wave.state.RunStatus;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Clock;
@@ -44,6 +49,8 @@ class StepGuardTest {
     private static final Step NO_RETURN = new PointOfNoReturn("No way back.");
 
     private final ProgramStartPermission guard;
+    private final NextStepReader nextSteps;
+    private final RosterCache rosterCache;
     private final HoldService holds;
     private final RunStore runs;
     private final PretendedFleet fleet;
@@ -52,8 +59,17 @@ class StepGuardTest {
     private ClusterName cluster = new ClusterName("cluster");
     private ClusterName other = new ClusterName("other");
 
-    StepGuardTest(ProgramStartPermission guard, HoldService holds, RunStore runs, PretendedFleet fleet, Clock clock) {
+    StepGuardTest(
+            ProgramStartPermission guard,
+            NextStepReader nextSteps,
+            RosterCache rosterCache,
+            HoldService holds,
+            RunStore runs,
+            PretendedFleet fleet,
+            Clock clock) {
         this.guard = guard;
+        this.nextSteps = nextSteps;
+        this.rosterCache = rosterCache;
         this.holds = holds;
         this.runs = runs;
         this.fleet = fleet;
@@ -124,6 +140,7 @@ class StepGuardTest {
     void asManyPassTheirPointOfNoReturnAsTheLimitAdmits() {
         program("limits: {rules: [{by: fleet, pastReturn: 1}]}");
         assertThat(kept(cluster, next(NO_RETURN))).isEmpty();
+        assertThat(readStatusBefore(NO_RETURN).state()).isEqualTo(MigrationState.WAITING_FOR_PERSON);
 
         // Of a run whose plan is not there the worst is assumed.
         inTransaction(() -> {
@@ -132,6 +149,8 @@ class StepGuardTest {
         });
 
         assertThat(kept(cluster, next(NO_RETURN)).orElseThrow()).contains("past the point of no return");
+        assertThat(readStatusBefore(NO_RETURN).state()).isEqualTo(MigrationState.WAITING_FOR_WINDOW);
+        assertThat(readStatusBefore(NO_RETURN).reason()).contains("past the point of no return");
         assertThat(kept(cluster, next(GATE))).isEmpty();
     }
 
@@ -149,6 +168,20 @@ class StepGuardTest {
     private Optional<String> kept(ClusterName moving, UpcomingStep upcomingStep) {
         return inTransaction(
                 () -> guard.findWithholdReason(run(moving, new RunState.Running(0)), upcomingStep, clock.instant()));
+    }
+
+    /** Returns what users see of a run that has not yet attempted the step. */
+    private RunStatus readStatusBefore(Step step) {
+        Run run = run(cluster, new RunState.Running(0));
+        RunReport.StepReport report = new RunReport.StepReport(next(step).planned(), StepStatus.PENDING, List.of());
+        Optional<WithholdReason> reason = inTransaction(() -> nextSteps.findWithholdReason(
+                run,
+                rosterCache.memberOf(run, rosterCache.current()),
+                List.of(),
+                List.of(report),
+                report,
+                clock.instant()));
+        return new RunStatus(run, Optional.empty(), true, Optional.empty(), reason, Optional.empty());
     }
 
     private static UpcomingStep next(Step step) {
