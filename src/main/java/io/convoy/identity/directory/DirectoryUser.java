@@ -18,4 +18,10 @@ public record DirectoryUser(
     public DirectoryUser {
         groups = Set.copyOf(groups);
     }
+
+    /** Returns whether the user is deactivated now, or was deactivated at any time since a credential was issued. */
+    public boolean invalidates(Instant issuedAt) {
+        return !active
+                || lastDeactivated.filter(time -> !issuedAt.isAfter(time)).isPresent();
+    }
 }

@@ -24,12 +24,6 @@ class Deactivations {
      * Returns whether the person is deactivated now, or was deactivated at any time since the credential was issued.
      */
     boolean hasEnded(String person, Instant issuedAt) {
-        return directory
-                .find(person)
-                .filter(user -> !user.active()
-                        || user.lastDeactivated()
-                                .filter(time -> !issuedAt.isAfter(time))
-                                .isPresent())
-                .isPresent();
+        return directory.find(person).filter(user -> user.invalidates(issuedAt)).isPresent();
     }
 }

@@ -1,6 +1,7 @@
 package io.convoy.identity.tokens;
 
 import io.convoy.base.Actor;
+import io.convoy.identity.directory.DirectoryUser;
 import io.convoy.identity.directory.UserDirectory;
 import io.convoy.identity.oidc.OidcConfig;
 import io.convoy.identity.oidc.ProviderUser;
@@ -27,15 +28,13 @@ class ProviderUsers {
 
     private final GroupMapping mapping;
     private final UserDirectory directory;
-    private final Deactivations deactivations;
 
-    ProviderUsers(OidcConfig config, UserDirectory directory, Deactivations deactivations) {
+    ProviderUsers(OidcConfig config, UserDirectory directory) {
         this.mapping = new GroupMapping(
                 config.issuer().isEmpty()
                         ? List.of()
                         : config.groups().stream().map(ProviderUsers::parseRule).toList());
         this.directory = directory;
-        this.deactivations = deactivations;
     }
 
     private static GroupMapping.Rule parseRule(OidcConfig.GroupConfig group) {
@@ -55,22 +54,24 @@ class ProviderUsers {
                     "Convoy cannot use the name that the identity provider states for you. A name is made of "
                             + ActorNames.SYNTAX_DESCRIPTION);
         }
-        if (deactivations.hasEnded(user.name(), user.authenticatedAt())) {
+        Optional<DirectoryUser> entry = directory.find(user.name());
+        if (entry.isPresent() && entry.get().invalidates(user.authenticatedAt())) {
             throw new SignInException(
-                    deactivations.isDeactivated(user.name())
+                    !entry.get().active()
                             ? "The user " + user.name()
                                     + " is deactivated: ask the administrator of your identity provider"
                             : "The user " + user.name()
                                     + " was deactivated after this sign-in: sign out at your identity provider, then sign in again");
         }
-        return toHolder(user.name(), user.groups());
+        return toHolder(user.name(), user.groups(), entry);
     }
 
     /** Returns the holder of a session; empty if the user was deactivated since it began, or has no role left. */
     Optional<TokenHolder> findHolder(String person, Set<String> claimedGroups, Instant signedInAt) {
-        return deactivations.hasEnded(person, signedInAt)
+        Optional<DirectoryUser> entry = directory.find(person);
+        return entry.isPresent() && entry.get().invalidates(signedInAt)
                 ? Optional.empty()
-                : Optional.of(toHolder(person, claimedGroups))
+                : Optional.of(toHolder(person, claimedGroups, entry))
                         .filter(holder -> !holder.grants().all().isEmpty());
     }
 
@@ -85,11 +86,13 @@ class ProviderUsers {
                 .toList();
     }
 
-    private TokenHolder toHolder(String person, Set<String> claimedGroups) {
+    private TokenHolder toHolder(String person, Set<String> claimedGroups, Optional<DirectoryUser> entry) {
         Set<String> groups = new HashSet<>(claimedGroups);
-        directory.find(person).ifPresent(user -> {
+        entry.ifPresent(user -> {
             // A token's groups may be outdated, so the directory overrides them for every group that it knows.
-            groups.removeIf(group -> mapping.grantsOf(List.of(group)).all().isEmpty() || directory.hasGroup(group));
+            groups.removeIf(group -> user.groups().contains(group)
+                    || mapping.grantsOf(List.of(group)).all().isEmpty()
+                    || directory.hasGroup(group));
             groups.addAll(user.groups());
         });
         return new TokenHolder(Actor.withToken(person, ACTOR_SUFFIX), mapping.grantsOf(groups));
