@@ -3,6 +3,7 @@ package io.convoy.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.convoy.LocalServers;
 import io.restassured.RestAssured;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,7 @@ class ArchiveIT {
 
     @Test
     void theServerStartsAndImportsASampleInventory() throws Exception {
-        int port = RunningSandbox.findFreePort();
+        int port = LocalServers.findFreePort();
         String url = "http://127.0.0.1:" + port;
         Path log = archive.link().resolveSibling("server.log");
         ProcessBuilder up = archive.command("up").redirectOutput(log.toFile());

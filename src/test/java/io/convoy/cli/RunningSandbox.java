@@ -4,11 +4,10 @@ import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.convoy.LocalServers;
 import io.restassured.response.Response;
 import io.restassured.specification.RequestSpecification;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,7 +26,7 @@ final class RunningSandbox implements AutoCloseable {
     /** Starts the sandbox with these further arguments, and waits until it says that it is ready. */
     RunningSandbox(UnpackedArchive archive, Map<String, String> environment, String... arguments) throws IOException {
         this.archive = archive;
-        int port = findFreePort();
+        int port = LocalServers.findFreePort();
         url = "http://127.0.0.1:" + port;
         Path log = archive.link().resolveSibling("sandbox-" + port + ".log");
         ProcessBuilder command = archive.command("sandbox", "--port=" + port).redirectOutput(log.toFile());
@@ -43,12 +42,6 @@ final class RunningSandbox implements AutoCloseable {
         } catch (RuntimeException e) {
             close();
             throw e;
-        }
-    }
-
-    static int findFreePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
         }
     }
 

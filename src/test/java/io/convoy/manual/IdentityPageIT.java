@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.InstalledPrograms;
 import io.convoy.Keycloak;
+import io.convoy.LocalServers;
 import io.convoy.base.UrlForm;
 import io.convoy.cli.demo.DemoDirectory;
 import io.convoy.cli.server.TestPostgres;
@@ -52,7 +53,7 @@ class IdentityPageIT {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final String first = shell.localize("http://127.0.0.1:8080");
-    private final String second = "http://127.0.0.1:" + OperatorShell.findFreePort();
+    private final String second = "http://127.0.0.1:" + LocalServers.findFreePort();
     private String issuer = "";
     private String administrator = "";
     private String patsToken = "";

@@ -3,11 +3,10 @@ package io.convoy.manual;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.LocalServers;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -42,7 +41,7 @@ final class OperatorShell implements AfterEachCallback {
     private final String cluster;
     private final Path root;
     private final Path transcript;
-    private final int port = findFreePort();
+    private final int port = LocalServers.findFreePort();
     private final long startNanos = System.nanoTime();
     private final Map<String, String> replacements = new LinkedHashMap<>();
     private final List<Walkthrough> walkthroughs = new ArrayList<>();
@@ -280,13 +279,5 @@ final class OperatorShell implements AfterEachCallback {
 
     private static String readFile(Path file) throws IOException {
         return new String(Files.readAllBytes(file), UTF_8);
-    }
-
-    static int findFreePort() {
-        try (ServerSocket socket = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

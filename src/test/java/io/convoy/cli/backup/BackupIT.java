@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.LocalServers;
 import io.convoy.api.audit.AuditVerificationBody;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
@@ -12,9 +13,6 @@ import io.convoy.cli.server.ConvoyHome;
 import io.convoy.cli.server.PostgresProcesses;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -50,7 +48,7 @@ class BackupIT {
     private Path directory;
 
     private final List<Process> processes = new ArrayList<>();
-    private final int port = findFreePort();
+    private final int port = LocalServers.findFreePort();
     private final ConvoyClient client = new ConvoyClient(URI.create("http://127.0.0.1:" + port), Optional.empty());
 
     @AfterEach
@@ -242,13 +240,5 @@ class BackupIT {
         Matcher matcher = Pattern.compile(pattern).matcher(text);
         assertThat(matcher.find()).as("%s in %s", pattern, text).isTrue();
         return matcher.group(1);
-    }
-
-    private static int findFreePort() {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.convoy.cli.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.lab.software.LabHome;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -20,8 +21,7 @@ class ScimConformanceIT {
     @Test
     @Timeout(600)
     void everyCheckOfTheIndependentClientSucceeds() throws IOException, InterruptedException {
-        Path cache =
-                Path.of(System.getenv().getOrDefault("XDG_CACHE_HOME", System.getProperty("user.home") + "/.cache"));
+
         new DemoDirectory(PLACE).deleteServerData();
         try (TestInstance convoy = new TestInstance(PLACE, Map.of())) {
             String token = convoy.client()
@@ -29,7 +29,9 @@ class ScimConformanceIT {
                     .path("token")
                     .asText();
             Process tester = new ProcessBuilder(
-                            cache.resolve("convoy/scim2-tester/bin/python").toString(),
+                            LabHome.userCache()
+                                    .resolve("convoy/scim2-tester/bin/python")
+                                    .toString(),
                             "src/test/manual/scim/conformance.py",
                             convoy.client().resolveUrl("/scim/v2").toString(),
                             token)
