@@ -71,6 +71,29 @@ class ReplicasIT {
         }
     }
 
+    @Test
+    void anInstanceStartsThoughItsFirstConnectionTimesOut() throws Exception {
+        new DemoDirectory(PLACE).deleteServerData();
+        DemoDirectory directory = new DemoDirectory(Files.createTempDirectory(Files.createDirectories(PLACE), "slow"));
+        try (TestPostgres postgres = new TestPostgres(new DemoDirectory(PLACE))) {
+            TestInstance.sendSignal("STOP", postgres.process().pid());
+            CompletableFuture<TestInstance> starting = CompletableFuture.supplyAsync(
+                    () -> new TestInstance(directory.directory(), postgres.environment()));
+            try {
+                await().atMost(LONGEST)
+                        .until(() -> starting.isDone()
+                                || (Files.exists(directory.serverLog())
+                                        && Files.readString(directory.serverLog())
+                                                .contains("Retrying")));
+            } finally {
+                TestInstance.sendSignal("CONT", postgres.process().pid());
+            }
+            try (TestInstance instance = starting.join()) {
+                assertThat(instance.client().isReady()).isTrue();
+            }
+        }
+    }
+
     /** The older build must be 43d9e977 or later: 893e926 cannot record attempts once the database has been migrated. */
     @Test
     @EnabledIfSystemProperty(named = "convoy.older.jar", matches = ".+")

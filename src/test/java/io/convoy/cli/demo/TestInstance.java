@@ -61,11 +61,11 @@ public final class TestInstance implements AutoCloseable {
     }
 
     void suspend() {
-        sendSignal("STOP");
+        sendSignal("STOP", server.pid());
     }
 
     void resume() {
-        sendSignal("CONT");
+        sendSignal("CONT", server.pid());
     }
 
     public String readLog() {
@@ -76,9 +76,9 @@ public final class TestInstance implements AutoCloseable {
         }
     }
 
-    private void sendSignal(String signal) {
+    static void sendSignal(String signal, long pid) {
         try {
-            new ProcessBuilder("kill", "-" + signal, Long.toString(server.pid()))
+            new ProcessBuilder("kill", "-" + signal, Long.toString(pid))
                     .inheritIO()
                     .start()
                     .waitFor();
