@@ -3,7 +3,6 @@ package io.convoy.inventory.foreign;
 import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactRow;
-import io.convoy.inventory.gathering.NameMeaning;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -49,14 +48,6 @@ public record ResourceTags(Map<String, DocumentNode> entries) {
                 .map(tag -> tag.getValue().text())
                 .findFirst()
                 .orElse("");
-    }
-
-    /** Returns the tags whose values mention Cassandra or Kafka, each with that kind. */
-    public Map<String, String> findKindsByTag() {
-        Map<String, String> kinds = new LinkedHashMap<>();
-        entries.forEach(
-                (key, value) -> NameMeaning.of(value.text()).findNodeKind().ifPresent(kind -> kinds.put(key, kind)));
-        return kinds;
     }
 
     public NamedValues toNamedValues() {

@@ -25,7 +25,8 @@ public record NameMeaning(List<String> kinds, boolean isController, Optional<Str
      */
     private static final Pattern AUXILIARY = Pattern.compile(
             "connect|schema|registry|ksql|control[_-]?center|exporter|mirror|manager|monitor|reaper|client|bastion|cruise|akhq|medusa|stargate|kafdrop|burrow|debezium|opscenter|karapace"
-                    + "|(?<![a-z])(rest|web|init|setup|create|lag|ui|mm2|lb|proxy|jump(host|box)?|stress|tools)(?![a-z])");
+                    + "|(?<![a-z])(rest|web|init|setup|create|lag|ui|mm2|lb|proxy|jump(host|box)?|stress|tools|load[_-]?gen(erator)?|bench(mark)?)(?![a-z])"
+                    + "|(producer|consumer)s?(?=[-_.\\d]*$)");
 
     private static final Pattern ZOOKEEPER = Pattern.compile("zookeeper|(?<![a-z])(zk|zoo)s?(?![a-z])");
 
@@ -33,7 +34,7 @@ public record NameMeaning(List<String> kinds, boolean isController, Optional<Str
     private static final Pattern OTHER_SOFTWARE = Pattern.compile(
             "(?<![a-z])(postgres[a-z]*|mysql|maria[a-z]*|oracle|mssql|sql server|redis|valkey|memcached|mongo[a-z]*|couch[a-z]*|elastic[a-z]*"
                     + "|opensearch|solr|clickhouse|hbase|hadoop|spark|flink|neo4j|influx[a-z]*|rabbitmq|activemq|pulsar|nats"
-                    + "|redpanda|etcd|consul|vault|nginx|haproxy|jenkins|grafana|prometheus|alertmanager|kibana|cadence)(?![a-z])");
+                    + "|redpanda|etcd|consul|vault|nginx|haproxy|ansible|jenkins|grafana|prometheus|alertmanager|kibana|cadence)(?![a-z])");
 
     private static final Pattern NODE_ROLE = Pattern.compile("(?i)broker|seed|kafka|cassandra");
 

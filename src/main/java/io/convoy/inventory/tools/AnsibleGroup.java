@@ -1,7 +1,8 @@
 package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.SourceItem.Scalar;
-import io.convoy.inventory.foreign.NamedValues;
+import io.convoy.inventory.gathering.Column;
+import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.NameMeaning;
 import io.convoy.inventory.gathering.SourceMapping;
 import java.util.ArrayList;
@@ -9,55 +10,90 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/** An Ansible host group with its variables and parent groups. */
+/** An Ansible host group with its hosts, variables and parent groups. */
 final class AnsibleGroup {
 
-    private static final Pattern SUBGROUP_SUFFIX = Pattern.compile(
-            "(?i)[_-]?((non|not|other)?[_-]?seeds?(_?nodes?)?|(dc|datacenter|data_center)[_-]?\\d+|rack[_-]?\\w{1,2}|az[_-]?\\w)$");
+    /** Ansible's implicit group that contains every host. */
+    static final String ALL = "all";
 
-    private static final Pattern DATACENTER_SUFFIX = Pattern.compile("(?i)(?:^|[_-])((?:dc|datacenter)[_-]?\\d+)$");
+    static final String UNGROUPED = "ungrouped";
+
+    /** Orders groups as Ansible does for their variables: the first one wins. */
+    static final Comparator<AnsibleGroup> BY_PRECEDENCE = Comparator.comparingInt(
+                    (AnsibleGroup group) -> group.computeDepth(0))
+            .thenComparingInt(group -> group.priority)
+            .thenComparing(AnsibleGroup::name)
+            .reversed();
+
+    private static final Pattern SUBGROUP_SUFFIXES = Pattern.compile(
+            "(?i)((^|[_-]|(?<=cassandra|kafka))((non|not|other)?[_-]?seeds?(_?nodes?)?|(dc|datacenter|data_center)[_-]?\\d+([_-]nodes)?|rack[_-]?\\w{1,2}|az[_-]?\\w)){1,3}$");
 
     /** The maximum number of ancestor levels that are followed, which also ends cycles. */
     private static final int MAX_DEPTH = 50;
 
-    private final String name;
-    private final Set<AnsibleGroup> parents = new LinkedHashSet<>();
-    private final Map<String, Scalar> variables = new LinkedHashMap<>();
-    private Optional<NameMeaning> meaning = Optional.empty();
-    private int depth = -1;
+    /** The products that a group's hosts run, and whether the group makes them KRaft controllers rather than brokers. */
+    private record Duty(Set<String> kinds, boolean isController) {}
 
-    AnsibleGroup(String name) {
+    private final String name;
+    private final SourceMapping mapping;
+    private final NameMeaning meaning;
+    private final Set<AnsibleGroup> parents = new LinkedHashSet<>();
+    private final Set<String> hosts = new LinkedHashSet<>();
+    private final Map<String, Scalar> variables = new LinkedHashMap<>();
+    private final Map<String, Scalar> fileVariables;
+    private Optional<Duty> duty = Optional.empty();
+    private int depth = -1;
+    private int priority = 1;
+
+    AnsibleGroup(String name, FactCollector collector) {
         this.name = name;
+        this.mapping = collector.mapping();
+        this.meaning = NameMeaning.of(name, mapping);
+        this.fileVariables = collector.getVariables(name);
     }
 
     String name() {
         return name;
     }
 
+    /** Returns what the group's own name says. */
+    NameMeaning meaning() {
+        return meaning;
+    }
+
+    /** Returns the names of the hosts that are listed in this group itself, not in its children. */
+    Set<String> hosts() {
+        return hosts;
+    }
+
     void addParent(AnsibleGroup parent) {
-        parents.add(parent);
+        if (!parent.name.equals(ALL)) {
+            parents.add(parent);
+        }
     }
 
     void setVariable(String variable, Scalar value) {
-        putIfRecognised(variable, value, variables);
+        if (variable.equals("ansible_group_priority") && value.text().matches("-?\\d{1,9}")) {
+            priority = Integer.parseInt(value.text());
+        }
+        AnsibleHost.putIfRecognised(variable, value, variables);
     }
 
+    /** Returns the variables from the inventory file. */
     Map<String, Scalar> variables() {
         return variables;
     }
 
-    /** Adds a variable that the import can use. A Jinja expression is skipped, because Convoy cannot evaluate it. */
-    static void putIfRecognised(String variable, Scalar value, Map<String, Scalar> target) {
-        if (!value.text().contains("{{")
-                && (AnsibleHosts.SSH_ADDRESS_VARIABLES.contains(variable) || NamedValues.isRecognised(variable))) {
-            target.put(variable, value);
-        }
+    /** Returns the variables from the group's {@code group_vars} file. */
+    Map<String, Scalar> fileVariables() {
+        return fileVariables;
     }
 
     /** Returns this group and its ancestors, nearest first. */
@@ -73,69 +109,83 @@ final class AnsibleGroup {
         return lineage;
     }
 
-    /** Returns what the group's name says. If it names no product, a parent supplies it, preferably a parent of nodes. */
-    NameMeaning resolveMeaning(SourceMapping mapping) {
-        return resolveMeaning(mapping, 0);
+    /** Returns the products of which the group's hosts are nodes. If its name says none, its parents or the mapping do. */
+    Set<String> kinds() {
+        return resolveDuty(0).kinds();
     }
 
-    private NameMeaning resolveMeaning(SourceMapping mapping, int level) {
-        if (meaning.isEmpty()) {
-            NameMeaning own = NameMeaning.of(name, mapping);
-            // Set the meaning before asking the parents, because a cycle may lead back to this group.
-            meaning = Optional.of(own);
-            if (own.kinds().isEmpty() && own.exclusion().isEmpty()) {
-                parentsWithinDepthLimit(level).stream()
-                        .map(parent -> parent.resolveMeaning(mapping, level + 1))
-                        .filter(parent ->
-                                !parent.kinds().isEmpty() || parent.exclusion().isPresent())
-                        .min(Comparator.comparing((NameMeaning parent) ->
-                                        parent.exclusion().isPresent())
-                                .thenComparing(parent -> parent.kinds().size() != 1))
-                        .ifPresent(parent -> meaning = Optional.of(new NameMeaning(
-                                parent.kinds(),
-                                own.isController() || parent.isController(),
-                                parent.exclusion().map(reason -> "has a parent that " + reason))));
+    boolean hasOnlyControllers() {
+        return resolveDuty(0).isController();
+    }
+
+    boolean isNamedAfterBrokers() {
+        return name.toLowerCase(Locale.ROOT).contains("broker")
+                && meaning.exclusion().isEmpty();
+    }
+
+    boolean isListedInMapping() {
+        return mapping.clusters().containsKey(name);
+    }
+
+    /** Returns whether the group or an ancestor is named after something other than nodes, and no parent makes up for it. */
+    boolean isExcluded() {
+        return kinds().isEmpty()
+                && listLineage().stream()
+                        .anyMatch(group -> group.meaning.exclusion().isPresent());
+    }
+
+    private Duty resolveDuty(int level) {
+        if (duty.isEmpty()) {
+            // Set the duty before asking the parents, because a cycle may lead back to this group.
+            duty = Optional.of(new Duty(Set.of(), false));
+            if (meaning.exclusion().isEmpty() && meaning.kinds().size() < 2) {
+                duty = Optional.of(computeDuty(level));
             }
         }
-        return meaning.get();
+        return duty.get();
+    }
+
+    private Duty computeDuty(int level) {
+        List<Duty> inherited = meaning.kinds().isEmpty()
+                ? parentsWithinDepthLimit(level).stream()
+                        .map(parent -> parent.resolveDuty(level + 1))
+                        .toList()
+                : List.of();
+        Set<String> kinds = new TreeSet<>(meaning.kinds());
+        inherited.forEach(parent -> kinds.addAll(parent.kinds()));
+        if (kinds.isEmpty() && isListedInMapping()) {
+            mapping.findDefault(Column.KIND)
+                    .flatMap(kind -> NameMeaning.of(kind.text()).findNodeKind())
+                    .ifPresent(kinds::add);
+        }
+        if (meaning.isController()) {
+            kinds.remove("cassandra");
+        }
+        List<Duty> kafkaParents = inherited.stream()
+                .filter(parent -> parent.kinds().contains("kafka"))
+                .toList();
+        return new Duty(
+                kinds,
+                meaning.isController()
+                        || (!kafkaParents.isEmpty() && kafkaParents.stream().allMatch(Duty::isController)));
     }
 
     /**
      * Derives a cluster name from the group's name, for use if no variable gives one. Suffixes for seeds, datacenters
      * and racks are removed, because such a group is only part of a cluster.
      */
-    String guessClusterName(SourceMapping mapping) {
-        return guessClusterName(mapping, 0);
-    }
-
-    private String guessClusterName(SourceMapping mapping, int level) {
-        String baseName = SUBGROUP_SUFFIX.matcher(name).replaceFirst("");
-        return baseName.isEmpty()
-                ? parentsWithinDepthLimit(level).stream()
-                        .filter(parent -> !parent.resolveMeaning(mapping)
-                                        .kinds()
-                                        .isEmpty()
-                                && parent.resolveMeaning(mapping).exclusion().isEmpty())
-                        .findFirst()
-                        .map(parent -> parent.guessClusterName(mapping, level + 1))
-                        .orElse(name)
-                : baseName;
-    }
-
-    /**
-     * Returns the datacenter at the end of the group's name, as in {@code orders_dc1}; an empty string if there is
-     * none.
-     */
-    String guessDatacenterName() {
-        Matcher suffix = DATACENTER_SUFFIX.matcher(name);
-        return suffix.find() ? suffix.group(1) : "";
+    String guessClusterName(String kind) {
+        return listLineage().stream()
+                .filter(group -> group.kinds().contains(kind))
+                .map(group -> group.isListedInMapping()
+                        ? group.name
+                        : SUBGROUP_SUFFIXES.matcher(group.name).replaceFirst(""))
+                .filter(baseName -> !baseName.isEmpty())
+                .findFirst()
+                .orElse(name);
     }
 
     /** Returns the length of the longest chain of ancestors above this group. */
-    int computeDepth() {
-        return computeDepth(0);
-    }
-
     private int computeDepth(int level) {
         if (depth < 0) {
             depth = 0;

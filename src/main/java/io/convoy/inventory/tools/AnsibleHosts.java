@@ -4,28 +4,24 @@ import io.convoy.inventory.file.SourceItem.Scalar;
 import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.foreign.NamedValues;
 import io.convoy.inventory.foreign.Regions;
+import io.convoy.inventory.gathering.ClusterIdentity;
 import io.convoy.inventory.gathering.Column;
-import io.convoy.inventory.gathering.EnvironmentNames;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.NameMeaning;
 import io.convoy.inventory.gathering.OtherProduct;
 import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The hosts, groups and variables of an Ansible inventory, independent of its file format. The format readers fill this
@@ -33,42 +29,34 @@ import java.util.stream.Stream;
  */
 final class AnsibleHosts {
 
-    /** The variables with the address at which Ansible logs in. It counts only if no other variable gives an address. */
-    static final List<String> SSH_ADDRESS_VARIABLES = List.of("ansible_host", "ansible_ssh_host");
+    /** The inventory properties that are not copied from an Ansible variable, even if its name matches. */
+    private static final Set<Column> EXCLUDED_COLUMNS = Set.of(
+            Column.NODES,
+            Column.HOST,
+            Column.LOAD,
+            Column.DATA_SIZE,
+            Column.CONTACT_POINTS,
+            Column.METADATA,
+            Column.ZOOKEEPER);
 
-    /** Ansible's implicit group that contains every host. */
-    private static final String ALL_GROUP = "all";
-
-    /** The inventory properties that are not taken from an Ansible variable, even if its name matches. */
-    private static final Set<Column> EXCLUDED_COLUMNS =
-            Set.of(Column.NODES, Column.HOST, Column.LOAD, Column.DATA_SIZE, Column.CONTACT_POINTS, Column.METADATA);
-
-    private static final Set<Column> PLACE_COLUMNS = EnumSet.of(
-            Column.DATACENTER, Column.RACK, Column.REGION, Column.PROVIDER, Column.ENVIRONMENT, Column.NODE_SIZE);
+    private static final Pattern SSH_PORT = Pattern.compile("^(?:\\[(.*)]|([^:]*)):\\d+$");
+    private static final Pattern HOST_NAME = Pattern.compile("[\\p{L}\\p{M}\\p{N} ._:@/()-]+");
+    private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|[0-9a-fA-F]*:[0-9a-fA-F:.]+");
 
     private final FactCollector collector;
-    private final Map<String, String> joinedNames = new HashMap<>();
     private final Map<String, AnsibleGroup> groups = new LinkedHashMap<>();
-    private final Map<String, Host> hosts = new LinkedHashMap<>();
-    private final Map<String, List<Host>> leftOutByReason = new LinkedHashMap<>();
-
-    private record Host(String name, SourceLocation location, Set<AnsibleGroup> groups, Map<String, Scalar> variables) {
-
-        List<AnsibleGroup> listGroupsDeepestFirst() {
-            return groups.stream()
-                    .sorted(Comparator.comparingInt(AnsibleGroup::computeDepth)
-                            .reversed()
-                            .thenComparing(AnsibleGroup::name))
-                    .toList();
-        }
-    }
+    private final Map<String, AnsibleHost> hosts = new LinkedHashMap<>();
+    private final Map<String, List<AnsibleHost>> leftOutByReason = new LinkedHashMap<>();
+    private final Map<AnsibleGroup, Boolean> hasBrokerSubset = new HashMap<>();
+    private final AnsibleClusterGuesser guesser;
 
     AnsibleHosts(FactCollector collector) {
         this.collector = collector;
+        this.guesser = new AnsibleClusterGuesser(collector, groups);
     }
 
     AnsibleGroup getOrCreateGroup(String name) {
-        return groups.computeIfAbsent(name, AnsibleGroup::new);
+        return groups.computeIfAbsent(name, key -> new AnsibleGroup(name, collector));
     }
 
     /** Adds the hosts that a pattern expands to, with their variables, to a group. */
@@ -83,100 +71,113 @@ final class AnsibleHosts {
             collector.problems().add(location, "The range " + Quoted.of(pattern) + " ends before it begins");
         }
         for (String name : names) {
-            Host host = hosts.computeIfAbsent(
-                    name, key -> new Host(name, location, new HashSet<>(), new LinkedHashMap<>()));
+            AnsibleHost host = hosts.computeIfAbsent(
+                    SSH_PORT.matcher(name).replaceFirst("$1$2"),
+                    key -> new AnsibleHost(
+                            key, location, new LinkedHashSet<>(), new LinkedHashMap<>(), collector.getVariables(key)));
             host.groups().add(group);
-            variables.forEach((variable, value) -> AnsibleGroup.putIfRecognised(variable, value, host.variables()));
+            group.hosts().add(host.name());
+            variables.forEach((variable, value) -> AnsibleHost.putIfRecognised(variable, value, host.variables()));
         }
+    }
+
+    boolean hasHost(String name) {
+        return hosts.containsKey(name);
+    }
+
+    /** Reports text that stands in place of a host. The message does not repeat it, because it may be a misplaced password. */
+    void reportInvalidHost(SourceLocation location) {
+        collector
+                .problems()
+                .add(
+                        location,
+                        "This is not a host: write a name, an address or a range such as node[1:3], and put variables after the host or under the group's vars");
     }
 
     void addAllRows() {
+        int rowsBefore = collector.rowCount();
         hosts.values().forEach(this::addRows);
+        if (collector.rowCount() == rowsBefore) {
+            // Invalid hosts are the cause, rather than an inventory without clusters.
+            collector.problems().throwIfAny();
+        }
+        guesser.reportDividedGroups();
         leftOutByReason.forEach((reason, leftOut) -> collector.leaveOut(
                 leftOut.get(0).location(),
-                reason + " (" + leftOut.stream().map(Host::name).collect(Collectors.joining(", ")) + ")"));
+                reason + " ("
+                        + leftOut.stream()
+                                .map(host -> host.name().replaceFirst("=.*", "=…"))
+                                .collect(Collectors.joining(", "))
+                        + ")"));
     }
 
     /** Adds one row for each product that the host's groups, or else its variables, say that it runs. */
-    private void addRows(Host host) {
+    private void addRows(AnsibleHost host) {
         Set<String> kinds = new TreeSet<>();
-        host.groups().forEach(group -> findKind(group).ifPresent(kinds::add));
-        if (kinds.isEmpty()
-                && host.groups().stream()
-                        .allMatch(group -> meaningOf(group).exclusion().isEmpty())) {
-            resolveVariables(host, "").findKind().ifPresent(kinds::add);
+        host.groups().forEach(group -> kinds.addAll(group.kinds()));
+        if (kinds.isEmpty() && host.groups().stream().noneMatch(AnsibleGroup::isExcluded)) {
+            host.resolveVariables("", getOrCreateGroup(AnsibleGroup.ALL))
+                    .findKind()
+                    .ifPresent(kinds::add);
         }
         if (kinds.isEmpty()) {
             leaveOut(host, explainMissingKind(host));
+        } else if (HOST_NAME.matcher(host.name()).matches()) {
+            kinds.forEach(kind -> addRow(host, kind));
+        } else {
+            reportInvalidHost(host.location());
         }
-        kinds.forEach(kind -> addRow(host, kind));
     }
 
-    private Optional<String> findKind(AnsibleGroup group) {
-        NameMeaning meaning = meaningOf(group);
-        boolean isKafkaController = meaning.isController()
-                && meaning.exclusion().isEmpty()
-                && meaning.kinds().equals(List.of("kafka"));
-        return isKafkaController ? Optional.of("kafka") : meaning.findNodeKind();
-    }
-
-    private NameMeaning meaningOf(AnsibleGroup group) {
-        return group.resolveMeaning(collector.mapping());
-    }
-
-    private String explainMissingKind(Host host) {
-        List<AnsibleGroup> hostGroups = host.listGroupsDeepestFirst();
-        AnsibleGroup group = hostGroups.stream()
-                .filter(candidate -> candidate.listLineage().stream()
-                                .anyMatch(member ->
-                                        !NameMeaning.of(member.name()).kinds().isEmpty())
-                        || OtherProduct.findIn(candidate.name()).isPresent())
-                .findFirst()
-                .orElse(null);
-        if (group == null) {
-            return "hosts of " + Quoted.of(hostGroups.get(0).name())
-                    + ": none of their groups is named after cassandra or kafka";
+    private static String explainMissingKind(AnsibleHost host) {
+        List<AnsibleGroup> hostGroups =
+                host.groups().stream().sorted(AnsibleGroup.BY_PRECEDENCE).toList();
+        for (AnsibleGroup group : hostGroups) {
+            List<AnsibleGroup> lineage = group.listLineage();
+            if (lineage.stream()
+                    .anyMatch(member -> !member.meaning().kinds().isEmpty()
+                            || OtherProduct.findIn(member.name()).isPresent())) {
+                AnsibleGroup cause = lineage.stream()
+                        .filter(member -> member.meaning().exclusion().isPresent()
+                                || member.meaning().isController()
+                                || !member.meaning().kinds().isEmpty())
+                        .findFirst()
+                        .orElse(group);
+                return "hosts of " + Quoted.of(group.name()) + ": the group "
+                        + (cause.equals(group) ? "" : "has a parent that ") + explainName(cause);
+            }
         }
-        NameMeaning meaning = meaningOf(group);
-        String reason = meaning.exclusion()
-                .map(exclusion -> exclusion
-                        + (OtherProduct.findIn(group.name()).isPresent()
-                                ? ""
-                                : "; if they are nodes, list the group under 'clusters' in a mapping"))
+        return "hosts of " + Quoted.of(hostGroups.get(0).name())
+                + ": none of their groups is named after cassandra or kafka";
+    }
+
+    private static String explainName(AnsibleGroup group) {
+        String advice = OtherProduct.findIn(group.name()).isPresent()
+                ? ""
+                : "; if they are nodes, list the group under 'clusters' in a mapping";
+        return group.meaning()
+                .exclusion()
+                .map(exclusion -> exclusion + advice)
                 .orElse(
-                        meaning.isController()
+                        group.meaning().isController()
                                 ? "is named like a controller"
                                 : "is named after both cassandra and kafka");
-        return "hosts of " + Quoted.of(group.name()) + ": the group " + reason;
     }
 
-    private void leaveOut(Host host, String reason) {
+    private void leaveOut(AnsibleHost host, String reason) {
         leftOutByReason.computeIfAbsent(reason, key -> new ArrayList<>()).add(host);
     }
 
-    private void addRow(Host host, String kind) {
-        NamedValues variables = resolveVariables(host, kind);
+    private void addRow(AnsibleHost host, String kind) {
+        NamedValues variables = host.resolveVariables(kind, getOrCreateGroup(AnsibleGroup.ALL));
         Optional<NameMeaning> role = variables.findRole().map(NameMeaning::ofRoles);
-        Optional<String> exclusion = role.flatMap(NameMeaning::exclusion)
-                .map(reason -> "hosts whose role " + reason)
-                .or(() -> variables
-                        .findOtherProduct()
-                        .filter(product -> kind.equals("cassandra"))
-                        .map(product -> "hosts whose software " + product.describe()));
+        Optional<String> exclusion = findOtherProduct(host, variables)
+                .filter(product -> kind.equals("cassandra"))
+                .map(product -> "hosts whose software " + product.describe())
+                .or(() -> role.flatMap(NameMeaning::exclusion).map(reason -> "hosts whose role " + reason));
         if (exclusion.isPresent()) {
             leaveOut(host, exclusion.get());
             return;
-        }
-        List<AnsibleGroup> ownGroups = host.listGroupsDeepestFirst().stream()
-                .filter(group -> findKind(group).equals(Optional.of(kind)))
-                .toList();
-        FactRow row = FactRow.fromTool(host.location())
-                .with(Column.KIND, kind)
-                .with(Column.HOST, host.name().replaceFirst(":\\d+$", ""));
-        boolean isOnlyController = isOnlyController(ownGroups);
-        if (kind.equals("kafka")
-                && (isOnlyController || role.filter(NameMeaning::isController).isPresent())) {
-            row.asController();
         }
         NameMeaning.of(host.name().replaceFirst("\\..*", "")).exclusion().ifPresent(reason -> collector
                 .problems()
@@ -185,90 +186,86 @@ final class AnsibleHosts {
                         host.location(),
                         "Host " + Quoted.of(host.name()) + " " + reason + ", but its group makes it a node of " + kind
                                 + ": remove it from that group if it is none"));
-        variables.copyTo(row, EXCLUDED_COLUMNS);
-        SSH_ADDRESS_VARIABLES.stream()
-                .map(variables.values()::get)
-                .filter(Objects::nonNull)
-                .forEach(address -> row.with(Column.ADDRESS, address.place(), address.text()));
-        row.with(Column.ADDRESS, host.name().matches("[0-9.]+") ? host.name() : "");
-        ownGroups.stream()
-                .min(Comparator.comparing(group -> meaningOf(group).isController() != isOnlyController))
-                .ifPresent(group -> guessFromGroups(row, group, host));
+        FactRow row = createRow(host, kind, variables);
+        boolean isController = kind.equals("kafka")
+                && (isOnlyController(host)
+                        || role.filter(NameMeaning::isController).isPresent());
+        if (isController
+                && variables
+                        .findValue(AnsibleHost.COMBINED)
+                        .filter(value -> value.text().matches("(?i)true|yes"))
+                        .isPresent()) {
+            row.with(Column.METADATA, "kraft");
+            isController = false;
+        } else if (isController) {
+            row.asController();
+        }
+        List<AnsibleGroup> ownGroups = host.listGroupsOf(kind);
+        List<AnsibleGroup> nodeGroups =
+                ownGroups.stream().filter(group -> !group.hasOnlyControllers()).toList();
+        guesser.complete(row, host, isController || nodeGroups.isEmpty() ? ownGroups : nodeGroups, isController);
         Regions.inferProviderAndRegion(row.getText(Column.RACK), row);
         collector.add(row);
     }
 
-    /** Returns whether the host is in a group of controllers and, apart from that group's ancestors, in no group of brokers. */
-    private boolean isOnlyController(List<AnsibleGroup> kafkaGroups) {
-        List<AnsibleGroup> controllerGroups = kafkaGroups.stream()
-                .filter(group -> meaningOf(group).isController())
-                .toList();
-        return !controllerGroups.isEmpty()
-                && controllerGroups.stream()
-                        .flatMap(group -> group.listLineage().stream())
-                        .collect(Collectors.toSet())
-                        .containsAll(kafkaGroups);
+    /** Finds another product in the variables or among the parents: DSE's inventories have a child group {@code cassandra}. */
+    private static Optional<OtherProduct> findOtherProduct(AnsibleHost host, NamedValues variables) {
+        return variables.findOtherProduct().or(() -> host.listGroupsOf("cassandra").stream()
+                .filter(group -> !group.isListedInMapping())
+                .flatMap(group -> group.listLineage().stream())
+                .flatMap(group -> OtherProduct.findIn(group.name()).stream())
+                .findFirst());
+    }
+
+    private FactRow createRow(AnsibleHost host, String kind, NamedValues variables) {
+        FactRow row = FactRow.fromTool(host.location()).with(Column.KIND, kind).with(Column.HOST, host.name());
+        variables.resolveEnvironment(row, collector);
+        variables.copyTo(row, EXCLUDED_COLUMNS);
+        variables.copyPlainVersion(row, collector);
+        variables
+                .findValue(AnsibleHost.SSH_ADDRESS)
+                .ifPresent(address -> row.with(Column.ADDRESS, address.place(), address.text()));
+        row.with(Column.ADDRESS, IP_ADDRESS.matcher(host.name()).matches() ? host.name() : "");
+        if (kind.equals("kafka")) {
+            variables
+                    .findText(Column.ZOOKEEPER)
+                    .filter(servers -> servers.contains(":"))
+                    .ifPresent(servers -> ServerPropertiesReader.parseZooKeeperConnect(servers, row));
+            variables
+                    .findValue(AnsibleHost.QUORUM)
+                    .ifPresent(voters -> row.withIdentity(ServerPropertiesReader.identifyQuorum(voters.text())));
+        } else {
+            variables
+                    .findValue(AnsibleHost.SEEDS)
+                    .ifPresent(seeds -> row.withIdentity(ClusterIdentity.of(
+                            "seed",
+                            List.of((seeds.text() + "," + host.name() + "," + row.getText(Column.ADDRESS))
+                                    .split("(:7\\d{3})?[,\\s'\"\\[\\]]+")))));
+        }
+        return row;
     }
 
     /**
-     * Merges the variables of the host, of its groups and of the group {@code all}, in that order of precedence. At each
-     * level, separate variable files override the inventory file. Groups of another product only say where the host is.
+     * Returns whether the host is in a group of controllers and in no group of brokers. Ancestors of the controllers' group do not count as such, and neither
+     * does a group that repeats the hosts of a group named after brokers.
      */
-    private NamedValues resolveVariables(Host host, String kind) {
-        Map<String, Scalar> values = new LinkedHashMap<>(collector.getVariables(host.name()));
-        host.variables().forEach(values::putIfAbsent);
-        for (AnsibleGroup group : host.listGroupsDeepestFirst()) {
-            boolean isForeign = meaningOf(group).exclusion().isPresent()
-                    || !findKind(group).orElse(kind).equals(kind);
-            group.listLineage().stream()
-                    .filter(member -> !member.name().equals(ALL_GROUP))
-                    .forEach(member -> addVariables(member, isForeign, values));
-        }
-        addVariables(getOrCreateGroup(ALL_GROUP), false, values);
-        return new NamedValues(values);
+    private boolean isOnlyController(AnsibleHost host) {
+        Set<AnsibleGroup> controllerGroups = host.groups().stream()
+                .filter(AnsibleGroup::hasOnlyControllers)
+                .flatMap(group -> group.listLineage().stream())
+                .collect(Collectors.toSet());
+        boolean isNamedBroker = host.groups().stream().anyMatch(AnsibleGroup::isNamedAfterBrokers);
+        return !controllerGroups.isEmpty()
+                && host.listGroupsOf("kafka").stream()
+                        .allMatch(group -> controllerGroups.contains(group)
+                                || (!isNamedBroker
+                                        && hasBrokerSubset.computeIfAbsent(group, this::containsBrokerGroup)));
     }
 
-    private void addVariables(AnsibleGroup group, boolean isForeign, Map<String, Scalar> values) {
-        Stream.of(collector.getVariables(group.name()), group.variables())
-                .flatMap(variables -> variables.entrySet().stream())
-                .filter(variable -> !isForeign
-                        || Column.findByVariableName(variable.getKey())
-                                .filter(PLACE_COLUMNS::contains)
-                                .isPresent())
-                .forEach(variable -> values.putIfAbsent(variable.getKey(), variable.getValue()));
-    }
-
-    private void guessFromGroups(FactRow row, AnsibleGroup group, Host host) {
-        collector.guessValue(
-                row,
-                Column.CLUSTER,
-                joinedNames.computeIfAbsent(group.guessClusterName(collector.mapping()), this::joinSeeds),
-                "inferred from a host group's name");
-        collector.guessValue(row, Column.DATACENTER, group.guessDatacenterName(), "inferred from a host group's name");
-        List<String> environments = host.groups().stream()
-                .flatMap(member -> member.listLineage().stream())
-                .map(AnsibleGroup::name)
-                .flatMap(name ->
-                        EnvironmentNames.findBySynonym(name).or(() -> EnvironmentNames.findInName(name)).stream())
-                .distinct()
-                .toList();
-        if (environments.size() == 1) {
-            collector.guessValue(row, Column.ENVIRONMENT, environments.get(0), "inferred from a host group's name");
-        }
-    }
-
-    /** Returns {@code orders} for the group {@code orders_nodes} if {@code orders_seeds} has the rest of its ring. */
-    private String joinSeeds(String cluster) {
-        String stem = cluster.replaceFirst("[_-](node|server)s?$", "");
-        List<AnsibleGroup> seedGroups = Stream.of("_seed", "_seeds", "-seed", "-seeds", "_seed_nodes")
-                .map(suffix -> groups.get(stem + suffix))
-                .filter(Objects::nonNull)
-                .toList();
-        boolean hasSeparateSeeds = !stem.equals(cluster)
-                && !seedGroups.isEmpty()
-                && hosts.values().stream()
-                        .anyMatch(host -> !Collections.disjoint(host.groups(), seedGroups)
-                                && !host.groups().contains(groups.get(cluster)));
-        return hasSeparateSeeds ? stem : cluster;
+    private boolean containsBrokerGroup(AnsibleGroup group) {
+        return groups.values().stream()
+                .anyMatch(other -> other.isNamedAfterBrokers()
+                        && !other.hosts().isEmpty()
+                        && group.hosts().containsAll(other.hosts()));
     }
 }

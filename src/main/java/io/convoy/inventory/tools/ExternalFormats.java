@@ -92,7 +92,8 @@ public final class ExternalFormats {
      * Returns the elements of a Kubernetes {@code List} or of a plain list from an API, or else the document itself.
      */
     private static List<DocumentNode> unwrapList(DocumentNode document) {
-        if (document.item() instanceof SourceItem.Sequence) {
+        // Instances are read together, because their names and tags are compared.
+        if (document.item() instanceof SourceItem.Sequence && !Ec2InstancesReader.isInstanceList(document)) {
             return document.elements();
         }
         return document.get("kind").text().endsWith("List")

@@ -11,7 +11,7 @@ final class HostRange {
     static final int MAX_HOSTS = 10_000;
 
     private static final Pattern RANGE =
-            Pattern.compile("([^\\[\\]]*)\\[(\\d{1,9}|[a-zA-Z]):(\\d{1,9}|[a-zA-Z])(?::(\\d{1,4}))?](.*)");
+            Pattern.compile("([^\\[\\]]*)\\[(\\d{0,9}|[a-zA-Z]):(\\d{1,9}|[a-zA-Z])(?::(\\d{1,4}))?](.*)");
 
     private HostRange() {}
 
@@ -36,16 +36,15 @@ final class HostRange {
             hosts.add(prefix + remainder);
             return;
         }
-        boolean isAlphabetic = Character.isLetter(range.group(2).charAt(0));
-        int from = isAlphabetic ? range.group(2).charAt(0) : Integer.parseInt(range.group(2));
+        String start = range.group(2).isEmpty() ? "0" : range.group(2);
+        boolean isAlphabetic = Character.isLetter(start.charAt(0));
+        int from = isAlphabetic ? start.charAt(0) : Integer.parseInt(start);
         int to = isAlphabetic
                 ? range.group(3).charAt(0)
                 : Integer.parseInt(range.group(3).replaceAll("\\D", "0"));
         int step = range.group(4) == null ? 1 : Math.max(1, Integer.parseInt(range.group(4)));
         for (int i = from; i <= to && hosts.size() <= MAX_HOSTS; i += step) {
-            String suffix = isAlphabetic
-                    ? String.valueOf((char) i)
-                    : String.format("%0" + range.group(2).length() + "d", i);
+            String suffix = isAlphabetic ? String.valueOf((char) i) : String.format("%0" + start.length() + "d", i);
             expandInto(prefix + range.group(1) + suffix, range.group(5), hosts);
         }
     }

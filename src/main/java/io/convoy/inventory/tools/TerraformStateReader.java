@@ -10,6 +10,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads Terraform state files and the output of {@code terraform show -json}. */
 final class TerraformStateReader implements DocumentFormatReader {
@@ -27,11 +29,18 @@ final class TerraformStateReader implements DocumentFormatReader {
 
     @Override
     public void read(DocumentNode document, FactCollector collector) {
+        if (document.has("modules") && !document.has("resources")) {
+            throw collector
+                    .problems()
+                    .addAndReject(
+                            document.location(),
+                            "This state is from before Terraform 0.12: import what 'terraform show -json' of a later version prints");
+        }
         Set<String> skippedTypes = new TreeSet<>();
         List<CloudMachine> machines = new ArrayList<>();
         for (DocumentNode resource : document.get("resources").elements()) {
             for (DocumentNode instance : resource.get("instances").elements()) {
-                readResource(resource, instance.get("attributes"), collector, machines, skippedTypes);
+                readResource(resource, instance, collector, machines, skippedTypes);
             }
         }
         Deque<DocumentNode> modules = new ArrayDeque<>();
@@ -41,11 +50,10 @@ final class TerraformStateReader implements DocumentFormatReader {
             DocumentNode module = modules.remove();
             module.get("resources")
                     .elements()
-                    .forEach(resource ->
-                            readResource(resource, resource.get("values"), collector, machines, skippedTypes));
+                    .forEach(resource -> readResource(resource, resource, collector, machines, skippedTypes));
             modules.addAll(module.get("child_modules").elements());
         }
-        CloudMachine.addRows(collector, machines);
+        CloudMachineRows.addAll(collector, machines);
         if (!skippedTypes.isEmpty()) {
             collector
                     .problems()
@@ -56,7 +64,7 @@ final class TerraformStateReader implements DocumentFormatReader {
 
     private static void readResource(
             DocumentNode resource,
-            DocumentNode values,
+            DocumentNode instance,
             FactCollector collector,
             List<CloudMachine> machines,
             Set<String> skippedTypes) {
@@ -65,7 +73,7 @@ final class TerraformStateReader implements DocumentFormatReader {
             skippedTypes.add("data." + type);
             return;
         }
-        String module = resource.get("module", "address").text();
+        DocumentNode values = instance.get("attributes", "values");
         if (type.startsWith("instaclustr_") && new InstaclustrClusterReader().canRead(values)) {
             new InstaclustrClusterReader().read(values, collector);
             return;
@@ -73,33 +81,48 @@ final class TerraformStateReader implements DocumentFormatReader {
         switch (type) {
             case "aws_msk_cluster" -> MskClusterReader.readTerraformResource(values, collector);
             case "aws_instance", "aws_spot_instance_request" ->
-                machines.add(toMachine(
-                        "aws", module, values, values.get("private_ip"), "availability_zone", "instance_type"));
+                machines.add(toMachine("aws", resource, instance, values.get("private_ip")));
             case "google_compute_instance" ->
                 machines.add(toMachine(
                         "gcp",
-                        module,
-                        values,
-                        firstElement(values.get("network_interface")).get("network_ip"),
-                        "zone",
-                        "machine_type"));
+                        resource,
+                        instance,
+                        firstElement(values.get("network_interface")).get("network_ip")));
             case "azurerm_linux_virtual_machine" ->
-                machines.add(toMachine("azure", module, values, values.get("private_ip_address"), "location", "size"));
+                machines.add(toMachine("azure", resource, instance, values.get("private_ip_address")));
             default -> skippedTypes.add(type);
         }
     }
 
     private static CloudMachine toMachine(
-            String provider, String module, DocumentNode values, DocumentNode address, String zoneKey, String typeKey) {
+            String provider, DocumentNode resource, DocumentNode instance, DocumentNode address) {
+        DocumentNode values = instance.get("attributes", "values");
+        // Azure numbers the zones within each location.
+        String location = values.get("location").text();
+        String zone = Stream.of(
+                        location, values.get("availability_zone", "zone").text())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("-"));
+        // The address of a resource is its module's address, followed by its type and name.
+        String module = resource.get("module", "address")
+                .text()
+                .replaceFirst("\\.?" + resource.get("type").text() + "\\..*", "");
         return new CloudMachine(
                 provider,
-                values.get("name"),
+                values.get("name").text(),
                 address,
-                values.get(zoneKey),
-                values.get(typeKey),
+                location,
+                zone,
+                values.get("instance_type", "machine_type", "size").text(),
                 ResourceTags.of(values.get("tags"), values.get("labels"), values.get("tags_all")),
-                module,
-                values.get("instance_state", "current_status").text());
+                instance.has("deposed", "deposed_key")
+                        ? "deposed"
+                        : values.get("instance_state", "current_status").text(),
+                new CloudMachine.Origin(
+                        "",
+                        module,
+                        resource.get("name").text(),
+                        values.get("tags").texts()));
     }
 
     private static DocumentNode firstElement(DocumentNode list) {

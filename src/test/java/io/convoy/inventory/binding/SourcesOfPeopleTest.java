@@ -52,7 +52,11 @@ class SourcesOfPeopleTest {
     }
 
     static Stream<Example> examples() {
-        return Stream.of("sources.txt", "ambiguous-sources.txt", "version-sources.txt")
+        return Stream.of(
+                        "sources.txt",
+                        "ambiguous-sources.txt",
+                        "version-sources.txt",
+                        "ansible-ec2-terraform-sources.txt")
                 .flatMap(name -> Stream.of(TestFiles.readResource(name).split("(?m)^=== ", -1)))
                 .filter(text -> !text.isBlank())
                 .map(Example::of);
