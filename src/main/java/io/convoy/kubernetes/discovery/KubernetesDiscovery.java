@@ -4,6 +4,7 @@ import io.convoy.base.Refusal;
 import io.convoy.base.SecretReference;
 import io.convoy.inventory.discovery.PlatformDiscovery;
 import io.convoy.inventory.file.ImportFormat;
+import io.convoy.inventory.gathering.OtherProduct;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
@@ -15,6 +16,7 @@ import io.convoy.kubernetes.client.KubernetesApi;
 import io.convoy.kubernetes.client.KubernetesClients;
 import io.convoy.kubernetes.client.KubernetesException;
 import io.convoy.kubernetes.model.CassandraDatacenter;
+import io.convoy.kubernetes.model.Resource;
 import io.convoy.kubernetes.model.ResourceKind;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
@@ -84,13 +86,14 @@ final class KubernetesDiscovery implements PlatformDiscovery {
         // cluster of any other kind was found.
         if (discovered.isEmpty() || api.supportsKind(ResourceKind.K8SSANDRA_CLUSTER)) {
             api.list(ResourceKind.K8SSANDRA_CLUSTER, namespace).stream()
+                    .filter(KubernetesDiscovery::isApacheCassandra)
                     .flatMap(resource -> importCassandra(resource.tree(), accessOptions))
                     .forEach(discovered::add);
         }
         if (discovered.isEmpty()) {
             throw Refusal.invalidAt(
                     "/address",
-                    "There is no K8ssandraCluster or CassandraDatacenter, and no Kafka cluster of Strimzi, that Convoy may see");
+                    "There is no K8ssandraCluster or CassandraDatacenter of Apache Cassandra, and no Kafka cluster of Strimzi, that Convoy may see");
         }
         return new Fleet(Fleet.DEFAULT_NAME, discovered);
     }
@@ -102,7 +105,8 @@ final class KubernetesDiscovery implements PlatformDiscovery {
     private static Stream<Map<String, Object>> listPlainClusters(KubernetesApi api, String namespace) {
         return api.listIfPossible(ResourceKind.CASSANDRA_DATACENTER, namespace, Map.of()).stream()
                 .map(CassandraDatacenter::new)
-                .filter(datacenter -> !datacenter.belongsToK8ssandraCluster())
+                .filter(datacenter ->
+                        !datacenter.belongsToK8ssandraCluster() && isApacheCassandra(datacenter.resource()))
                 .collect(Collectors.groupingBy(
                         datacenter -> datacenter.resource().namespace() + "/" + datacenter.clusterName(),
                         TreeMap::new,
@@ -112,22 +116,18 @@ final class KubernetesDiscovery implements PlatformDiscovery {
                 .map(items -> Map.of("apiVersion", "v1", "kind", "List", "items", items));
     }
 
-    /** Skips a resource that describes no Apache Cassandra cluster, such as one of DSE, so that its neighbours are found. */
-    private static Stream<Cluster> importUnlessOtherProduct(Map<String, Object> tree) {
-        try {
-            return ResourceImporter.importClusters(tree, ImportFormat.K8SSANDRA);
-        } catch (Refusal refusal) {
-            if (refusal.problems().stream()
-                    .noneMatch(problem -> problem.message().contains("not Apache Cassandra"))) {
-                throw refusal;
-            }
-            LOG.warnf("Discovery leaves out a Kubernetes resource: %s", refusal.problems());
-            return Stream.empty();
-        }
+    /** Returns false, with a warning, for a resource of another product such as DSE, so that its neighbours are found. */
+    private static boolean isApacheCassandra(Resource resource) {
+        Optional<OtherProduct> product = resource.textAt("spec", "serverType")
+                .or(() -> resource.textAt("spec", "cassandra", "serverType"))
+                .flatMap(OtherProduct::findIn);
+        product.ifPresent(other -> LOG.warnf(
+                "Discovery leaves out %s/%s, which %s", resource.namespace(), resource.name(), other.describe()));
+        return product.isEmpty();
     }
 
     private static Stream<Cluster> importCassandra(Map<String, Object> tree, Map<String, String> accessOptions) {
-        return importUnlessOtherProduct(tree).map(cluster -> {
+        return ResourceImporter.importClusters(tree, ImportFormat.K8SSANDRA).map(cluster -> {
             Optional<Access> access = cluster.access()
                     .flatMap(Access::kubernetes)
                     .map(found ->

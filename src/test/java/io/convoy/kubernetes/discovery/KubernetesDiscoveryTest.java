@@ -95,6 +95,37 @@ class KubernetesDiscoveryTest {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"dse, 6.8.50", "hcd, 1.1.0"})
+    void resourcesOfOtherProductsAreSkippedAndTheirNeighboursFound(String serverType, String version) {
+        Map<String, Object> server = Map.of("serverType", serverType, "serverVersion", version);
+        sides.addTargetCluster(server, "127.9.0.1");
+        sides.target.changeResource(
+                ResourceKind.K8SSANDRA_CLUSTER,
+                "orders",
+                "orders",
+                Map.of("apiVersion", ResourceKind.K8SSANDRA_CLUSTER.apiVersion()));
+        sides.target.changeResource(ResourceKind.CASSANDRA_DATACENTER, "orders", "dc-new", Map.of("spec", server));
+        sides.putInTarget(
+                ResourceKind.CASSANDRA_DATACENTER,
+                "free",
+                Map.of(
+                        "spec",
+                        Map.of(
+                                "clusterName",
+                                "free",
+                                "serverType",
+                                "cassandra",
+                                "serverVersion",
+                                "4.1.10",
+                                "size",
+                                3)));
+
+        assertThat(discovery.discoverFleet(NEW).clusters())
+                .singleElement()
+                .satisfies(cluster -> assertThat(cluster.name()).hasToString("free"));
+    }
+
     @Test
     void whoMayNotSeeKafkaClustersFindsNone() throws IOException {
         put("strimzi-v1.yaml");
