@@ -198,11 +198,18 @@ final class SourceReader {
         if (!TableReader.looksLikeTable(text) && FileTypeHint.forText(text).isEmpty()) {
             return Optional.of(YamlDocumentsParser.read(text, problems, MAX_TOOL_DEPTH));
         }
+        return isYamlWithMapping(text)
+                ? Optional.of(YamlDocumentsParser.read(text, problems, MAX_TOOL_DEPTH))
+                : Optional.empty();
+    }
+
+    /** Parses the text on trial. The result is discarded, because its locations lack the file's name. */
+    private static boolean isYamlWithMapping(String text) {
         try {
-            return Optional.of(YamlDocumentsParser.read(text, new ProblemCollector(), MAX_TOOL_DEPTH))
-                    .filter(items -> items.stream().anyMatch(SourceItem.Mapping.class::isInstance));
+            return YamlDocumentsParser.read(text, new ProblemCollector(), MAX_TOOL_DEPTH).stream()
+                    .anyMatch(SourceItem.Mapping.class::isInstance);
         } catch (Refusal e) {
-            return Optional.empty();
+            return false;
         }
     }
 

@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
  */
 public record ClusterIdentity(String aspect, Set<String> values) {
 
+    private static final String ENSEMBLE = "ZooKeeper ensemble";
+    private static final String QUORUM = "controller quorum";
+
     public static ClusterIdentity of(String aspect, String value) {
         return of(aspect, List.of(value));
     }
@@ -36,12 +39,42 @@ public record ClusterIdentity(String aspect, Set<String> values) {
     }
 
     /** Identifies a Kafka cluster by its ZooKeeper servers and chroot, written as in {@code zookeeper.connect}. */
-    static ClusterIdentity ofEnsemble(String servers, String chroot) {
+    public static ClusterIdentity ofEnsemble(String servers, String chroot) {
         return of(
-                "ZooKeeper ensemble",
+                ENSEMBLE,
                 Arrays.stream(servers.split("[,;\\s]+"))
                         .filter(server -> !server.isEmpty())
                         .map(server -> server + chroot)
                         .toList());
+    }
+
+    /** Identifies a Kafka cluster by its controllers, written as in {@code controller.quorum.voters}. */
+    public static ClusterIdentity ofQuorum(String voters) {
+        return of(QUORUM, List.of(voters.split(",")));
+    }
+
+    /**
+     * Identifies a cluster by the platform that runs it, such as {@code msk}, and its name there. This tells clusters
+     * apart whose platforms have no kind of identifier in common.
+     */
+    public static ClusterIdentity ofDeployment(String platform, String name) {
+        return of("deployment", name.isEmpty() ? "" : platform + ":" + name);
+    }
+
+    /**
+     * Combines a row's ensemble and quorum. Brokers with only an ensemble and brokers with only a quorum are different
+     * clusters, unless a server that is being migrated to KRaft has both.
+     */
+    static ClusterIdentity ofMetadataStore(List<ClusterIdentity> identities) {
+        return of(
+                ENSEMBLE + " or " + QUORUM,
+                identities.stream()
+                        .filter(identity -> identity.aspect.equals(ENSEMBLE) || identity.aspect.equals(QUORUM))
+                        .flatMap(identity -> identity.values.stream())
+                        .toList());
+    }
+
+    String firstValue() {
+        return values.iterator().next();
     }
 }

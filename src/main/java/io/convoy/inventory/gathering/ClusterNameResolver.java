@@ -26,6 +26,7 @@ final class ClusterNameResolver {
             Pattern.compile("(?i)(controller|broker|server|node)s?|kafka|kraft|[^\\p{L}\\p{N}]");
 
     private final SourceMapping mapping;
+    private final IdentityMapping identityMapping;
     private final ImportNotes notes;
     private final String soleClusterName;
     private final Map<String, String> resolvedNames = new HashMap<>();
@@ -40,6 +41,7 @@ final class ClusterNameResolver {
 
     ClusterNameResolver(SourceMapping mapping, List<FactRow> rows, ImportNotes notes) {
         this.mapping = mapping;
+        this.identityMapping = new IdentityMapping(mapping, rows);
         this.notes = notes;
         List<FactRow> namedRows = rows.stream()
                 .filter(row -> !row.getText(Column.CLUSTER).isEmpty() && !needsBrokers(row))
@@ -77,18 +79,15 @@ final class ClusterNameResolver {
 
     /** Returns the name of the row's cluster; an empty string if neither the files nor the mapping give one. */
     String resolve(FactRow row) {
-        return findNameByIdentity(row)
+        return identityMapping
+                .findName(row)
                 .orElseGet(() ->
                         resolveByName(needsBrokers(row) ? findBrokerRow(row).orElse(row) : row));
     }
 
-    /** Returns the name that the mapping gives to the row's ARN, ring or other identity. */
-    Optional<String> findNameByIdentity(FactRow row) {
-        return row.identities().stream()
-                .flatMap(identity -> mapping.clusters().entrySet().stream()
-                        .filter(entry -> identity.values().contains(entry.getKey())))
-                .map(Map.Entry::getValue)
-                .findFirst();
+    /** Returns whether the mapping names the row's cluster by its ARN, ring or other identity. */
+    boolean isMappedByIdentity(FactRow row) {
+        return identityMapping.findName(row).isPresent();
     }
 
     private String resolveByName(FactRow row) {

@@ -11,6 +11,7 @@ import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +39,7 @@ public final class FactCollector {
     private final Set<String> requestedOwners = new HashSet<>();
 
     private final Set<String> clustersWithEnvironment = new HashSet<>();
+    private final Map<String, CountedLayout> layoutsByClusterId = new HashMap<>();
 
     public FactCollector(SourceMapping mapping, ProblemCollector problems) {
         this.mapping = mapping;
@@ -61,6 +63,11 @@ public final class FactCollector {
     /** Lists a host, service or line that is not imported. The note names it and gives the reason. */
     public void leaveOut(SourceLocation location, String note) {
         problems.notes().addIgnored(location, note);
+    }
+
+    /** Returns the first layout that any file has given for the cluster, which may be this one. */
+    public CountedLayout keepFirstLayout(String clusterId, CountedLayout layout) {
+        return layoutsByClusterId.computeIfAbsent(clusterId, key -> layout);
     }
 
     public int rowCount() {
@@ -204,12 +211,8 @@ public final class FactCollector {
         Map<String, List<FactRow>> rowsByCluster =
                 rows.stream().collect(Collectors.groupingBy(names::resolve, LinkedHashMap::new, Collectors.toList()));
         int problemsBefore = problems.count();
-        rowsByCluster.forEach((name, clusterRows) -> IdentityCheck.reportConflicts(
-                name,
-                clusterRows.stream()
-                        .filter(row -> names.findNameByIdentity(row).isEmpty())
-                        .toList(),
-                problems));
+        rowsByCluster.forEach((name, clusterRows) ->
+                IdentityCheck.reportConflicts(name, clusterRows, names::isMappedByIdentity, problems));
         if (problems.count() > problemsBefore) {
             throw problems.toRefusal();
         }

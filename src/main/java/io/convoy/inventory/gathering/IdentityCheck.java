@@ -1,16 +1,14 @@
 package io.convoy.inventory.gathering;
 
 import io.convoy.inventory.file.ProblemCollector;
-import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.model.Quoted;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Reports a problem if imported rows share a cluster name but their {@link ClusterIdentity identities} prove that they
@@ -18,68 +16,59 @@ import java.util.Set;
  */
 final class IdentityCheck {
 
-    /**
-     * Limits the running time of the check. A cluster name with this many unconnected groups of rows is refused anyway.
-     */
-    private static final int MAX_GROUPS = 1000;
-
-    /**
-     * The identifiers of one kind, such as host ids, from rows that overlap and so describe the same cluster.
-     * {@code location} is that of the first row.
-     */
-    private record Group(SourceLocation location, Set<String> values) {
-
-        String firstValue() {
-            return values.iterator().next();
-        }
-    }
-
-    private final Map<String, List<Group>> groupsByAspect = new LinkedHashMap<>();
-
-    /** Holds the identities seen so far, by reference: all rows of a large ring share one. */
-    private final Set<ClusterIdentity> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    private record Evidence(ClusterIdentity identity, FactRow row) {}
 
     private IdentityCheck() {}
 
-    static void reportConflicts(String cluster, List<FactRow> rows, ProblemCollector problems) {
-        IdentityCheck check = new IdentityCheck();
-        rows.forEach(row -> row.identities().forEach(identity -> check.add(identity, row.location())));
-        check.groupsByAspect.entrySet().stream()
-                .filter(aspect -> aspect.getValue().size() > 1)
-                .findFirst()
-                .ifPresent(aspect -> {
-                    Group first = aspect.getValue().get(0);
-                    Group second = aspect.getValue().get(1);
-                    problems.add(
-                            second.location(),
-                            (cluster.isEmpty()
-                                            ? "The files name no cluster, and describe"
-                                            : "The name " + Quoted.of(cluster) + " stands for")
-                                    + " different clusters: the " + aspect.getKey() + " is '" + first.firstValue()
-                                    + "' in " + first.location().describeLine() + " and '" + second.firstValue()
-                                    + "' here. Name each in a mapping (--mapping FILE), as in 'clusters: {\""
-                                    + first.firstValue() + "\": first, \"" + second.firstValue() + "\": second}'");
-                });
+    /**
+     * Checks the rows of one cluster.
+     *
+     * @param isMapped whether the operator's mapping names a row's cluster by its identity; such rows do not conflict
+     *     with each other
+     */
+    static void reportConflicts(
+            String cluster, List<FactRow> rows, Predicate<FactRow> isMapped, ProblemCollector problems) {
+        Stream<Evidence> stated =
+                rows.stream().flatMap(row -> row.identities().stream().map(identity -> new Evidence(identity, row)));
+        Stream<Evidence> derived = rows.stream()
+                .map(row -> new Evidence(ClusterIdentity.ofMetadataStore(row.identities()), row))
+                .filter(evidence -> !evidence.identity().values().isEmpty());
+        Map<String, List<Evidence>> byAspect = Stream.concat(stated, derived)
+                .collect(Collectors.groupingBy(
+                        evidence -> evidence.identity().aspect(), LinkedHashMap::new, Collectors.toList()));
+        for (List<Evidence> evidence : byAspect.values()) {
+            Optional<Evidence> other = findOtherCluster(evidence, isMapped);
+            if (other.isPresent()) {
+                problems.add(other.get().row().location(), describeConflict(cluster, evidence.get(0), other.get()));
+                return;
+            }
+        }
     }
 
-    private void add(ClusterIdentity identity, SourceLocation location) {
-        if (!seen.add(identity)) {
-            return;
-        }
-        List<Group> groups = groupsByAspect.computeIfAbsent(identity.aspect(), aspect -> new ArrayList<>());
-        List<Group> connected = groups.stream()
-                .filter(group -> !Collections.disjoint(group.values(), identity.values()))
+    /** Returns the first piece of evidence that is not connected to the first of the list. */
+    private static Optional<Evidence> findOtherCluster(List<Evidence> evidence, Predicate<FactRow> isMapped) {
+        IdentityGroups groups = new IdentityGroups();
+        evidence.forEach(piece -> groups.add(piece.identity()));
+        List<ClusterIdentity> mapped = evidence.stream()
+                .filter(piece -> isMapped.test(piece.row()))
+                .map(Evidence::identity)
                 .toList();
-        if (connected.isEmpty()) {
-            if (groups.size() < MAX_GROUPS) {
-                groups.add(new Group(location, new LinkedHashSet<>(identity.values())));
-            }
-            return;
-        }
-        connected.get(0).values().addAll(identity.values());
-        for (Group other : connected.subList(1, connected.size())) {
-            groups.remove(other);
-            connected.get(0).values().addAll(other.values());
-        }
+        mapped.forEach(identity -> groups.join(mapped.get(0), identity.firstValue()));
+        IdentityGroups.Member firstGroup = groups.findGroup(evidence.get(0).identity());
+        return evidence.stream()
+                .filter(piece -> !groups.findGroup(piece.identity()).equals(firstGroup))
+                .findFirst();
+    }
+
+    private static String describeConflict(String cluster, Evidence first, Evidence second) {
+        String firstValue = first.identity().firstValue();
+        String secondValue = second.identity().firstValue();
+        return (cluster.isEmpty()
+                        ? "The files name no cluster, and describe"
+                        : "The name " + Quoted.of(cluster) + " stands for")
+                + " different clusters: the " + first.identity().aspect() + " is '" + firstValue + "' in "
+                + first.row().location().describeLine() + " and '" + secondValue
+                + "' here. Name each in a mapping (--mapping FILE), as in 'clusters: {\"" + firstValue
+                + "\": first, \"" + secondValue + "\": second}'";
     }
 }

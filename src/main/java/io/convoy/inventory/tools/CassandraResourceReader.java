@@ -24,7 +24,9 @@ import java.util.function.UnaryOperator;
  */
 final class CassandraResourceReader implements DocumentFormatReader {
 
-    private static final String ZONE_LABEL = "topology.kubernetes.io/zone";
+    private static final String PLATFORM = "k8ssandra";
+    private static final String[] ZONE_LABELS = {"topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"
+    };
 
     /** The cluster to which a datacenter belongs, with the values for its {@code access.kubernetes} section. */
     private record Owner(String cluster, List<ClusterIdentity> identities, Map<String, String> access) {}
@@ -45,6 +47,7 @@ final class CassandraResourceReader implements DocumentFormatReader {
         DocumentNode spec = document.get("spec");
         String resourceName = document.getPath("metadata", "name").text();
         String namespace = document.getPath("metadata", "namespace").text();
+        String uid = document.getPath("metadata", "uid").text();
         if (document.get("kind").text().equals("CassandraDatacenter")) {
             String clusterName = spec.get("clusterName").text();
             // Derive connection settings only from a standalone CassandraDatacenter. If a K8ssandraCluster owns it, the
@@ -53,12 +56,18 @@ final class CassandraResourceReader implements DocumentFormatReader {
             Map<String, String> access =
                     isPlain ? describeAccess(document, OperatorNames.toResourceName(clusterName)) : Map.of();
             DocumentNode labels = document.getPath("metadata", "labels");
+            String ownerName = isPlain
+                    ? clusterName
+                    : labels.get("k8ssandra.io/cluster-name").text();
             List<ClusterIdentity> identities = List.of(
-                    isPlain
-                            ? ClusterIdentity.ofResource(namespace, clusterName)
-                            : ClusterIdentity.ofResource(
-                                    labels.get("k8ssandra.io/cluster-namespace").text(),
-                                    labels.get("k8ssandra.io/cluster-name").text()));
+                    ClusterIdentity.ofResource(
+                            isPlain
+                                    ? namespace
+                                    : labels.get("k8ssandra.io/cluster-namespace")
+                                            .text(),
+                            ownerName),
+                    ClusterIdentity.of("uid of datacenter " + Quoted.of(resourceName), uid),
+                    ClusterIdentity.ofDeployment(PLATFORM, ownerName));
             readDatacenter(new Owner(clusterName, identities, access), document.get("metadata"), spec, spec, collector);
             return;
         }
@@ -68,14 +77,25 @@ final class CassandraResourceReader implements DocumentFormatReader {
                 clusterName.isEmpty() ? resourceName : clusterName,
                 List.of(
                         ClusterIdentity.ofResource(namespace, resourceName),
-                        ClusterIdentity.of(
-                                "uid", document.getPath("metadata", "uid").text())),
+                        ClusterIdentity.of("uid", uid),
+                        ClusterIdentity.ofDeployment(PLATFORM, resourceName)),
                 describeAccess(document, resourceName));
-        cassandra
-                .get("datacenters")
-                .elements()
-                .forEach(datacenter ->
-                        readDatacenter(owner, datacenter.get("metadata"), datacenter, cassandra, collector));
+        List<DocumentNode> datacenters = cassandra.get("datacenters").elements();
+        datacenters.forEach(
+                datacenter -> readDatacenter(owner, datacenter.get("metadata"), datacenter, cassandra, collector));
+        if (datacenters.isEmpty()) {
+            collector.leaveOut(document.location(), Quoted.of(owner.cluster()) + " has no datacenters");
+        }
+        for (DocumentNode external : spec.get("externalDatacenters").elements()) {
+            collector.leaveOut(
+                    external.location(),
+                    describeDatacenter(external.text(), owner)
+                            + " is external, so this resource does not give its nodes");
+        }
+    }
+
+    private static String describeDatacenter(String name, Owner owner) {
+        return "datacenter " + Quoted.of(name) + " of " + Quoted.of(owner.cluster());
     }
 
     /**
@@ -136,9 +156,16 @@ final class CassandraResourceReader implements DocumentFormatReader {
         if (product.isPresent()) {
             collector.leaveOut(
                     datacenter.location(),
-                    "datacenter " + Quoted.of(name) + " of " + Quoted.of(owner.cluster()) + " "
-                            + product.get().describe());
+                    describeDatacenter(name, owner) + " " + product.get().describe());
             return;
+        }
+        if (datacenter.get("stopped").text().equals("true")) {
+            collector
+                    .problems()
+                    .notes()
+                    .addGuess(
+                            datacenter.location(),
+                            describeDatacenter(name, owner) + " is imported, although it is stopped");
         }
         Map<String, String> access = owner.access();
         Map<String, String> placement =
@@ -153,7 +180,10 @@ final class CassandraResourceReader implements DocumentFormatReader {
         List<String> rackNames =
                 racks.stream().map(rack -> rack.get("name").text()).toList();
         List<String> zones = racks.stream()
-                .map(rack -> rack.getPath("nodeAffinityLabels", ZONE_LABEL).text())
+                .map(rack -> rack.has("zone")
+                        ? rack.get("zone")
+                        : rack.get("nodeAffinityLabels").get(ZONE_LABELS))
+                .map(DocumentNode::text)
                 .filter(zone -> !zone.isEmpty())
                 .toList();
         // If no racks are defined, cass-operator creates one named "default".

@@ -1,21 +1,19 @@
 package io.convoy.inventory.tools;
 
 import io.convoy.inventory.file.ImportFormat;
+import io.convoy.inventory.file.ImportNotes;
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.foreign.DocumentNode;
-import io.convoy.inventory.gathering.ClusterIdentity;
-import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
-import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.model.Quoted;
 import java.util.List;
-import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Reads the Cassandra and Kafka services of a Docker Compose file, which it recognises by their images. */
+/** Reads the Cassandra and Kafka services of a Docker Compose file. */
 final class ComposeFileReader implements DocumentFormatReader {
-
-    private static final Pattern NUMERIC_SUFFIX = Pattern.compile("[-_]?\\d+$");
 
     @Override
     public ImportFormat format() {
@@ -24,108 +22,96 @@ final class ComposeFileReader implements DocumentFormatReader {
 
     @Override
     public boolean canRead(DocumentNode document) {
-        return document.get("services").entries().values().stream().anyMatch(service -> service.has("image", "build"));
+        return document.get("services").entries().values().stream()
+                .anyMatch(service -> service.has("image", "build", "extends"));
     }
 
     @Override
     public void read(DocumentNode document, FactCollector collector) {
-        List<ComposeService> services = document.get("services").entries().entrySet().stream()
-                .map(entry -> ComposeService.of(entry.getKey(), entry.getValue()))
+        if (document.has("include")) {
+            collector.leaveOut(document.get("include").location(), "the files under 'include': import them too");
+        }
+        List<ComposeService> services = document.get("services").entries().keySet().stream()
+                .map(name -> ComposeService.of(name, document.get("services"), collector.problems()))
                 .toList();
-        boolean hasSeveralClusterIds = services.stream()
-                        .map(ComposeService::clusterId)
-                        .filter(id -> !id.isEmpty())
-                        .distinct()
-                        .count()
-                > 1;
-        String project = document.get("name").text();
-        for (ComposeService service : services) {
-            Optional<String> reason = service.findReasonToLeaveOut(collector.mapping());
-            if (reason.isPresent()) {
-                collector.leaveOut(
-                        service.definition().location(),
-                        "service '" + service.name() + "' is not a node: " + reason.get());
-                continue;
-            }
-            String kind = service.findKind().orElseThrow();
-            String cluster = hasSeveralClusterIds && kind.equals("kafka")
-                    ? NUMERIC_SUFFIX.matcher(service.name()).replaceFirst("")
-                    : project.isEmpty() ? kind : project;
-            for (String host : listHosts(service, collector)) {
-                FactRow row = toRow(service, kind, host);
-                row.with(
-                        Column.CLUSTER,
-                        collector.mapping().clusters().containsKey(service.name()) ? service.name() : "");
-                collector.guessValue(row, Column.CLUSTER, cluster, "no setting names a cluster");
-                collector.add(row);
+        ComposeNodeFilter filter = new ComposeNodeFilter(services, collector);
+        List<ComposeNode> nodes = services.stream()
+                .flatMap(service -> filter.detectKind(service).map(kind -> new ComposeNode(service, kind)).stream())
+                .toList();
+        ComposeTopology topology = new ComposeTopology(nodes);
+        String project = ComposeVariables.removeUnresolved(
+                ComposeVariables.applyDefaults(document.get("name").text()));
+        Map<String, Long> usesByName = nodes.stream()
+                .flatMap(node -> Stream.of(node.service().name(), node.service().getText("hostname"))
+                        .distinct())
+                .collect(Collectors.groupingBy(name -> name, Collectors.counting()));
+        for (ComposeNode node : nodes) {
+            List<String> hosts = listHosts(node.service(), usesByName, collector);
+            hosts.forEach(host -> collector.add(node.toRow(host, topology, project, collector)));
+            if (!hosts.isEmpty()) {
+                noteAssumptions(node.service(), collector);
             }
         }
     }
 
-    /** Returns the name of each container. Compose numbers the replicas of a service. */
-    private static List<String> listHosts(ComposeService service, FactCollector collector) {
-        DocumentNode definition = service.definition();
-        DocumentNode replicas =
-                definition.has("scale") ? definition.get("scale") : definition.getPath("deploy", "replicas");
-        if (replicas.intValue() > HostRange.MAX_HOSTS) {
-            throw collector
-                    .problems()
-                    .addAndReject(
-                            replicas.location(), "These are more replicas than one cluster has: correct the number");
+    /**
+     * Returns the name of each container. Compose numbers the replicas of a service. A {@code hostname} is used only if
+     * it is no template and no other node has it.
+     */
+    private static List<String> listHosts(
+            ComposeService service, Map<String, Long> usesByName, FactCollector collector) {
+        int replicas = countReplicas(service, collector.problems());
+        if (replicas == 0) {
+            collector.leaveOut(service.location(), "service " + Quoted.of(service.name()) + " has no replicas");
         }
-        if (replicas.text().equals("0")) {
-            collector.leaveOut(replicas.location(), "service '" + service.name() + "' has no replicas");
-            return List.of();
-        }
-        return replicas.intValue() > 1
-                ? IntStream.rangeClosed(1, replicas.intValue())
+        String hostname = service.getText("hostname");
+        boolean isUsable = hostname.matches("[^${]+") && usesByName.getOrDefault(hostname, 0L) == 1;
+        return replicas == 1
+                ? List.of(isUsable ? hostname : service.name())
+                : IntStream.rangeClosed(1, replicas)
                         .mapToObj(number -> service.name() + "-" + number)
-                        .toList()
-                : List.of(
-                        definition.has("hostname") ? definition.get("hostname").text() : service.name());
+                        .toList();
     }
 
-    private static FactRow toRow(ComposeService service, String kind, String host) {
-        FactRow row = FactRow.fromTool(service.definition().location())
-                .with(Column.KIND, kind)
-                .with(Column.VERSION, service.readVersion())
-                .with(Column.HOST, host);
-        service.definition()
-                .get("networks")
-                .entries()
-                .values()
-                .forEach(network ->
-                        row.with(Column.ADDRESS, network.get("ipv4_address").text()));
-        return kind.equals("kafka") ? addKafkaSettings(service, row) : addCassandraSettings(service, row);
-    }
-
-    private static FactRow addCassandraSettings(ComposeService service, FactRow row) {
-        String seeds = service.getVariable("CASSANDRA_SEEDS");
-        if (!seeds.isEmpty()) {
-            List<String> ownNames = List.of(
-                    service.name(),
-                    row.getText(Column.HOST),
-                    row.getText(Column.ADDRESS),
-                    service.definition().get("container_name").text());
-            row.withIdentity(ClusterIdentity.of(
-                    "ring",
-                    Stream.concat(
-                                    Stream.of(seeds.split("[,\\s]+")).map(seed -> seed.replaceFirst(":\\d+$", "")),
-                                    ownNames.stream())
-                            .toList()));
+    private static int countReplicas(ComposeService service, ProblemCollector problems) {
+        DocumentNode replicas = Stream.of(service.get("scale"), service.get("deploy", "replicas"))
+                .filter(value -> !value.text().isEmpty())
+                .findFirst()
+                .orElseGet(() -> service.get("deploy", "mode"));
+        String count = ComposeVariables.applyDefaults(replicas.text());
+        if (count.isEmpty() || count.equals("replicated")) {
+            return 1;
         }
-        return row.with(Column.CLUSTER, service.getVariable("CASSANDRA_CLUSTER_NAME"))
-                .with(Column.DATACENTER, service.getVariable("CASSANDRA_DC", "CASSANDRA_DATACENTER"))
-                .with(Column.RACK, service.getVariable("CASSANDRA_RACK"));
+        if (!count.matches("\\d{1,9}")) {
+            throw problems.addAndReject(
+                    replicas.location(),
+                    "The file does not give the number of containers of service " + Quoted.of(service.name())
+                            + ": write it as 'deploy.replicas'");
+        }
+        if (Integer.parseInt(count) > HostRange.MAX_HOSTS) {
+            throw problems.addAndReject(
+                    replicas.location(), "These are more replicas than one cluster has: correct the number");
+        }
+        return Integer.parseInt(count);
     }
 
-    private static FactRow addKafkaSettings(ComposeService service, FactRow row) {
-        ServerPropertiesReader.parseZooKeeperConnect(service.getKafkaSetting("ZOOKEEPER_CONNECT"), row);
-        row.with(Column.RACK, service.getKafkaSetting("BROKER_RACK"))
-                .with(Column.METADATA, service.getKafkaSetting("PROCESS_ROLES").isEmpty() ? "" : "kraft")
-                .withIdentity(ClusterIdentity.of("cluster id", service.clusterId()))
-                .withIdentity(
-                        ServerPropertiesReader.identifyQuorum(service.getKafkaSetting("CONTROLLER_QUORUM_VOTERS")));
-        return service.isController() ? row.asController() : row;
+    private static void noteAssumptions(ComposeService service, FactCollector collector) {
+        String subject = "service " + Quoted.of(service.name());
+        ImportNotes notes = collector.problems().notes();
+        List<String> profiles = service.get("profiles").texts();
+        if (!profiles.isEmpty()) {
+            notes.addGuess(
+                    service.location(),
+                    subject + " is imported, although it starts only with the profile "
+                            + String.join(" or ", profiles));
+        }
+        if (service.image().readVersion().isEmpty()) {
+            notes.addGuess(
+                    service.location(),
+                    "the image of " + subject + " gives no version, so that of its cluster is assumed");
+        }
+        if (service.hasSettingsInOtherFiles()) {
+            collector.leaveOut(service.location(), "the settings that " + subject + " takes from other files");
+        }
     }
 }

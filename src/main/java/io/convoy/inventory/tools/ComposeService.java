@@ -1,138 +1,163 @@
 package io.convoy.inventory.tools;
 
-import io.convoy.inventory.foreign.ConfluentVersions;
+import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.foreign.DocumentNode;
-import io.convoy.inventory.gathering.NameMeaning;
-import io.convoy.inventory.gathering.OtherProduct;
-import io.convoy.inventory.gathering.SourceMapping;
-import io.convoy.inventory.gathering.VersionExtractor;
 import io.convoy.inventory.model.Quoted;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** One service of a Docker Compose file, and whether it is a node of Cassandra or Kafka. */
-record ComposeService(String name, DocumentNode definition, Map<String, String> environment) {
+/**
+ * One service of a Docker Compose file, with the defaults of its variables applied.
+ *
+ * @param definitions the service's own definition, followed by those that it extends
+ */
+record ComposeService(
+        String name, List<DocumentNode> definitions, ComposeImage image, Map<String, String> environment) {
 
-    /** Matches an image reference. Group 1 is the name without its registry and path, and group 2 is the tag. */
-    private static final Pattern IMAGE = Pattern.compile("(?:.*/)?([^/:@]+)(?::([^@]+))?(?:@.*)?");
+    private static final int MAX_DEFINITIONS = 32;
 
-    private static final Pattern VARIABLE_WITH_DEFAULT = Pattern.compile("\\$\\{[^}:-]*:?-?([^}]*)}");
+    private static final Pattern CONFIGURATION_PATH = Pattern.compile(
+            "cassandra(\\.yaml|-rackdc|/conf)|/etc/cassandra|server\\.properties|(kafka|shared)/config");
 
-    /** Confluent's broker images, whose names do not mention Kafka. */
-    private static final Set<String> CONFLUENT_BROKER_IMAGES = Set.of("cp-server", "confluent-local");
+    static ComposeService of(String name, DocumentNode services, ProblemCollector problems) {
+        List<DocumentNode> definitions = new ArrayList<>();
+        for (String next = name; services.has(next); next = findBase(services.get(next))) {
+            definitions.add(services.get(next));
+            if (definitions.size() > MAX_DEFINITIONS) {
+                throw problems.addAndReject(
+                        services.getPath(name, "extends").location(),
+                        "The 'extends' of service " + Quoted.of(name) + " leads in a circle or through more than "
+                                + MAX_DEFINITIONS + " services: correct it");
+            }
+        }
+        if (definitions.isEmpty()) {
+            definitions.add(services.get(name));
+        }
+        Map<String, String> environment = new HashMap<>();
+        definitions.forEach(definition -> readEnvironment(definition).forEach(environment::putIfAbsent));
+        String image = ComposeVariables.applyDefaults(find(definitions, "image").text());
+        return new ComposeService(name, definitions, ComposeImage.of(image), environment);
+    }
 
-    private static final Pattern SERVER_COMMAND = Pattern.compile(
-            "kafka-server-start|/etc/(confluent|kafka)/docker/run|start-kafka\\.sh|/run\\.sh|cassandra +-[fR]|entrypoint\\.sh( +cassandra|['\" ]*$)|^(cassandra|kafka)$|^-[A-Za-z]\\S*+(?: -\\S++)*+$");
+    /** Returns the name of the service in the same file that the definition extends, or an empty string. */
+    private static String findBase(DocumentNode definition) {
+        DocumentNode base = definition.get("extends");
+        return base.has("file") ? "" : base.text() + base.get("service").text();
+    }
 
-    private static final Pattern CLIENT_COMMAND = Pattern.compile(
-            "kafka-(topics|console|configs|acls|mirror|producer|consumer|verifiable)[\\w-]*|cqlsh|nodetool|cassandra-stress|connect-(distributed|standalone|mirror)|zookeeper-server-start|sleep infinity|tail -f");
-
-    static ComposeService of(String name, DocumentNode definition) {
-        Map<String, String> environment = new LinkedHashMap<>();
+    /** Reads the variables of a container. One without a value is passed on from the shell. */
+    private static Map<String, String> readEnvironment(DocumentNode definition) {
+        Map<String, String> environment = new HashMap<>();
         DocumentNode variables = definition.get("environment");
-        variables.entries().forEach((key, value) -> environment.put(key, value.text()));
+        variables
+                .entries()
+                .forEach((key, value) -> environment.put(key, value.item().isNothing() ? "$" + key : value.text()));
         variables.texts().stream()
                 .map(pair -> pair.split("=", 2))
-                .filter(pair -> pair.length == 2)
-                .forEach(pair -> environment.put(pair[0], pair[1]));
-        return new ComposeService(name, definition, environment);
+                .forEach(pair -> environment.put(pair[0], pair.length == 2 ? pair[1] : "$" + pair[0]));
+        return environment;
+    }
+
+    private static DocumentNode find(List<DocumentNode> definitions, String key, String... path) {
+        return definitions.stream()
+                .map(definition -> definition.getPath(key, path))
+                .filter(value -> !value.item().isNothing())
+                .findFirst()
+                .orElseGet(() -> definitions.get(0).getPath(key, path));
+    }
+
+    DocumentNode get(String key, String... path) {
+        return find(definitions, key, path);
+    }
+
+    String getText(String key) {
+        return ComposeVariables.applyDefaults(get(key).text());
+    }
+
+    /** Returns the entries of {@code ports} or {@code volumes}; of an entry in the long syntax, only its target. */
+    Stream<String> listTargets(String key) {
+        return definitions.stream()
+                .flatMap(definition -> definition.get(key).elements().stream())
+                .map(entry -> entry.text() + entry.get("target").text());
+    }
+
+    SourceLocation location() {
+        return definitions.get(0).location();
+    }
+
+    /** Returns the name of the first of the variables that is set. */
+    Optional<String> findVariable(String... names) {
+        return Stream.of(names)
+                .filter(variable -> !environment.getOrDefault(variable, "").isBlank())
+                .findFirst();
     }
 
     /** Returns the value of the first of the variables that is set, or an empty string. */
     String getVariable(String... names) {
-        return Stream.of(names)
-                .map(variable -> environment.getOrDefault(variable, "").strip())
-                .filter(value -> !value.isEmpty())
+        return findVariable(names)
+                .map(environment::get)
+                .map(value -> ComposeVariables.applyDefaults(value).strip())
+                .orElse("");
+    }
+
+    /** Returns the variables for a broker setting, which Bitnami's images take with the prefix {@code KAFKA_CFG_}. */
+    static String[] toKafkaVariables(String setting) {
+        return new String[] {"KAFKA_" + setting, "KAFKA_CFG_" + setting};
+    }
+
+    boolean hasKafkaSetting(String... settings) {
+        return Stream.of(settings)
+                .anyMatch(setting -> findVariable(toKafkaVariables(setting)).isPresent());
+    }
+
+    /** Returns the entrypoint and command that replace those of the image, or an empty string. */
+    String command() {
+        return Stream.of("entrypoint", "command")
+                .flatMap(key -> get(key).texts().stream())
+                .collect(Collectors.joining(" "))
+                .strip();
+    }
+
+    boolean extendsOtherFile() {
+        return definitions.stream()
+                .anyMatch(definition -> definition.get("extends").has("file"));
+    }
+
+    boolean hasSettingsInOtherFiles() {
+        return extendsOtherFile()
+                || definitions.stream().anyMatch(definition -> definition.has("env_file", "configs"))
+                || listTargets("volumes").anyMatch(CONFIGURATION_PATH.asPredicate());
+    }
+
+    /** Returns whether the service forms a cluster by itself unless its variables say otherwise. */
+    boolean isStandaloneByDefault() {
+        return image.isStandaloneByDefault() && command().isEmpty() && !hasSettingsInOtherFiles();
+    }
+
+    /** Returns the fixed IP address of the container, or an empty string. */
+    String address() {
+        return get("networks").entries().values().stream()
+                .map(network -> ComposeVariables.applyDefaults(
+                        network.get("ipv4_address").text()))
+                .filter(address -> !address.isEmpty() && !ComposeVariables.isUnresolved(address))
                 .findFirst()
                 .orElse("");
     }
 
-    /** Returns a broker setting, which Bitnami's images take with the prefix {@code KAFKA_CFG_}. */
-    String getKafkaSetting(String setting) {
-        return getVariable("KAFKA_" + setting, "KAFKA_CFG_" + setting);
-    }
-
-    String clusterId() {
-        return getVariable("CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID");
-    }
-
-    boolean isController() {
-        String roles = getKafkaSetting("PROCESS_ROLES");
-        return NameMeaning.of(roles.isEmpty() ? name : roles).isController();
-    }
-
-    Optional<String> findKind() {
-        return CONFLUENT_BROKER_IMAGES.contains(imagePart(1))
-                ? Optional.of("kafka")
-                : NameMeaning.of(imagePart(1)).findNodeKind();
-    }
-
-    /** Returns the product's version, or an empty string if the image's tag does not give it. */
-    String readVersion() {
-        String tag = VersionExtractor.extractNumber(imagePart(2)).replaceFirst("-.*", "");
-        boolean isConfluent = imagePart(1).startsWith("cp-") || CONFLUENT_BROKER_IMAGES.contains(imagePart(1));
-        String version = isConfluent ? ConfluentVersions.toKafkaVersion(tag) : tag;
-        // Debezium tags its Kafka image with its own version.
-        return version.matches("\\d+(\\.\\d+){1,3}") && !image().contains("debezium/") ? version : "";
-    }
-
-    /**
-     * Returns why the service is not a Cassandra or Kafka node; empty if it is one. If the operator's mapping file
-     * lists the service as a cluster, only its image is checked.
-     */
-    Optional<String> findReasonToLeaveOut(SourceMapping mapping) {
-        Optional<OtherProduct> product = OtherProduct.findIn(image());
-        if (product.isPresent() || findKind().isEmpty()) {
-            return Optional.of(
-                    image().isEmpty()
-                            ? "it names no image"
-                            : "its image " + Quoted.of(image()) + " "
-                                    + product.map(OtherProduct::describe)
-                                            .orElse("is not one of a Cassandra node or a Kafka broker"));
-        }
-        if (mapping.clusters().containsKey(name)) {
-            return Optional.empty();
-        }
-        String command = Stream.of("entrypoint", "command")
-                .flatMap(key -> definition.get(key).texts().stream())
-                .collect(Collectors.joining(" "))
-                .strip();
-        if (!command.isEmpty() && SERVER_COMMAND.matcher(command).find()) {
-            return Optional.empty();
-        }
-        Matcher client = CLIENT_COMMAND.matcher(command);
-        if (client.find()) {
-            return Optional.of("it runs " + Quoted.of(client.group()) + " instead of a node");
-        }
-        String remedy = "; if it is a node, list it under 'clusters' in a mapping";
-        return hasServerSettings()
-                ? Optional.empty()
-                : NameMeaning.of(name)
-                        .exclusion()
-                        .map(reason -> "it " + reason + remedy)
-                        .or(() -> command.isEmpty()
-                                ? Optional.empty()
-                                : Optional.of("its command replaces the image's" + remedy));
-    }
-
-    private boolean hasServerSettings() {
-        return !getVariable("CASSANDRA_SEEDS", "CASSANDRA_CLUSTER_NAME").isEmpty()
-                || Stream.of("PROCESS_ROLES", "ADVERTISED_LISTENERS", "LISTENERS")
-                        .anyMatch(setting -> !getKafkaSetting(setting).isEmpty());
-    }
-
-    private String image() {
-        return VARIABLE_WITH_DEFAULT.matcher(definition.get("image").text()).replaceAll("$1");
-    }
-
-    private String imagePart(int group) {
-        Matcher image = IMAGE.matcher(image());
-        return image.matches() && image.group(group) != null ? image.group(group) : "";
+    /** Returns the names and the address by which other containers reach the service. */
+    List<String> listNetworkNames() {
+        return Stream.concat(
+                        Stream.of(name, "tasks." + name, getText("hostname"), getText("container_name"), address()),
+                        get("networks").entries().values().stream()
+                                .flatMap(network -> network.get("aliases").texts().stream()))
+                .filter(networkName -> !networkName.isEmpty())
+                .toList();
     }
 }

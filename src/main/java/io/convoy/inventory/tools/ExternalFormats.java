@@ -104,8 +104,12 @@ public final class ExternalFormats {
     private static String describeUnrecognised(DocumentNode document) {
         String kind = document.get("kind", "name").text();
         String name = document.getPath("metadata", "name").text();
+        String apiVersion = document.get("apiVersion").text();
+        String reason = apiVersion.isEmpty()
+                ? "describes no cluster"
+                : "of " + apiVersion + " is not a resource that Convoy reads";
         return "'" + kind + "' "
-                + OtherProduct.findIn(kind).map(OtherProduct::describe).orElse("describes no cluster")
+                + OtherProduct.findIn(kind).map(OtherProduct::describe).orElse(reason)
                 + (name.isEmpty() ? "" : " (" + name + ")");
     }
 }

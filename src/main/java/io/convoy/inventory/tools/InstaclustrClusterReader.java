@@ -8,6 +8,7 @@ import io.convoy.inventory.gathering.EnvironmentNames;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.gathering.NameMeaning;
+import io.convoy.inventory.model.Quoted;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -44,12 +45,14 @@ final class InstaclustrClusterReader implements DocumentFormatReader {
         DocumentNode name = cluster.has(NAME_KEYS) ? cluster.get(NAME_KEYS) : document.getPath("metadata", "name");
         DocumentNode bundle = findPrimaryBundle(cluster);
         Optional<String> kind = detectKind(document, bundle);
-        if (kind.isEmpty()) {
-            collector
-                    .problems()
-                    .notes()
-                    .addIgnored(
-                            document.location(), "cluster '" + name.text() + "' is neither of Cassandra nor of Kafka");
+        boolean isDeleted = (document.get("status").text()
+                        + document.getPath("status", "state").text())
+                .equals("DELETED");
+        if (kind.isEmpty() || isDeleted) {
+            collector.leaveOut(
+                    document.location(),
+                    "cluster " + Quoted.of(name.text())
+                            + (isDeleted ? " has been deleted" : " is neither of Cassandra nor of Kafka"));
             return;
         }
         DocumentNode statedVersion =
@@ -67,7 +70,9 @@ final class InstaclustrClusterReader implements DocumentFormatReader {
                             .text()));
             row.withIdentity(ClusterIdentity.ofResource(
                     document.getPath("metadata", "namespace").text(), name.text()));
+            row.withIdentity(ClusterIdentity.ofDeployment("instaclustr", name.text()));
             row.with(Column.VERSION, version.location(), version.text());
+            row.with(Column.METADATA, cluster.get("kraft").elements().isEmpty() ? "" : "kraft");
             collector.guessValue(row, Column.ENVIRONMENT, environment, "inferred from the SLA tier");
         };
         List<DocumentNode> datacenters = listDatacenters(cluster);

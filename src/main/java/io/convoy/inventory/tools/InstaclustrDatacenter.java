@@ -49,6 +49,7 @@ record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNod
         List<DocumentNode> nodes = status.get("nodes").elements();
         if (nodes.stream().noneMatch(node -> node.has(ADDRESS_KEYS))) {
             addRowsFromNodeCount(collector, fillCommonColumns);
+            addDedicatedServers(collector, fillCommonColumns);
             return;
         }
         nodes.forEach(node -> addNode(node, collector, fillCommonColumns));
@@ -70,6 +71,7 @@ record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNod
                     .with(Column.ADDRESS, address)
                     .with(Column.RACK, node.get("rack").text())
                     .with(Column.NODE_SIZE, node.get(NODE_SIZE_KEYS).text());
+            row.with(Column.METADATA, roles.contains("KAFKA_KRAFT_CONTROLLER") ? "kraft" : "");
             fillCommonColumns.accept(isController ? row.asController() : row);
             collector.add(row);
         }
@@ -109,9 +111,31 @@ record InstaclustrDatacenter(DocumentNode spec, DocumentNode status, DocumentNod
                         .intValue();
         SourceLocation location = spec.location();
         NodeDistribution.overUnnamedRacks(nodes, racks).addRows(collector, location, fillCommonColumns);
-        collector
-                .problems()
-                .notes()
-                .addGuess(location, "the nodes are spread over as many racks as there are copies of the data");
+        if (!spec.has("rack_allocation")) {
+            collector
+                    .problems()
+                    .notes()
+                    .addGuess(location, "the nodes are spread over as many racks as there are copies of the data");
+        }
+    }
+
+    /** Accounts for the controllers and ZooKeeper servers that a Kafka cluster counts beside its brokers. */
+    private void addDedicatedServers(FactCollector collector, Consumer<FactRow> fillCommonColumns) {
+        for (DocumentNode servers :
+                cluster.get("dedicatedZookeeper", "dedicated_zookeeper").elements()) {
+            collector.leaveOut(servers.location(), "the dedicated ZooKeeper servers are not brokers");
+        }
+        for (DocumentNode servers : cluster.get("dedicatedKraftController", "dedicated_kraft_controller")
+                .elements()) {
+            String nodeSize = servers.get("controllerNodeSize", "controller_node_size", "nodeSize")
+                    .text();
+            int count = servers.get("controllerNodeCount", "controller_node_count", "nodesNumber")
+                    .intValue();
+            NodeDistribution.overUnnamedRacks(count, 1)
+                    .addRows(
+                            collector,
+                            servers.location(),
+                            row -> fillCommonColumns.accept(row.asController().with(Column.NODE_SIZE, nodeSize)));
+        }
     }
 }

@@ -1,12 +1,15 @@
 package io.convoy.inventory.tools;
 
+import io.convoy.base.Plurals;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.foreign.NodeDistribution;
 import io.convoy.inventory.foreign.ResourceTags;
 import io.convoy.inventory.gathering.ClusterIdentity;
 import io.convoy.inventory.gathering.Column;
+import io.convoy.inventory.gathering.CountedLayout;
 import io.convoy.inventory.gathering.FactCollector;
+import io.convoy.inventory.model.Quoted;
 import java.util.List;
 
 /**
@@ -39,26 +42,30 @@ final class MskClusterReader implements DocumentFormatReader {
                 ? List.of(document)
                 : document.get("ClusterInfo", "ClusterInfoList").elements();
         clusters.forEach(cluster -> readCluster(cluster, collector));
+        if (!document.get("NextToken").text().isEmpty()) {
+            collector.leaveOut(
+                    document.get("NextToken").location(),
+                    "further clusters: the list continues on another page, so import that too");
+        }
     }
 
     private static void readCluster(DocumentNode cluster, FactCollector collector) {
         DocumentNode provisioned = cluster.has("Provisioned") ? cluster.get("Provisioned") : cluster;
-        if (cluster.get("State").text().equals("DELETING")) {
-            collector
-                    .problems()
-                    .notes()
-                    .addIgnored(
-                            cluster.location(), "'" + cluster.get("ClusterName").text() + "' is being deleted");
+        String name = Quoted.of(cluster.get("ClusterName").text());
+        String state = cluster.get("State").text();
+        if (state.equals("DELETING")) {
+            collector.leaveOut(cluster.location(), name + " is being deleted");
             return;
         }
         if (cluster.get("ClusterType").text().equals("SERVERLESS")) {
+            collector.leaveOut(cluster.location(), name + " is serverless: it has no brokers to move");
+            return;
+        }
+        if (state.equals("FAILED") || state.equals("CREATING")) {
             collector
                     .problems()
                     .notes()
-                    .addIgnored(
-                            cluster.location(),
-                            "'" + cluster.get("ClusterName").text() + "' is serverless: it has no brokers to move");
-            return;
+                    .addGuess(cluster.location(), name + " is imported, although its state is " + state);
         }
         DocumentNode brokers = provisioned.get("BrokerNodeGroupInfo");
         new MskCluster(
@@ -103,11 +110,12 @@ final class MskClusterReader implements DocumentFormatReader {
         private void addRows(FactCollector collector) {
             String[] arnParts = arn.text().split(":", 5);
             String region = arnParts.length > 3 ? arnParts[3] : "";
-            List<String> racks = zones.texts();
+            List<String> racks = resolveRacks(collector);
             new NodeDistribution(brokers, racks.isEmpty() ? List.of("unknown") : racks)
                     .addRows(collector, name.location(), row -> {
                         row.with(Column.CLUSTER, name.text())
                                 .withIdentity(ClusterIdentity.of("ARN", arn.text()))
+                                .withIdentity(ClusterIdentity.ofDeployment("msk", name.text()))
                                 .with(Column.KIND, "kafka")
                                 .with(Column.VERSION, version.location(), version.text())
                                 .with(Column.PROVIDER, "aws")
@@ -117,6 +125,31 @@ final class MskClusterReader implements DocumentFormatReader {
                                 .with(Column.METADATA, version.text().contains("kraft") ? "kraft" : "");
                         tags.copyTo(row);
                     });
+        }
+
+        /**
+         * Returns the racks of the cluster's first description. Terraform names them by subnet and the AWS CLI by zone, so
+         * the brokers would otherwise be counted twice.
+         */
+        private List<String> resolveRacks(FactCollector collector) {
+            CountedLayout own = new CountedLayout(name.location(), brokers, nodeSize.text(), zones.texts());
+            CountedLayout first =
+                    arn.text().isEmpty() || brokers == 0 ? own : collector.keepFirstLayout(arn.text(), own);
+            if (first.nodes() != brokers || !first.nodeSize().equals(own.nodeSize())) {
+                throw collector
+                        .problems()
+                        .addAndReject(
+                                name.location(),
+                                "Cluster " + Quoted.of(name.text()) + " has " + describe(first) + " in "
+                                        + first.location().describeLine() + " and " + describe(own)
+                                        + " here: import only the current description");
+            }
+            return first.racks();
+        }
+
+        private static String describe(CountedLayout layout) {
+            return Plurals.format(layout.nodes(), "broker")
+                    + (layout.nodeSize().isEmpty() ? "" : " of " + Quoted.of(layout.nodeSize()));
         }
     }
 }

@@ -73,7 +73,8 @@ final class StrimziResourceReader implements DocumentFormatReader {
                 .withIdentity(ClusterIdentity.ofResource(
                         resource.getPath("metadata", "namespace").text(), cluster))
                 .withIdentity(ClusterIdentity.of(
-                        "cluster id", resource.getPath("status", "clusterId").text()));
+                        "cluster id", resource.getPath("status", "clusterId").text()))
+                .withIdentity(ClusterIdentity.ofDeployment("strimzi", cluster));
     }
 
     /**

@@ -56,6 +56,8 @@ class SourcesOfPeopleTest {
                         "sources.txt",
                         "ambiguous-sources.txt",
                         "version-sources.txt",
+                        "compose-sources.txt",
+                        "managed-sources.txt",
                         "ansible-ec2-terraform-sources.txt")
                 .flatMap(name -> Stream.of(TestFiles.readResource(name).split("(?m)^=== ", -1)))
                 .filter(text -> !text.isBlank())
