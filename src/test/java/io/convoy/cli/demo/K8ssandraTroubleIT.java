@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.convoy.lab.cassandraclients.ClusterAdministrator;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
 import io.convoy.lab.kubernetes.KubernetesLab;
 import io.convoy.lab.kubernetes.LabKubernetesClient;
@@ -109,6 +110,35 @@ class K8ssandraTroubleIT {
 
     /** Whichever looks first tells of it: the monitor in the log, or the run, which then asks for a person. */
     private static void resumeOperatorFromOutside(LabKubernetesClient old, String run) {
+        try (ClusterAdministrator administrator =
+                ClusterAdministrator.login(rig.shop().operatorClientConfig())) {
+            Map<String, Map<String, Integer>> replication = administrator.readReplication();
+            resumeUntilPausedAgain(old);
+            restoreReplication(administrator, replication);
+        }
+        if (TestConvoy.isStopped(rig.convoy().client().get("/runs/" + run))) {
+            rig.convoy().client().post("/runs/" + run + "/retry", Map.of());
+        }
+    }
+
+    /** The operator may have had the time to remove the new datacenters from the keyspaces that it manages. */
+    private static void restoreReplication(
+            ClusterAdministrator administrator, Map<String, Map<String, Integer>> wanted) {
+        await().atMost(Duration.ofMinutes(5))
+                .during(Duration.ofSeconds(20))
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> {
+                    Map<String, Map<String, Integer>> found = administrator.readReplication();
+                    wanted.forEach((keyspace, factors) -> {
+                        if (!factors.equals(found.get(keyspace))) {
+                            administrator.setReplication(keyspace, factors);
+                        }
+                    });
+                    return found.equals(wanted);
+                });
+    }
+
+    private static void resumeUntilPausedAgain(LabKubernetesClient old) {
         ObjectNode operator = old.get(ShopRig.OPERATOR_PATH).orElseThrow();
         operator.withObject("/spec").put("replicas", 1);
         operator.withObject("/spec/template/spec/containers/0/env/0").put("value", "true");
@@ -117,8 +147,5 @@ class K8ssandraTroubleIT {
             assertThat(rig.isOldControlPlaneActive()).isFalse();
             assertThat(ShopRig.DEMO_DIRECTORY.serverLog()).content().contains("is moving, and is paused again");
         });
-        if (TestConvoy.isStopped(rig.convoy().client().get("/runs/" + run))) {
-            rig.convoy().client().post("/runs/" + run + "/retry", Map.of());
-        }
     }
 }
