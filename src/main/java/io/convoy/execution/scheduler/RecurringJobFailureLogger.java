@@ -2,6 +2,7 @@ package io.convoy.execution.scheduler;
 
 import io.convoy.database.DatabaseFailure;
 import io.convoy.database.DatabaseOutageReporter;
+import io.quarkus.runtime.ShutdownEvent;
 import io.quarkus.scheduler.FailedExecution;
 import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
@@ -14,12 +15,22 @@ class RecurringJobFailureLogger {
     private static final Logger LOG = Logger.getLogger(RecurringJobFailureLogger.class);
 
     private final DatabaseOutageReporter outages;
+    private volatile boolean isStopping;
 
     RecurringJobFailureLogger(DatabaseOutageReporter outages) {
         this.outages = outages;
     }
 
+    void onShutdown(@Observes ShutdownEvent event) {
+        isStopping = true;
+    }
+
     void onFailure(@Observes FailedExecution execution) {
+        if (isStopping) {
+            // A job that is still running loses its database. The next instance repeats its work.
+            LOG.debug("A recurring job was cut off by the shutdown", execution.getException());
+            return;
+        }
         DatabaseFailure.findIn(execution.getException())
                 .ifPresentOrElse(outages::recordFailure, () -> logFailure(execution));
     }
