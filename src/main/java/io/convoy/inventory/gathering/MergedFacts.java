@@ -47,9 +47,7 @@ final class MergedFacts {
         if (!isConsistent && mayDiffer) {
             droppedKeys.add(key);
             facts.remove(key);
-            problems.notes()
-                    .addIgnored(
-                            fact.place(), "column " + Quoted.of(key) + " differs from host to host and is no label");
+            problems.notes().addIgnored(fact.place(), "column " + Quoted.of(key) + " differs from host to host");
         } else if (!isConsistent) {
             reportConflict(key, existing, fact);
         }
