@@ -4,7 +4,10 @@ import biweekly.component.VEvent;
 import biweekly.property.DateEnd;
 import biweekly.property.DateStart;
 import biweekly.property.ExceptionDates;
+import biweekly.property.ICalProperty;
+import biweekly.property.RawProperty;
 import biweekly.property.RecurrenceDates;
+import biweekly.property.RecurrenceRule;
 import biweekly.util.DateTimeComponents;
 import biweekly.util.ICalDate;
 import biweekly.util.Recurrence;
@@ -12,16 +15,19 @@ import io.convoy.base.Refusal;
 import io.convoy.program.times.Span;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * One event of an iCalendar file and its occurrences (RFC 5545, 3.8.5). The recurrence rule is expanded in the event's
@@ -51,18 +57,28 @@ final class CalendarEvent {
         this.timeResolver = timeResolver;
         this.converter = timeResolver.converterFor(start, start.getValue());
         this.overridden = overridden;
-        this.excluded = new ExcludedOccurrences(timeResolver);
+        this.excluded = new ExcludedOccurrences();
         for (ExceptionDates dates : event.getExceptionDates()) {
-            dates.getValues().forEach(date -> excluded.add(dates, date));
+            dates.getValues().forEach(date -> excluded.add(dates, date, timeResolver));
         }
     }
 
-    /** Wraps an event, or returns empty if it has no start. */
-    static Optional<CalendarEvent> of(VEvent event, CalendarTimeResolver timeResolver, ExcludedOccurrences overridden) {
+    /** Wraps an event, and refuses one without a start. */
+    static CalendarEvent of(VEvent event, CalendarTimeResolver timeResolver, ExcludedOccurrences overridden) {
         DateStart start = event.getDateStart();
-        return start == null || start.getValue() == null
-                ? Optional.empty()
-                : Optional.of(new CalendarEvent(event, start, timeResolver, overridden));
+        if (start == null || start.getValue() == null) {
+            throw refuse(event, "has no DTSTART");
+        }
+        return new CalendarEvent(event, start, timeResolver, overridden);
+    }
+
+    private static Refusal refuse(VEvent event, String fault) {
+        return Refusal.invalid(
+                "The calendar's event '" + summaryOf(event) + "' " + fault + "; nothing was changed", List.of());
+    }
+
+    boolean isBusy() {
+        return event.getTransparency() == null || !event.getTransparency().isTransparent();
     }
 
     boolean isAllDay() {
@@ -70,6 +86,10 @@ final class CalendarEvent {
     }
 
     String summary() {
+        return summaryOf(event);
+    }
+
+    private static String summaryOf(VEvent event) {
         return event.getSummary() == null
                 ? ""
                 : String.valueOf(event.getSummary().getValue());
@@ -82,13 +102,21 @@ final class CalendarEvent {
     List<LocalDateTime> listStartTimes(Instant until) {
         Set<LocalDateTime> startTimes = new TreeSet<>();
         startTimes.add(CalendarTimeResolver.toLocalDateTime(start.getValue()));
-        if (event.getRecurrenceRule() != null && event.getRecurrenceRule().getValue() != null) {
-            addRecurrences(event.getRecurrenceRule().getValue(), until, startTimes);
-        }
+        event.getProperties(RecurrenceRule.class).stream()
+                .map(rule -> rule.getValue())
+                .filter(Objects::nonNull)
+                .forEach(rule -> startTimes.addAll(listRecurrences(rule, until)));
         for (RecurrenceDates dates : event.getRecurrenceDates()) {
             dates.getDates().forEach(date -> startTimes.add(toEventLocalTime(dates, date)));
         }
-        return startTimes.stream().filter(this::isNotExcluded).toList();
+        if (!isAllDay()) {
+            return startTimes.stream().filter(this::isNotExcluded).toList();
+        }
+        Stream.of(excluded, overridden)
+                .flatMap(days -> days.findWholeDays(day -> startTimes.contains(day.atStartOfDay())))
+                .toList()
+                .forEach(day -> startTimes.remove(day.atStartOfDay()));
+        return List.copyOf(startTimes);
     }
 
     /** Returns the occurrences that {@code RDATE} gives as periods, each with its own length. */
@@ -96,24 +124,40 @@ final class CalendarEvent {
         List<Span> spans = new ArrayList<>();
         for (RecurrenceDates dates : event.getRecurrenceDates()) {
             dates.getPeriods().stream()
-                    .filter(period -> isNotExcluded(toEventLocalTime(dates, period.getStartDate())))
+                    .filter(period -> isNotExcluded(shiftToEventZone(dates, period.getStartDate())))
                     .forEach(period -> spans.add(toSpan(dates, period)));
         }
         return spans;
     }
 
     private Span toSpan(RecurrenceDates property, biweekly.util.Period period) {
-        Instant from = timeResolver.resolveInstant(property, period.getStartDate());
-        Instant to = period.getEndDate() == null
-                ? from.plusMillis(period.getDuration().toMillis())
-                : timeResolver.resolveInstant(property, period.getEndDate());
+        ICalDate from = period.getStartDate();
+        return requireForward(
+                resolveInstant(property, from),
+                period.getEndDate() == null
+                        ? addDuration(
+                                converterFor(property, from),
+                                CalendarTimeResolver.toLocalDateTime(from),
+                                period.getDuration())
+                        : resolveInstant(property, period.getEndDate()));
+    }
+
+    private Span requireForward(Instant from, Instant to) {
         if (to.isBefore(from)) {
-            throw Refusal.invalid(
-                    "A period of the calendar's event '" + summary() + "' ends before it begins, at " + from
-                            + "; nothing was changed",
-                    List.of());
+            throw refuse(event, "ends before it begins, at " + from);
         }
         return new Span(from, to);
+    }
+
+    /** Returns the converter for one of the event's dates. A date without a zone is in the zone of a local start. */
+    private CalendarTimeResolver.LocalTimeConverter converterFor(ICalProperty property, ICalDate date) {
+        return timeResolver.isFloating(property, date) && !CalendarTimeResolver.isUtc(start.getValue())
+                ? converter
+                : timeResolver.converterFor(property, date);
+    }
+
+    private Instant resolveInstant(ICalProperty property, ICalDate date) {
+        return converterFor(property, date).toInstant(CalendarTimeResolver.toLocalDateTime(date));
     }
 
     Instant toInstant(LocalDateTime startTime) {
@@ -121,20 +165,16 @@ final class CalendarEvent {
     }
 
     private boolean isNotExcluded(LocalDateTime startTime) {
-        if (isAllDay()) {
-            return !excluded.containsWholeDay(startTime.toLocalDate())
-                    && !overridden.containsWholeDay(startTime.toLocalDate());
-        }
         Instant instant = toInstant(startTime);
-        return !excluded.contains(startTime.toLocalDate(), instant)
-                && !overridden.contains(startTime.toLocalDate(), instant);
+        return !excluded.contains(startTime, instant) && !overridden.contains(startTime, instant);
     }
 
     /**
-     * Adds the start times that the rule produces. Local times are passed to the library as if they were UTC, so the
+     * Returns the start times that the rule produces. Local times are passed to the library as if they were UTC, so the
      * rule's {@code UNTIL} is removed and applied here instead, in the event's real zone.
      */
-    private void addRecurrences(Recurrence rule, Instant until, Set<LocalDateTime> startTimes) {
+    private Set<LocalDateTime> listRecurrences(Recurrence rule, Instant until) {
+        Set<LocalDateTime> startTimes = new TreeSet<>();
         ICalDate ruleEnd = rule.getUntil();
         Recurrence unboundedRule =
                 new Recurrence.Builder(rule).until((ICalDate) null).build();
@@ -148,26 +188,43 @@ final class CalendarEvent {
             }
             LocalDateTime startTime = LocalDateTime.ofInstant(dates.next().toInstant(), ZoneOffset.UTC);
             if (toInstant(startTime).isAfter(until) || (ruleEnd != null && isAfterRuleEnd(startTime, ruleEnd))) {
-                return;
+                break;
             }
             startTimes.add(startTime);
         }
+        if (ruleEnd != null && isAllDay()) {
+            // This call refuses a rule whose last day is ambiguous.
+            timeResolver.resolveLastDay(ruleEnd).choose(day -> startTimes.contains(day.atStartOfDay()));
+        }
+        return startTimes;
     }
 
     private boolean isAfterRuleEnd(LocalDateTime startTime, ICalDate ruleEnd) {
         if (!ruleEnd.hasTime() || isAllDay()) {
-            return startTime.toLocalDate().isAfter(CalendarTimeResolver.toLocalDate(ruleEnd));
+            return startTime
+                    .toLocalDate()
+                    .isAfter(timeResolver.resolveLastDay(ruleEnd).later());
         }
         return toInstant(startTime).isAfter(timeResolver.resolveInstant(start, ruleEnd));
     }
 
+    /** Returns the start of the occurrence that an {@code RDATE} adds. A date alone takes the event's time of day. */
     private LocalDateTime toEventLocalTime(RecurrenceDates property, ICalDate date) {
-        LocalDateTime localTime = CalendarTimeResolver.toLocalDateTime(date);
-        Instant instant = timeResolver.resolveInstant(property, date);
-        // An RDATE may be written in another zone than the event's start. Shift it by the offset between the two zones,
-        // which is usually zero.
-        Duration offset = date.hasTime() ? Duration.between(toInstant(localTime), instant) : Duration.ZERO;
-        return localTime.plus(offset);
+        return date.hasTime() && !isAllDay()
+                ? shiftToEventZone(property, date)
+                : timeResolver
+                        .resolveDay(property, date)
+                        .choose(day -> true)
+                        .atTime(CalendarTimeResolver.toLocalDateTime(start.getValue())
+                                .toLocalTime());
+    }
+
+    /** Converts a time to the event's zone. The second shift corrects the first if the clocks change between the two. */
+    private LocalDateTime shiftToEventZone(RecurrenceDates property, ICalDate date) {
+        Instant instant = resolveInstant(property, date);
+        LocalDateTime written = CalendarTimeResolver.toLocalDateTime(date);
+        LocalDateTime shifted = written.plus(Duration.between(toInstant(written), instant));
+        return shifted.plus(Duration.between(toInstant(shifted), instant));
     }
 
     private static ICalDate asUtcDate(ICalDate date) {
@@ -186,17 +243,16 @@ final class CalendarEvent {
     /** Returns the number of days that an all-day event lasts. An event without an end lasts one day. */
     long lengthInDays() {
         DateEnd end = event.getDateEnd();
-        if (end != null && end.getValue() != null) {
-            return Math.max(
-                    1,
-                    CalendarTimeResolver.toLocalDate(end.getValue()).toEpochDay()
-                            - CalendarTimeResolver.toLocalDate(start.getValue()).toEpochDay());
-        }
-        return Math.max(
-                1,
-                findDuration()
+        LocalDate first = CalendarTimeResolver.toLocalDate(start.getValue());
+        long days = end != null && end.getValue() != null
+                ? CalendarTimeResolver.toLocalDate(end.getValue()).toEpochDay() - first.toEpochDay()
+                : findDuration()
                         .map(length -> length.toMillis() / Duration.ofDays(1).toMillis())
-                        .orElse(1L));
+                        .orElse(1L);
+        if (days < 0) {
+            throw refuse(event, "ends before it begins, on " + first);
+        }
+        return Math.max(1, days);
     }
 
     /**
@@ -205,23 +261,35 @@ final class CalendarEvent {
      */
     Instant endOf(LocalDateTime startTime) {
         DateEnd end = event.getDateEnd();
-        if (end != null && end.getValue() != null) {
-            Instant firstStart = toInstant(CalendarTimeResolver.toLocalDateTime(start.getValue()));
-            Duration length = Duration.between(firstStart, timeResolver.resolveInstant(end, end.getValue()));
-            if (length.isNegative()) {
-                throw Refusal.invalid(
-                        "The calendar's event '" + summary() + "' ends before it begins, at " + firstStart
-                                + "; nothing was changed",
-                        List.of());
-            }
-            return toInstant(startTime).plus(length);
+        Instant from = toInstant(startTime);
+        if (end == null || end.getValue() == null) {
+            return requireForward(
+                            from,
+                            findDuration()
+                                    .map(length -> addDuration(converter, startTime, length))
+                                    .orElse(from))
+                    .to();
         }
-        return findDuration().map(length -> addDuration(startTime, length)).orElseGet(() -> toInstant(startTime));
+        LocalDateTime firstStart = CalendarTimeResolver.toLocalDateTime(start.getValue());
+        Span first = requireForward(toInstant(firstStart), resolveInstant(end, end.getValue()));
+        return isWholeDaysOfExchange()
+                ? toInstant(startTime.plus(
+                        Duration.between(firstStart, CalendarTimeResolver.toLocalDateTime(end.getValue()))))
+                : from.plus(Duration.between(first.from(), first.to()));
     }
 
-    private Instant addDuration(LocalDateTime startTime, biweekly.util.Duration length) {
+    /** Returns whether Exchange has written whole days as times. They end at midnight even if the clocks change. */
+    private boolean isWholeDaysOfExchange() {
+        RawProperty flag = event.getExperimentalProperty("X-MICROSOFT-CDO-ALLDAYEVENT");
+        return flag != null && "TRUE".equalsIgnoreCase(flag.getValue());
+    }
+
+    private static Instant addDuration(
+            CalendarTimeResolver.LocalTimeConverter zone, LocalDateTime startTime, biweekly.util.Duration length) {
         long days = 7L * zeroIfAbsent(length.getWeeks()) + zeroIfAbsent(length.getDays());
-        return toInstant(startTime.plusDays(days)).plusMillis(length.toMillis()).minus(Duration.ofDays(days));
+        return zone.toInstant(startTime.plusDays(days))
+                .plusMillis(length.toMillis())
+                .minus(Duration.ofDays(days));
     }
 
     private static int zeroIfAbsent(@org.jspecify.annotations.Nullable Integer number) {

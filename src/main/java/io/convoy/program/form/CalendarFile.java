@@ -16,9 +16,10 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,10 +72,7 @@ public final class CalendarFile {
         RecurrenceRuleValidator.validate(text);
         List<ICalendar> calendars = CalendarParser.parse(text);
         CalendarFile file = new CalendarFile(name, selector, zone, new ArrayList<>());
-        for (ICalendar calendar : calendars) {
-            findActiveEvents(calendar, new CalendarTimeResolver(calendar, zone))
-                    .forEach((event, source) -> file.addOccurrences(event, source, now));
-        }
+        findActiveEvents(calendars, zone).forEach(event -> file.addOccurrences(event, now));
         file.occurrences.sort(
                 Comparator.comparing(occurrence -> occurrence.span().from()));
         if (file.occurrences.isEmpty()) {
@@ -87,30 +85,30 @@ public final class CalendarFile {
 
     /**
      * Returns the events that are not cancelled. Each recurring event excludes the occurrences that were individually
-     * moved or cancelled.
+     * moved or cancelled, also by another of the file's calendars.
      */
-    private static Map<CalendarEvent, VEvent> findActiveEvents(ICalendar calendar, CalendarTimeResolver timeResolver) {
+    private static List<CalendarEvent> findActiveEvents(List<ICalendar> calendars, ZoneId zone) {
         Map<String, ExcludedOccurrences> overriddenByUid = new HashMap<>();
-        for (VEvent source : calendar.getEvents()) {
-            RecurrenceId recurrenceId = source.getRecurrenceId();
-            if (recurrenceId != null && recurrenceId.getValue() != null) {
-                overriddenByUid
-                        .computeIfAbsent(uidOf(source), uid -> new ExcludedOccurrences(timeResolver))
-                        .add(recurrenceId, recurrenceId.getValue());
-            }
-        }
-        Map<CalendarEvent, VEvent> events = new LinkedHashMap<>();
-        boolean allCancelled =
-                calendar.getMethod() != null && calendar.getMethod().isCancel();
-        for (VEvent source : keepLatestVersions(calendar.getEvents())) {
-            if (!allCancelled && !isCancelled(source)) {
+        Set<VEvent> latest = Collections.newSetFromMap(new IdentityHashMap<>());
+        latest.addAll(keepLatestVersions(calendars.stream()
+                .flatMap(calendar -> calendar.getEvents().stream())
+                .toList()));
+        List<CalendarEvent> events = new ArrayList<>();
+        for (ICalendar calendar : calendars) {
+            CalendarTimeResolver timeResolver = new CalendarTimeResolver(calendar, zone);
+            boolean allCancelled =
+                    calendar.getMethod() != null && calendar.getMethod().isCancel();
+            for (VEvent source : calendar.getEvents()) {
                 ExcludedOccurrences overridden =
-                        source.getRecurrenceId() == null ? overriddenByUid.get(uidOf(source)) : null;
-                CalendarEvent.of(
-                                source,
-                                timeResolver,
-                                overridden == null ? new ExcludedOccurrences(timeResolver) : overridden)
-                        .ifPresent(event -> events.put(event, source));
+                        overriddenByUid.computeIfAbsent(uidOf(source), uid -> new ExcludedOccurrences());
+                RecurrenceId recurrenceId = source.getRecurrenceId();
+                if (recurrenceId != null && recurrenceId.getValue() != null) {
+                    overridden.add(recurrenceId, recurrenceId.getValue(), timeResolver);
+                }
+                if (latest.contains(source) && !allCancelled && !isCancelled(source)) {
+                    events.add(CalendarEvent.of(
+                            source, timeResolver, recurrenceId == null ? overridden : new ExcludedOccurrences()));
+                }
             }
         }
         return events;
@@ -147,9 +145,8 @@ public final class CalendarFile {
         return event.getUid() == null ? "" : String.valueOf(event.getUid().getValue());
     }
 
-    private void addOccurrences(CalendarEvent event, VEvent source, Instant now) {
-        boolean busy =
-                source.getTransparency() == null || !source.getTransparency().isTransparent();
+    private void addOccurrences(CalendarEvent event, Instant now) {
+        boolean busy = event.isBusy();
         List<Span> periods = event.listPeriods();
         Set<Instant> periodStarts = periods.stream().map(Span::from).collect(Collectors.toSet());
         List<Occurrence> candidates = new ArrayList<>();

@@ -5,6 +5,7 @@ import biweekly.ICalendar;
 import biweekly.io.ParseWarning;
 import io.convoy.base.Problem;
 import io.convoy.base.Refusal;
+import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,18 +27,28 @@ final class CalendarParser {
      */
     private static final Set<Integer> UNKNOWN_ZONE_WARNINGS = Set.of(5, 37, 38, 39, 43);
 
-    private static final Pattern BOUNDARY = Pattern.compile("\\uFEFF?(BEGIN|END):(VCALENDAR|VEVENT)");
+    private static final Pattern BOUNDARY = Pattern.compile("(BEGIN|END):(VCALENDAR|VEVENT|VTIMEZONE)");
 
     private CalendarParser() {}
 
     /** Returns all calendars in the text, which may contain several. */
-    static List<ICalendar> parse(String text) {
+    static List<ICalendar> parse(String file) {
+        String text = file.replace("\uFEFF", "");
         List<List<ParseWarning>> warnings = new ArrayList<>();
         List<ICalendar> calendars = Biweekly.parse(text).warnings(warnings).all();
         if (calendars.isEmpty()) {
             throw Refusal.invalid("This is not an iCalendar file (BEGIN:VCALENDAR …); nothing was changed", List.of());
         }
         requireComplete(text);
+        RecurrenceRuleValidator.unfoldLines(text)
+                .filter(line -> !line.contains(":") && TIME_PROPERTIES.contains(line.split("[^A-Z-]", 2)[0]))
+                .findFirst()
+                .ifPresent(line -> {
+                    throw Refusal.invalid(
+                            "The calendar's line " + Quoted.of(line)
+                                    + " cannot be read: it has no colon; nothing was changed",
+                            List.of());
+                });
         List<Problem> problems = warnings.stream()
                 .flatMap(List::stream)
                 .filter(CalendarParser::affectsEventTimes)
@@ -49,7 +60,7 @@ final class CalendarParser {
         return calendars;
     }
 
-    /** Refuses a file in which a calendar or event does not end, because the parser would silently drop what is missing. */
+    /** Refuses a file in which a calendar, event or zone lacks its start or end, because the parser would silently drop what is missing. */
     private static void requireComplete(String text) {
         Map<String, Integer> openLines = new LinkedHashMap<>();
         List<String> lines = text.lines().toList();
@@ -59,6 +70,13 @@ final class CalendarParser {
                 continue;
             }
             String component = boundary.group(2);
+            if (component.equals("VEVENT")) {
+                String enclosing = boundary.group(1).equals("END") ? "VEVENT" : "VCALENDAR";
+                if (!openLines.containsKey(enclosing)) {
+                    throw refuseCutOff(
+                            List.of(new Problem(index + 1, 1, "", "No BEGIN:" + enclosing + " belongs to this line")));
+                }
+            }
             if (boundary.group(1).equals("END")) {
                 openLines.remove(component);
             } else if (openLines.putIfAbsent(component, index + 1) != null) {
@@ -66,13 +84,15 @@ final class CalendarParser {
             }
         }
         if (!openLines.isEmpty()) {
-            throw Refusal.invalid(
-                    "The calendar is cut off; nothing was changed",
-                    openLines.entrySet().stream()
-                            .map(open -> new Problem(
-                                    open.getValue(), 1, "", "This " + open.getKey() + " has no END:" + open.getKey()))
-                            .toList());
+            throw refuseCutOff(openLines.entrySet().stream()
+                    .map(open -> new Problem(
+                            open.getValue(), 1, "", "This " + open.getKey() + " has no END:" + open.getKey()))
+                    .toList());
         }
+    }
+
+    private static Refusal refuseCutOff(List<Problem> problems) {
+        return Refusal.invalid("The calendar is cut off; nothing was changed", problems);
     }
 
     private static boolean affectsEventTimes(ParseWarning warning) {

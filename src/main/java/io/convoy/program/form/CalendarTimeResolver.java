@@ -6,6 +6,7 @@ import biweekly.property.ICalProperty;
 import biweekly.util.DateTimeComponents;
 import biweekly.util.ICalDate;
 import io.convoy.base.Refusal;
+import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -36,15 +37,54 @@ final class CalendarTimeResolver {
     /** Returns the date and time exactly as written, without a zone. A leap second (60) becomes second 59. */
     static LocalDateTime toLocalDateTime(ICalDate date) {
         DateTimeComponents parts = date.getRawComponents();
-        return parts == null
-                ? LocalDateTime.ofInstant(date.toInstant(), ZoneOffset.UTC)
-                : LocalDateTime.of(
-                        parts.getYear(),
-                        parts.getMonth(),
-                        parts.getDate(),
-                        parts.getHour(),
-                        parts.getMinute(),
-                        Math.min(59, parts.getSecond()));
+        try {
+            return parts == null
+                    ? LocalDateTime.ofInstant(date.toInstant(), ZoneOffset.UTC)
+                    : LocalDateTime.of(
+                            parts.getYear(),
+                            parts.getMonth(),
+                            parts.getDate(),
+                            parts.getHour(),
+                            parts.getMinute(),
+                            Math.min(59, parts.getSecond()));
+        } catch (DateTimeException e) {
+            throw Refusal.invalid(
+                    "The calendar has a time that does not exist, " + parts + "; nothing was changed", List.of());
+        }
+    }
+
+    static boolean isUtc(ICalDate date) {
+        return date.getRawComponents() != null && date.getRawComponents().isUtc();
+    }
+
+    /** Returns whether a date is written without any zone. */
+    boolean isFloating(ICalProperty property, ICalDate date) {
+        return !isUtc(date)
+                && property.getParameter("TZID") == null
+                && calendar.getTimezoneInfo().getTimezone(property) == null;
+    }
+
+    /** Returns the day that a date or time denotes in a series of whole days. */
+    DayReference resolveDay(ICalProperty property, ICalDate date) {
+        LocalDateTime written = toLocalDateTime(date);
+        return date.hasTime()
+                ? DayReference.of(
+                        written, isUtc(date), resolveInstant(property, date).atZone(defaultZone))
+                : DayReference.of(written.toLocalDate());
+    }
+
+    /** Returns the last day that a rule's {@code UNTIL} allows in a series of whole days. */
+    DayReference resolveLastDay(ICalDate until) {
+        LocalDateTime written = toLocalDateTime(until);
+        if (!until.hasTime() || !isUtc(until)) {
+            return DayReference.of(written.toLocalDate());
+        }
+        // Exchange writes the start of the last day, and Google its last second.
+        boolean isEndOfDay = written.getMinute() % 15 == 14;
+        LocalDateTime midnight = isEndOfDay ? written.withSecond(0).plusMinutes(1) : written;
+        return DayReference.of(
+                        midnight, true, midnight.toInstant(ZoneOffset.UTC).atZone(defaultZone))
+                .minusDays(isEndOfDay ? 1 : 0);
     }
 
     static LocalDate toLocalDate(ICalDate date) {
@@ -57,9 +97,7 @@ final class CalendarTimeResolver {
 
     /** Returns the converter for the zone in which a property's date is written. An unknown zone is rejected. */
     LocalTimeConverter converterFor(ICalProperty property, ICalDate date) {
-        boolean inUtc =
-                date.getRawComponents() != null && date.getRawComponents().isUtc();
-        if (inUtc) {
+        if (isUtc(date)) {
             return local -> local.toInstant(ZoneOffset.UTC);
         }
         // The parser keeps the TZID parameter only if it could not resolve the zone.

@@ -4,52 +4,43 @@ import biweekly.property.ICalProperty;
 import biweekly.util.ICalDate;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The occurrences of a recurring calendar event that were moved or cancelled, identified by their original day or time.
  */
 final class ExcludedOccurrences {
 
-    private final CalendarTimeResolver timeResolver;
     private final Set<LocalDate> days = new HashSet<>();
     private final Set<Instant> instants = new HashSet<>();
 
-    /** The days that the instants stand for in a series of whole days. */
-    private final Set<LocalDate> daysOfInstants = new HashSet<>();
+    /** The times that are written without a zone, which may mean the zone of the series. */
+    private final Set<LocalDateTime> localTimes = new HashSet<>();
 
-    ExcludedOccurrences(CalendarTimeResolver timeResolver) {
-        this.timeResolver = timeResolver;
-    }
+    private final Set<DayReference> wholeDays = new HashSet<>();
 
-    void add(ICalProperty property, ICalDate date) {
-        if (date.hasTime()) {
-            instants.add(timeResolver.resolveInstant(property, date));
-            daysOfInstants.add(toDay(date));
-        } else {
+    void add(ICalProperty property, ICalDate date, CalendarTimeResolver timeResolver) {
+        wholeDays.add(timeResolver.resolveDay(property, date));
+        if (!date.hasTime()) {
             days.add(CalendarTimeResolver.toLocalDate(date));
+            return;
+        }
+        instants.add(timeResolver.resolveInstant(property, date));
+        if (timeResolver.isFloating(property, date)) {
+            localTimes.add(CalendarTimeResolver.toLocalDateTime(date));
         }
     }
 
-    boolean contains(LocalDate day, Instant instant) {
-        return days.contains(day) || instants.contains(instant);
+    boolean contains(LocalDateTime startTime, Instant instant) {
+        return days.contains(startTime.toLocalDate()) || instants.contains(instant) || localTimes.contains(startTime);
     }
 
-    /** Returns whether an occurrence of a series of whole days is excluded, in whichever zone the exclusion is written. */
-    boolean containsWholeDay(LocalDate day) {
-        return days.contains(day) || daysOfInstants.contains(day);
-    }
-
-    /**
-     * Returns the day whose start a time denotes. Exchange writes it as midnight in the organiser's zone. Written in UTC,
-     * the midnight of a zone up to 13 hours east falls on the day before.
-     */
-    private static LocalDate toDay(ICalDate date) {
-        boolean isUtc =
-                date.getRawComponents() != null && date.getRawComponents().isUtc();
-        return CalendarTimeResolver.toLocalDateTime(date)
-                .plusHours(isUtc ? 13 : 0)
-                .toLocalDate();
+    /** Returns the excluded days of a series of whole days, in whichever zone the exclusions are written. */
+    Stream<LocalDate> findWholeDays(Predicate<LocalDate> isInSeries) {
+        return wholeDays.stream().map(day -> day.choose(isInSeries));
     }
 }

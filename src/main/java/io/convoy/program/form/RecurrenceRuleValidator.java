@@ -1,9 +1,11 @@
 package io.convoy.program.form;
 
 import io.convoy.base.Refusal;
+import io.convoy.inventory.model.Quoted;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +15,10 @@ import java.util.stream.Stream;
 final class RecurrenceRuleValidator {
 
     private static final Set<String> UNSUPPORTED_FREQUENCIES = Set.of("FREQ=SECONDLY", "FREQ=MINUTELY", "FREQ=HOURLY");
+
+    /** Matches the parts of a rule that the parser applies or that have no effect. The parser ignores all others. */
+    private static final Pattern KNOWN_PART = Pattern.compile(
+            "(FREQ|UNTIL|COUNT|INTERVAL|WKST|BY(HOUR|DAY|MONTHDAY|YEARDAY|WEEKNO|MONTH|SETPOS)|X-[^=]*)=.*|RSCALE=GREGORIAN|SKIP=OMIT");
 
     private RecurrenceRuleValidator() {}
 
@@ -32,7 +38,7 @@ final class RecurrenceRuleValidator {
     }
 
     private static void checkLine(String line) {
-        if (line.startsWith("RRULE") || line.startsWith("EXRULE")) {
+        if ((line.startsWith("RRULE") || line.startsWith("EXRULE")) && line.contains(":")) {
             checkRule(line);
         }
         if (line.startsWith("RECURRENCE-ID") && line.contains("THISANDFUTURE")) {
@@ -52,6 +58,12 @@ final class RecurrenceRuleValidator {
                     || part.startsWith("BYMINUTE")) {
                 throw unsupported("a rule with " + part.strip() + ": events recur by day, week, month or year");
             }
+            if (part.contains("=") && !KNOWN_PART.matcher(part.strip()).matches()) {
+                throw unsupported("a rule with " + Quoted.of(part) + ", which RFC 5545 does not define");
+            }
+        }
+        if (line.indexOf('=', line.indexOf(':')) >= 0 && !line.contains("FREQ=")) {
+            throw unsupported("a rule without FREQ");
         }
     }
 
