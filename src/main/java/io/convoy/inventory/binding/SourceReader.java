@@ -156,7 +156,7 @@ final class SourceReader {
             TableReader.readCsv(text, collector);
             return EnumSet.of(ImportFormat.CSV);
         }
-        if (isDocument(text)) {
+        if (!ExternalFormats.isServerProperties(text) && isDocument(text)) {
             Optional<List<SourceItem>> documents = parseDocuments(text);
             if (documents.isPresent()) {
                 return ExternalFormats.readDocuments(documents.get(), collector);

@@ -9,6 +9,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Determines a cluster's data size from the rows of an inventory import: the stated size if there is one, or else the
@@ -22,6 +25,7 @@ final class DataSizeAssembler {
     private final ProblemCollector problems;
     private final List<Scalar> hostSizes = new ArrayList<>();
     private final Set<String> countedHosts = new HashSet<>();
+    private final List<FactRow> tableHosts = new ArrayList<>();
     private long totalLoadBytes;
 
     DataSizeAssembler(String subject, ProblemCollector problems) {
@@ -30,6 +34,9 @@ final class DataSizeAssembler {
     }
 
     void add(FactRow row) {
+        if (row.isHost() && row.isFromTable() && !row.isController()) {
+            tableHosts.add(row);
+        }
         row.findValue(Column.LOAD)
                 .filter(load -> tryMarkCounted(row))
                 .ifPresent(load -> totalLoadBytes += parseBytes(load));
@@ -48,7 +55,29 @@ final class DataSizeAssembler {
      * each output lists all nodes.
      */
     private boolean tryMarkCounted(FactRow row) {
-        return !row.isHost() || countedHosts.add(row.getText(Column.ADDRESS) + " " + row.getText(Column.HOST));
+        boolean isNew = !isCounted(row);
+        listKeys(row).forEach(countedHosts::add);
+        return isNew;
+    }
+
+    private boolean isCounted(FactRow row) {
+        return listKeys(row).anyMatch(countedHosts::contains);
+    }
+
+    private static Stream<String> listKeys(FactRow row) {
+        return Stream.of(row.getText(Column.ADDRESS), row.getText(Column.HOST)).filter(key -> !key.isEmpty());
+    }
+
+    /** Finds a host without an amount in a table that has amounts for other hosts. Their sum would be too small. */
+    private Optional<FactRow> findHostWithoutAmount() {
+        Predicate<FactRow> hasAmount = row -> !(row.getText(Column.LOAD) + row.getText(Column.DATA_SIZE)).isEmpty();
+        Set<String> files = tableHosts.stream()
+                .filter(hasAmount)
+                .map(row -> row.location().fileName())
+                .collect(Collectors.toSet());
+        return tableHosts.stream()
+                .filter(row -> files.contains(row.location().fileName()) && !hasAmount.test(row) && !isCounted(row))
+                .findFirst();
     }
 
     Optional<Scalar> computeTotal(SourceLocation location) {
@@ -58,7 +87,12 @@ final class DataSizeAssembler {
                     .map(entry -> (Scalar) entry.value())
                     .findFirst();
         }
-        return totalLoadBytes == 0 ? Optional.empty() : Optional.of(new Scalar(location, totalLoadBytes + "B"));
+        Optional<FactRow> withoutAmount = findHostWithoutAmount();
+        withoutAmount.ifPresent(
+                row -> problems.notes().addIgnored(row.location(), "the data size of the cluster: this host has none"));
+        return totalLoadBytes == 0 || withoutAmount.isPresent()
+                ? Optional.empty()
+                : Optional.of(new Scalar(location, totalLoadBytes + "B"));
     }
 
     /**

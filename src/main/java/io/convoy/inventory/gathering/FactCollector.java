@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Collects the rows that are read from imported tables and tool output, and builds one inventory tree from them. Rows
@@ -33,6 +35,7 @@ public final class FactCollector {
     private final SourceMapping mapping;
     private final ProblemCollector problems;
     private final List<FactRow> rows = new ArrayList<>();
+    private final List<Consumer<Set<String>>> deferredChecks = new ArrayList<>();
     /** The Ansible variables of each host or group, by its name. */
     private final Map<String, Map<String, Scalar>> variablesByOwner = new LinkedHashMap<>();
 
@@ -68,6 +71,20 @@ public final class FactCollector {
     /** Returns the first layout that any file has given for the cluster, which may be this one. */
     public CountedLayout keepFirstLayout(String clusterId, CountedLayout layout) {
         return layoutsByClusterId.computeIfAbsent(clusterId, key -> layout);
+    }
+
+    /** Defers a check until all files are read. It receives the names and addresses of all imported hosts. */
+    public void afterReading(Consumer<Set<String>> check) {
+        deferredChecks.add(check);
+    }
+
+    private void runDeferredChecks() {
+        Set<String> hosts = deferredChecks.isEmpty()
+                ? Set.of()
+                : rows.stream()
+                        .flatMap(row -> Stream.of(row.getText(Column.HOST), row.getText(Column.ADDRESS)))
+                        .collect(Collectors.toSet());
+        deferredChecks.forEach(check -> check.accept(hosts));
     }
 
     public int rowCount() {
@@ -170,6 +187,7 @@ public final class FactCollector {
      * missing.
      */
     public SourceItem buildDocument(String fleetName) {
+        runDeferredChecks();
         noteUnusedVariables();
         Map<String, ClusterAssembler> clusters = new LinkedHashMap<>();
         VersionResolver versions = new VersionResolver(mapping, problems);

@@ -28,6 +28,10 @@ record AmountParser(boolean decimalComma, String defaultUnit, ImportNotes notes)
     private static final Pattern DECIMALS_AFTER_POINT = Pattern.compile("[^,]*\\d\\.\\d{1,2}(\\D[^,]*)?");
     private static final Pattern NODE_COUNT_SUFFIX =
             Pattern.compile("(?i)(nodes?|brokers?|hosts?|servers?|vms?|x|knoten)?");
+
+    /** Matches an IP address, or digits with a space between them that does not group thousands. */
+    private static final Pattern SEPARATE_NUMBERS = Pattern.compile("\\d\\h+\\d(?!\\d\\d)|(\\d\\.\\d*){3}");
+
     private static final String PREFIXES = "KMGTP";
 
     /**
@@ -67,6 +71,7 @@ record AmountParser(boolean decimalComma, String defaultUnit, ImportNotes notes)
         return switch (column) {
             case DATA_SIZE, LOAD -> normalizeSize(cell, text);
             case NODES -> normalizeNodeCount(text);
+            case VERSION -> text.matches("\\d,\\d{1,2}") ? text.replace(',', '.') : text;
             default -> text;
         };
     }
@@ -75,6 +80,7 @@ record AmountParser(boolean decimalComma, String defaultUnit, ImportNotes notes)
         Matcher matcher = AMOUNT.matcher(text);
         if (text.length() > MAX_LENGTH
                 || !matcher.matches()
+                || SEPARATE_NUMBERS.matcher(text).find()
                 || !NODE_COUNT_SUFFIX.matcher(matcher.group(2)).matches()) {
             return text;
         }

@@ -25,6 +25,8 @@ record CellCleaner(ProblemCollector problems) {
             "-", "--", "---", "–", "—", "?", "n/a", "n.a.", "null", "(null)", "<null>", "\\n", "nan", "none", "nil",
             "tbd", "tba", "(blank)", "(empty)", "#n/a");
 
+    private static final Pattern SEVERAL_HOSTS = Pattern.compile("[,;\\n]|[\\[{]\\d{1,9}[-:.]");
+
     private static final Pattern FORMULA_ERROR = Pattern.compile("#[A-Z][A-Z0-9/_]+[!?]");
 
     /** Matches the dates into which a spreadsheet turns versions such as {@code 4.1} and {@code 3-9}. */
@@ -76,12 +78,16 @@ record CellCleaner(ProblemCollector problems) {
                     .addIgnored(location, "the formula of this cell has failed (" + text + "): it counts as empty");
             return "";
         }
-        return EMPTY_PLACEHOLDERS.contains(text.toLowerCase(Locale.ROOT)) ? "" : text;
+        return isPlaceholder(text) ? "" : text;
+    }
+
+    static boolean isPlaceholder(String text) {
+        return EMPTY_PLACEHOLDERS.contains(text.toLowerCase(Locale.ROOT));
     }
 
     /**
      * Returns the value of a cell in a recognised column. A version that the spreadsheet has turned into a date is
-     * reported as a problem.
+     * reported as a problem, and so are several hosts in the cell for one.
      */
     String readValue(Column column, SourceLocation location, String text) {
         String value = readValue(location, text);
@@ -94,6 +100,9 @@ record CellCleaner(ProblemCollector problems) {
                             + " is a date: the spreadsheet has converted the version; format the column as text, and"
                             + " write the version again");
             return PLACEHOLDER_VERSION;
+        }
+        if (column == Column.HOST && SEVERAL_HOSTS.matcher(value).find()) {
+            problems.add(location, Quoted.of(value) + " stands for several hosts: give each its own row");
         }
         return value;
     }

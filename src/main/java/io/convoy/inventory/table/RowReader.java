@@ -23,16 +23,27 @@ final class RowReader {
     /** Matches a host name in the {@code nodes} column, where some tables list names instead of a count. */
     private static final Pattern HOST_NAME = Pattern.compile("(?=.*[A-Za-z.])[\\w.-]{2,}");
 
+    /** Without a comma between them, only such words are hosts, because "see wiki" is not a list. */
+    private static final Pattern NUMBERED_HOST =
+            Pattern.compile("\\d+(\\.\\d+){3}|[A-Za-z][\\w.-]*[\\d.][\\w.-]+|[A-Za-z][\\w.-]*\\d");
+
+    private static final int MAX_HOST_LENGTH = 253;
+
     private final TableHeader header;
+    private final DescriptiveColumns descriptiveColumns;
     private final AmountParser amountParser;
     private final CellCleaner cellCleaner;
     private final FactCollector collector;
     private final ProblemCollector problems;
     private final ImportNotes notes;
-    private Optional<FactRow> previousRow = Optional.empty();
+    private Optional<PreviousRow> previousRow = Optional.empty();
+
+    /** What a row passes on to one that continues it, even if it is left out itself. */
+    private record PreviousRow(FactRow facts, String kind, Optional<NameMeaning> role) {}
 
     RowReader(TableHeader header, AmountParser amountParser, ProblemCollector problems, FactCollector collector) {
         this.header = header;
+        this.descriptiveColumns = new DescriptiveColumns(header);
         this.amountParser = amountParser;
         this.cellCleaner = new CellCleaner(problems);
         this.collector = collector;
@@ -42,6 +53,9 @@ final class RowReader {
 
     void readRow(TableRow row) {
         FactRow facts = FactRow.fromTable(row.location());
+        String kindCell = Optional.ofNullable(header.columns().get(Column.KIND))
+                .map(row.cells()::get)
+                .orElse("");
         header.columns().forEach((column, index) -> {
             SourceLocation cell = row.locateCell(index, header.line().cells().get(index));
             String value = cellCleaner.readValue(column, cell, row.cells().get(index));
@@ -50,37 +64,40 @@ final class RowReader {
             }
             facts.with(column, cell, amountParser.normalizeCell(column, cell, value));
         });
-        String kind = facts.getText(Column.KIND);
+
         if (TotalRowDetector.isTotalRow(facts, row)) {
             notes.addIgnored(row.location(), "this row is a total");
             return;
         }
-        NameMeaning role = NameMeaning.ofRoles(readRole(row));
+        Optional<PreviousRow> continued = previousRow.filter(previous -> continuesPreviousRow(facts));
+        continued.ifPresent(previous -> inheritFromPreviousRow(previous.facts(), facts, row.location()));
+        String kind = continued
+                .map(PreviousRow::kind)
+                .orElse(facts.getText(Column.KIND).isEmpty() ? "" : kindCell);
+        Optional<NameMeaning> role = descriptiveColumns.hasRole(row)
+                ? descriptiveColumns.findOtherRole(row)
+                : continued.flatMap(PreviousRow::role);
+        previousRow = Optional.of(new PreviousRow(facts, kind, role));
+        boolean isController = ClusterKindDetector.isController(kind)
+                || (role.filter(NameMeaning::isController).isPresent()
+                        && ClusterKindDetector.isKafka(kind, collector.mapping()));
         ClusterKindDetector.describeOtherSoftware(kind)
                 .map(reason -> Quoted.of(kind) + " " + reason)
-                .or(() -> role.exclusion().map(reason -> "this host: its role " + reason))
+                .or(() -> role.flatMap(NameMeaning::exclusion)
+                        .map(reason -> (header.hasHostRows() ? "this host" : "this row") + ": its role " + reason))
                 .ifPresentOrElse(
                         note -> notes.addIgnored(row.location(), note),
-                        () -> addRow(
-                                role.isController() && ClusterKindDetector.isKafka(kind, collector.mapping())
-                                        ? facts.asController()
-                                        : facts,
-                                row));
+                        () -> addRow(isController ? facts.asController() : facts, row, isController));
     }
 
-    /** Returns the cell of the column {@code role} in a table of hosts, or an empty string. */
-    private String readRole(TableRow row) {
-        return header.labels().entrySet().stream()
-                .filter(label -> header.hasHostRows() && label.getKey().matches("(?i)roles?"))
-                .map(label -> row.cells().get(label.getValue()))
-                .findFirst()
-                .orElse("");
-    }
-
-    private void addRow(FactRow facts, TableRow row) {
-        if (continuesPreviousRow(facts)) {
-            previousRow.ifPresent(previous -> inheritFromPreviousRow(previous, facts, row.location()));
-        }
+    private void addRow(FactRow facts, TableRow row, boolean isController) {
+        String host = facts.getText(Column.HOST);
+        NameMeaning.of(host)
+                .exclusion()
+                .filter(reason -> !descriptiveColumns.hasRole(row))
+                .ifPresent(reason -> notes.addGuess(
+                        row.location(), "Host " + Quoted.of(host) + " " + reason + ", but its row makes it a node"));
+        descriptiveColumns.addIdentities(row, facts);
         checkFormulas(row);
         if (!row.environment().isEmpty() && !header.columns().containsKey(Column.ENVIRONMENT)) {
             collector.guessValue(
@@ -88,17 +105,23 @@ final class RowReader {
         }
         fillDatacenterAndRack(facts, row.location());
         header.labels().forEach((label, index) -> {
+            if (isController && DescriptiveColumns.isRole(label)) {
+                return;
+            }
             SourceLocation cell = row.locateCell(index, header.line().cells().get(index));
             facts.withLabel(
                     TableHeader.stripLabelPrefix(label),
                     cell,
                     cellCleaner.readValue(cell, row.cells().get(index)));
         });
-        previousRow = Optional.of(facts);
         List<String> hosts = List.of(facts.getText(Column.NODES).split("[,;\\s]+"));
-        if (hosts.size() > 1
-                && hosts.stream().allMatch(host -> HOST_NAME.matcher(host).matches())) {
-            hosts.forEach(host -> collector.add(facts.copyForHost(host)));
+        Pattern hostName =
+                facts.getText(Column.NODES).matches("(?s).*[,;\\n].*") && hosts.size() > 1 ? HOST_NAME : NUMBERED_HOST;
+        if (!hosts.isEmpty()
+                && hosts.stream()
+                        .allMatch(name -> name.length() <= MAX_HOST_LENGTH
+                                && hostName.matcher(name).matches())) {
+            hosts.forEach(name -> collector.add(facts.copyForHost(name)));
         } else {
             collector.add(facts);
         }
@@ -126,7 +149,11 @@ final class RowReader {
 
     private void inheritFromPreviousRow(FactRow previous, FactRow facts, SourceLocation location) {
         String cluster = previous.getText(Column.CLUSTER);
-        facts.with(Column.CLUSTER, cluster).with(Column.DATACENTER, previous.getText(Column.DATACENTER));
+        facts.with(Column.CLUSTER, cluster);
+        if (header.columns().containsKey(Column.DATACENTER)
+                || facts.getText(Column.REGION).isEmpty()) {
+            facts.with(Column.DATACENTER, previous.getText(Column.DATACENTER));
+        }
         notes.addGuess(location, "this row names no cluster: it continues " + Quoted.of(cluster));
     }
 

@@ -1,6 +1,7 @@
 package io.convoy.inventory.table;
 
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +21,7 @@ final class SheetParser implements XmlFile.ElementHandler {
 
     private static final Pattern CELL_REFERENCE = Pattern.compile("([A-Z]{1,3})(\\d{1,7})");
     private static final Pattern CELL_RANGE = Pattern.compile("([A-Z]{1,3})(\\d{1,7}):[A-Z]{1,3}(\\d{1,7})");
+    private static final String ESCAPED_CARRIAGE_RETURN = "_x000D_";
     private static final int MAX_COLUMNS = 1000;
     private static final int MAX_CELLS = 4_000_000;
 
@@ -79,7 +81,11 @@ final class SheetParser implements XmlFile.ElementHandler {
     public void onEndElement(String element) {
         switch (element) {
             case "v", "t" -> inValue = false;
-            case "c" -> putCell(row, column, resolveCellText().strip());
+            case "c" ->
+                putCell(
+                        row,
+                        column,
+                        resolveCellText().replace(ESCAPED_CARRIAGE_RETURN, "").strip());
             default -> {}
         }
     }
@@ -131,6 +137,13 @@ final class SheetParser implements XmlFile.ElementHandler {
         int firstRow = Integer.parseInt(merged.group(2));
         String text = rows.getOrDefault(firstRow, Map.of()).getOrDefault(index, "");
         int lastRow = Math.min(Integer.parseInt(merged.group(3)), row);
+        if (lastRow > firstRow && text.matches("\\d+")) {
+            problems.notes()
+                    .addGuess(
+                            problems.rootLocation(firstRow, index + 1),
+                            "the number " + Quoted.of(text) + " in the merged cells " + range
+                                    + " counts for each of their rows");
+        }
         for (int line = firstRow + 1; line <= lastRow && !text.isEmpty(); line++) {
             putCell(line, index, text);
         }

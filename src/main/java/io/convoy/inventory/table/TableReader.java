@@ -50,7 +50,8 @@ public final class TableReader {
     public static void readWorkbook(byte[] file, FactCollector collector) {
         ProblemCollector problems = collector.problems();
         String fileName = problems.rootLocation(1, 1).fileName();
-        List<Table> sheets = Workbook.read(file, problems).stream()
+        List<Table> visibleSheets = Workbook.read(file, problems);
+        List<Table> sheets = visibleSheets.stream()
                 .filter(sheet -> sheet.lines().stream().anyMatch(line -> line.countFilledCells() > 1))
                 .toList();
         if (sheets.isEmpty()) {
@@ -59,15 +60,16 @@ public final class TableReader {
         List<Table> clusterSheets = sheets.stream()
                 .filter(sheet -> TableLayout.hasKnownHeader(sheet.lines(), collector.mapping()))
                 .toList();
-        for (Table sheet : clusterSheets.isEmpty() ? sheets.subList(0, 1) : clusterSheets) {
+        List<Table> readSheets = clusterSheets.isEmpty() ? sheets.subList(0, 1) : clusterSheets;
+        for (Table sheet : readSheets) {
             String sheetLabel = sheets.size() == 1 ? "" : "sheet " + sheet.name();
             problems.setCurrentFile(
                     fileName.isEmpty() || sheetLabel.isEmpty() ? fileName + sheetLabel : fileName + ", " + sheetLabel);
             new TableReader(collector).readTable(sheet);
         }
         problems.setCurrentFile(fileName);
-        sheets.stream()
-                .filter(sheet -> !clusterSheets.isEmpty() && !clusterSheets.contains(sheet))
+        visibleSheets.stream()
+                .filter(sheet -> !sheet.lines().isEmpty() && !readSheets.contains(sheet))
                 .forEach(sheet -> problems.notes()
                         .addIgnored(
                                 problems.rootLocation(1, 1),

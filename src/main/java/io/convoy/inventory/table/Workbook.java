@@ -1,6 +1,7 @@
 package io.convoy.inventory.table;
 
 import io.convoy.inventory.file.ProblemCollector;
+import io.convoy.inventory.model.Quoted;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ final class Workbook implements XmlFile.ElementHandler {
     private final List<Sheet> sheets = new ArrayList<>();
     private LocalDate epoch = CellFormats.EPOCH_1900;
 
-    private record Sheet(String name, String id) {}
+    private record Sheet(String name, String id, boolean isHidden) {}
 
     private Workbook() {}
 
@@ -35,6 +36,11 @@ final class Workbook implements XmlFile.ElementHandler {
         parts.findPart("xl/styles.xml").ifPresent(xml -> xml.parse(formats, problems));
         List<Table> tables = new ArrayList<>();
         for (Sheet sheet : workbook.sheets) {
+            if (sheet.isHidden()) {
+                problems.notes()
+                        .addIgnored(problems.rootLocation(1, 1), "sheet " + Quoted.of(sheet.name()) + " is hidden");
+                continue;
+            }
             SheetParser sheetParser = new SheetParser(sharedStrings, formats, problems);
             parts.findPart(workbook.partNamesById.getOrDefault(sheet.id(), ""))
                     .ifPresent(xml -> xml.parse(sheetParser, problems));
@@ -44,7 +50,7 @@ final class Workbook implements XmlFile.ElementHandler {
     }
 
     /**
-     * Records a relationship's target, the date system or a visible sheet. The test for {@code idden} matches both
+     * Records a relationship's target, the date system or a sheet. The test for {@code idden} matches both
      * sheet states {@code hidden} and {@code veryHidden}.
      */
     @Override
@@ -57,9 +63,11 @@ final class Workbook implements XmlFile.ElementHandler {
         } else if (element.equals("workbookPr")
                 && List.of("1", "true").contains(XmlFile.getAttribute(attributes, "date1904"))) {
             epoch = CellFormats.EPOCH_1904;
-        } else if (element.equals("sheet")
-                && !XmlFile.getAttribute(attributes, "state").contains("idden")) {
-            sheets.add(new Sheet(XmlFile.getAttribute(attributes, "name"), XmlFile.getAttribute(attributes, "id")));
+        } else if (element.equals("sheet")) {
+            sheets.add(new Sheet(
+                    XmlFile.getAttribute(attributes, "name"),
+                    XmlFile.getAttribute(attributes, "id"),
+                    XmlFile.getAttribute(attributes, "state").contains("idden")));
         }
     }
 }

@@ -31,6 +31,8 @@ final class CapacityFileReader implements DocumentFormatReader {
                         .problems()
                         .notes()
                         .addIgnored(broker.location(), "the capacity of brokers that are not named");
+            } else if (!id.matches("\\d+")) {
+                throw collector.problems().addAndReject(broker.location(), "This entry needs a number as its brokerId");
             } else {
                 collector.add(FactRow.fromTool(broker.location())
                         .with(Column.KIND, "kafka")

@@ -10,6 +10,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The readers for all supported external formats. A format is recognised by a file's content, not by its name. */
 public final class ExternalFormats {
@@ -52,7 +53,24 @@ public final class ExternalFormats {
 
     /** Reads the terminal output of a command and returns its format; empty if the format is not recognised. */
     public static Optional<ImportFormat> readCommandOutput(String text, FactCollector collector) {
+        List<String> formats = Stream.concat(COMMAND_OUTPUT_READERS.stream(), Stream.of(new ServerPropertiesReader()))
+                .filter(reader -> reader.canRead(text))
+                .map(reader -> reader.format().description())
+                .toList();
+        if (formats.size() > 1) {
+            throw collector
+                    .problems()
+                    .addAndReject(
+                            collector.problems().rootLocation(1, 1),
+                            "This file has both " + formats.get(0) + " and " + formats.get(1)
+                                    + ": put each into its own file");
+        }
         return readWithFirstMatch(COMMAND_OUTPUT_READERS, text, collector);
+    }
+
+    /** Returns whether the text is a server's properties, even if its first line, such as a heading, looks like YAML. */
+    public static boolean isServerProperties(String text) {
+        return ServerPropertiesReader.hasUnindentedProperty(text);
     }
 
     /** Reads a line-based configuration file and returns its format; empty if the format is not recognised. */

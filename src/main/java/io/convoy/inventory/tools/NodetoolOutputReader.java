@@ -13,7 +13,6 @@ import io.convoy.inventory.model.Quoted;
 import java.lang.module.ModuleDescriptor.Version;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,16 +30,17 @@ import java.util.stream.Stream;
  */
 final class NodetoolOutputReader implements TextFormatReader {
 
-    private static final Pattern DATACENTER = Pattern.compile("Datacenter: +(.+)");
+    private static final Pattern DATACENTER = Pattern.compile("(?:^|nodetool.{0,200} )Datacenter:\\s++([^=]+)");
+    private static final Pattern STATUS_COMMAND = Pattern.compile("nodetool\\b.{0,200}\\bstatus\\b");
+    private static final Pattern STATUS_HEADER = Pattern.compile("Status=Up/Down|--\\h+Address\\h+Load");
+    private static final Pattern RING_HEADER = Pattern.compile("Address\\s+(DC\\s+)?Rack\\s+Status\\s+State");
+    private static final Pattern VERSION_LINE = Pattern.compile("(?m)" + PastedText.INDENTATION + "ReleaseVersion: ");
     private static final Pattern NAME = Pattern.compile("Name: (.+)");
     private static final String VERSION_NUMBER = "(\\d+(?:\\.\\d+){1,3}(?:-\\w+)?)";
     private static final Pattern VERSION =
             Pattern.compile("ReleaseVersion: " + VERSION_NUMBER + "|" + VERSION_NUMBER + ": \\[.*]");
     private static final Pattern ADDRESS_LIST = Pattern.compile("\\S+: \\[(.*)]");
     private static final Pattern SNITCH = Pattern.compile("Snitch: .*?(Ec2|GoogleCloud|Azure)\\w*Snitch");
-
-    /** Matches indentation, also with non-breaking spaces, and the marks of a quoted e-mail. */
-    private static final Pattern INDENTATION = Pattern.compile("^[\\s>]+");
 
     /** The start of a line by which the output of {@code nodetool info} is recognised. */
     private static final String INFO_MARKER = "Gossip active ";
@@ -58,23 +58,15 @@ final class NodetoolOutputReader implements TextFormatReader {
     @Override
     public boolean canRead(String text) {
         return text.contains("Cluster Information:")
-                || text.contains("ReleaseVersion: ")
+                || VERSION_LINE.matcher(text).find()
                 || text.contains(INFO_MARKER)
-                || (text.contains("Datacenter: ") && text.contains("Status=Up/Down"));
+                || (text.contains("Datacenter:") && STATUS_HEADER.matcher(text).find());
     }
 
     @Override
     public void read(String text, FactCollector collector) {
         OutputParser parser = new OutputParser(collector);
-        for (TextLine line : TextLine.splitLines(text, collector.problems())) {
-            parser.readLine(new TextLine(
-                    line.problems(),
-                    line.number(),
-                    INDENTATION
-                            .matcher(line.text().replace('\u00a0', ' '))
-                            .replaceFirst("")
-                            .strip()));
-        }
+        PastedText.splitLines(text, collector.problems()).forEach(parser::readLine);
         parser.addRows();
     }
 
@@ -83,7 +75,7 @@ final class NodetoolOutputReader implements TextFormatReader {
         private final String cluster;
         private final List<SourceLocation> locations = new ArrayList<>();
         private final List<Scalar> versions = new ArrayList<>();
-        private final Set<String> addresses = new HashSet<>();
+        private final Map<String, SourceLocation> addresses = new LinkedHashMap<>();
         private final List<NodetoolRing> rings = new ArrayList<>();
         private String provider = "";
         private Optional<OtherProduct> product = Optional.empty();
@@ -100,7 +92,6 @@ final class NodetoolOutputReader implements TextFormatReader {
                     .withIdentity(identity);
         }
 
-        /** Takes the oldest version. During an upgrade the nodes run several, and the oldest limits what the cluster can do. */
         private void addRows(FactCollector collector) {
             if (product.isPresent()) {
                 collector.leaveOut(
@@ -113,12 +104,39 @@ final class NodetoolOutputReader implements TextFormatReader {
                     rings.stream().map(NodetoolRing::identify).toList();
             ClusterIdentity first = identities.isEmpty() ? ClusterIdentity.of("ring", "") : identities.get(0);
             locations.forEach(location -> collector.add(createRow(location, first)));
-            versions.stream()
-                    .min(Comparator.comparing(version -> Version.parse(version.text())))
+            findOldestVersion(collector)
                     .ifPresent(version ->
                             collector.add(createRow(version.place(), first).with(Column.VERSION, version.text())));
+            collector.afterReading(imported -> noteMissingNodes(imported, collector));
             IntStream.range(0, rings.size()).forEach(index -> rings.get(index)
                     .addRows(collector, location -> createRow(location, identities.get(index))));
+        }
+
+        /** During an upgrade the nodes run several versions, and the oldest limits what the cluster can do. */
+        private Optional<Scalar> findOldestVersion(FactCollector collector) {
+            Optional<Scalar> oldest =
+                    versions.stream().min(Comparator.comparing(version -> Version.parse(version.text())));
+            List<String> all = versions.stream().map(Scalar::text).distinct().toList();
+            oldest.filter(version -> all.size() > 1).ifPresent(version -> collector
+                    .problems()
+                    .notes()
+                    .addGuess(
+                            version.place(),
+                            "version '" + version.text() + "': the oldest of " + String.join(", ", all)));
+            return oldest;
+        }
+
+        /** If no address is among the imported ones, the status has host names, and the two cannot be compared. */
+        private void noteMissingNodes(Set<String> imported, FactCollector collector) {
+            if (addresses.keySet().stream().anyMatch(imported::contains)) {
+                addresses.forEach((address, location) -> {
+                    if (!imported.contains(address)) {
+                        collector.leaveOut(
+                                location,
+                                address + ": 'nodetool describecluster' lists it, but no node has this address");
+                    }
+                });
+            }
         }
     }
 
@@ -129,6 +147,12 @@ final class NodetoolOutputReader implements TextFormatReader {
         private final Map<NodetoolRing, Description> precedingDescriptions = new LinkedHashMap<>();
         private Description description = new Description("");
         private Optional<NodetoolRing> ring = Optional.empty();
+        private Optional<SourceLocation> ringOutput = Optional.empty();
+
+        /** The outputs of {@code version} that wait for the next description, if the file starts in that order. */
+        private final List<Scalar> leadingVersions = new ArrayList<>();
+
+        private boolean isVersionFirst;
 
         private OutputParser(FactCollector collector) {
             this.collector = collector;
@@ -138,7 +162,14 @@ final class NodetoolOutputReader implements TextFormatReader {
         private void readLine(TextLine line) {
             Matcher name = NAME.matcher(line.text());
             Matcher datacenter = DATACENTER.matcher(line.text());
-            if (line.text().startsWith(INFO_MARKER)) {
+            if (STATUS_COMMAND.matcher(line.text()).find()) {
+                requireFewOutputs(line);
+                ring = Optional.empty();
+            }
+            if (RING_HEADER.matcher(line.text()).lookingAt()) {
+                ringOutput = Optional.of(line.location());
+                collector.leaveOut(line.location(), "the output of 'nodetool ring'");
+            } else if (line.text().startsWith(INFO_MARKER)) {
                 description.locations.add(line.location());
                 collector.leaveOut(line.location(), "the output of 'nodetool info' for one node");
             } else if (name.matches()) {
@@ -146,12 +177,13 @@ final class NodetoolOutputReader implements TextFormatReader {
                 description = new Description(name.group(1).strip());
                 description.locations.add(line.location());
                 descriptions.add(description);
+                takeLeadingVersions();
                 ring = Optional.empty();
-            } else if (datacenter.matches()) {
-                if (!currentRing().tryStartDatacenter(datacenter.group(1))) {
+            } else if (datacenter.find()) {
+                if (!currentRing().tryStartDatacenter(datacenter.group(1).strip())) {
                     requireFewOutputs(line);
                     ring = Optional.empty();
-                    currentRing().tryStartDatacenter(datacenter.group(1));
+                    currentRing().tryStartDatacenter(datacenter.group(1).strip());
                 }
             } else if (line.text().length() >= MAX_LINE_LENGTH) {
                 readLongLine(line);
@@ -164,8 +196,10 @@ final class NodetoolOutputReader implements TextFormatReader {
 
         /** Only the lists of addresses of a large cluster are this long. Their start has the version, if any. */
         private void readLongLine(TextLine line) {
-            readDescriptionLine(
-                    new TextLine(line.problems(), line.number(), line.text().substring(0, MAX_LINE_LENGTH) + "]"));
+            readDescriptionLine(new TextLine(
+                    line.problems(),
+                    line.number(),
+                    line.text().substring(0, Math.max(0, line.text().lastIndexOf(',', MAX_LINE_LENGTH))) + "]"));
         }
 
         private void readDescriptionLine(TextLine line) {
@@ -180,13 +214,22 @@ final class NodetoolOutputReader implements TextFormatReader {
             } else if (line.text().startsWith("Snitch:") || line.text().startsWith("DSE version")) {
                 OtherProduct.findIn(line.text()).ifPresent(product -> description.product = Optional.of(product));
             } else if (version.matches()) {
-                description.versions.add(new Scalar(line.location(), version.group(version.group(1) == null ? 2 : 1)));
+                boolean isReleaseVersion = version.group(1) != null;
+                isVersionFirst |= isReleaseVersion && descriptions.size() == 1;
+                (isReleaseVersion && isVersionFirst ? leadingVersions : description.versions)
+                        .add(new Scalar(line.location(), version.group(isReleaseVersion ? 1 : 2)));
             }
             if (addresses.matches()) {
                 Stream.of(addresses.group(1).split(","))
-                        .forEach(address ->
-                                description.addresses.add(address.strip().replaceFirst("^([\\d.]+):\\d+$", "$1")));
+                        .filter(address -> !address.isBlank())
+                        .forEach(address -> description.addresses.putIfAbsent(
+                                NodetoolRing.removePort(address.strip()), line.location()));
             }
+        }
+
+        private void takeLeadingVersions() {
+            description.versions.addAll(leadingVersions);
+            leadingVersions.clear();
         }
 
         private void requireFewOutputs(TextLine line) {
@@ -208,14 +251,28 @@ final class NodetoolOutputReader implements TextFormatReader {
         }
 
         private void addRows() {
-            precedingDescriptions.forEach(
-                    (parsed, preceding) -> Stream.concat(Stream.of(preceding), descriptions.stream())
-                            .filter(candidate -> parsed.containsAny(candidate.addresses))
-                            .findFirst()
-                            .orElse(preceding)
-                            .rings
-                            .add(parsed));
+            takeLeadingVersions();
+            if (ringOutput.isPresent()
+                    && precedingDescriptions.keySet().stream().allMatch(NodetoolRing::isEmpty)) {
+                throw collector
+                        .problems()
+                        .addAndReject(
+                                ringOutput.get(),
+                                "This is what 'nodetool ring' prints: import what 'nodetool status' prints");
+            }
+            precedingDescriptions.forEach((parsed, preceding) -> {
+                Description fallback = findDescription(parsed, preceding);
+                parsed.splitByOwner(section -> findDescription(section, fallback))
+                        .forEach((owner, part) -> owner.rings.add(part));
+            });
             descriptions.forEach(parsed -> parsed.addRows(collector));
+        }
+
+        private Description findDescription(NodetoolRing nodes, Description preferred) {
+            return Stream.concat(Stream.of(preferred), descriptions.stream())
+                    .filter(candidate -> nodes.containsAny(candidate.addresses.keySet()))
+                    .findFirst()
+                    .orElse(preferred);
         }
     }
 }

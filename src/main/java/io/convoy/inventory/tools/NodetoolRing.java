@@ -1,5 +1,6 @@
 package io.convoy.inventory.tools;
 
+import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.file.SourceLocation;
 import io.convoy.inventory.foreign.Regions;
 import io.convoy.inventory.foreign.TextLine;
@@ -7,9 +8,13 @@ import io.convoy.inventory.gathering.ClusterIdentity;
 import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
+import io.convoy.inventory.model.Quoted;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -31,8 +36,17 @@ final class NodetoolRing {
     private static final Pattern HOST_ID_AND_RACK = Pattern.compile(
             "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|null)\\s+(?:-?\\d+\\s+(?=\\S))?(.+)");
 
-    private record Node(
-            SourceLocation location, String datacenter, String address, String load, String hostId, String rack) {}
+    /** Matches the load, tokens, ownership and host id in a line that starts in an unusual way. */
+    private static final Pattern NODE_COLUMNS =
+            Pattern.compile("[B?]\\s++(\\S++\\s++){1,2}\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-");
+
+    private static final Pattern PORT = Pattern.compile("^/?(?:([^:]+)|\\[(.+)]):\\d+$");
+
+    private record Node(TextLine line, String datacenter, String address, String load, String hostId, String rack) {
+        boolean isSameAs(Node other) {
+            return hostId.isEmpty() ? line.text().equals(other.line.text()) : hostId.equals(other.hostId);
+        }
+    }
 
     private final List<Node> nodes = new ArrayList<>();
     private final Set<String> datacenters = new HashSet<>();
@@ -51,35 +65,55 @@ final class NodetoolRing {
     }
 
     static boolean isNodeLine(String text) {
-        return STATUS.matcher(text).matches();
+        return STATUS.matcher(text).matches() || NODE_COLUMNS.matcher(text).find();
+    }
+
+    static String removePort(String address) {
+        return PORT.matcher(address).replaceFirst("$1$2");
     }
 
     void addNode(TextLine line) {
         Matcher node = NODE.matcher(line.text());
-        Matcher tail = HOST_ID_AND_RACK.matcher(node.matches() ? node.group(4) : "");
-        if (tail.find()) {
-            nodes.add(new Node(
-                    line.location(),
-                    datacenter,
-                    node.group(1),
-                    normalizeLoad(node.group(2), node.group(3)),
-                    tail.group(1).replace("null", ""),
-                    tail.group(2)));
-        } else if (node.matches() && node.group(4).matches("(\\S+\\s+){2,3}(?!\\p{XDigit}{8}-)\\S+")) {
-            // The host id is abbreviated or masked, and the rack is the last column.
-            nodes.add(new Node(
-                    line.location(),
-                    datacenter,
-                    node.group(1),
-                    normalizeLoad(node.group(2), node.group(3)),
-                    "",
-                    node.group(4).replaceFirst(".*\\s", "")));
-        } else {
+        String columns = STATUS.matcher(line.text()).matches() && node.matches() ? node.group(4) : "";
+        Matcher tail = HOST_ID_AND_RACK.matcher(columns);
+        boolean hasHostId = tail.find();
+        // If the host id is abbreviated or masked, the rack is the last column.
+        if (!hasHostId && !columns.matches("(\\S+\\s+){2,3}(?!\\p{XDigit}{8}-)\\S+")) {
             line.problems()
                     .add(
                             line.location(),
                             "This node's line is cut off or changed: it needs the columns of 'nodetool status' up to the rack");
+            return;
         }
+        String[] rackAndRemark = (hasHostId ? tail.group(2) : columns.replaceFirst(".*\\s", "")).split("\\s{2}|\\t", 2);
+        if (rackAndRemark.length > 1) {
+            line.problems().notes().addIgnored(line.location(), "the text after the rack");
+        }
+        nodes.add(new Node(
+                line,
+                datacenter,
+                removePort(node.group(1)),
+                normalizeLoad(node.group(2), node.group(3)),
+                hasHostId ? tail.group(1).replace("null", "") : "",
+                rackAndRemark[0]));
+    }
+
+    boolean isEmpty() {
+        return nodes.isEmpty();
+    }
+
+    /** Assigns each datacenter to an owner, and returns one ring for each owner. */
+    <T> Map<T, NodetoolRing> splitByOwner(Function<NodetoolRing, T> findOwner) {
+        Map<String, NodetoolRing> sections = new LinkedHashMap<>();
+        nodes.forEach(node -> sections.computeIfAbsent(node.datacenter(), name -> new NodetoolRing())
+                .nodes
+                .add(node));
+        Map<T, NodetoolRing> rings = new LinkedHashMap<>();
+        sections.values()
+                .forEach(section -> rings.computeIfAbsent(findOwner.apply(section), owner -> new NodetoolRing())
+                        .nodes
+                        .addAll(section.nodes));
+        return rings;
     }
 
     boolean containsAny(Set<String> addresses) {
@@ -97,18 +131,19 @@ final class NodetoolRing {
 
     /** Adds a row for each node. If a node's load is unknown, so is the cluster's size, and no row has a load. */
     void addRows(FactCollector collector, Function<SourceLocation, FactRow> createRow) {
+        checkNodes(collector.problems());
         List<Node> withoutLoad =
                 nodes.stream().filter(node -> node.load().isEmpty()).toList();
         if (!withoutLoad.isEmpty()) {
             collector.leaveOut(
-                    withoutLoad.get(0).location(),
+                    withoutLoad.get(0).line().location(),
                     "the data size: " + withoutLoad.size() + " of " + nodes.size()
                             + " nodes are down or report no load ("
                             + withoutLoad.stream().map(Node::address).collect(Collectors.joining(", ")) + ")");
         }
         for (Node node : nodes) {
             FactRow row = createRow
-                    .apply(node.location())
+                    .apply(node.line().location())
                     .with(Column.ADDRESS, node.address())
                     .with(Column.DATACENTER, node.datacenter())
                     .with(Column.RACK, node.rack())
@@ -121,6 +156,32 @@ final class NodetoolRing {
                         node.datacenter() + "-" + node.rack().charAt(0), row);
             }
             collector.add(row);
+        }
+    }
+
+    /** Refuses nodes that would be merged or put into the wrong datacenter, and notes those that are not up and normal. */
+    private void checkNodes(ProblemCollector problems) {
+        Set<String> located = nodes.stream()
+                .filter(node -> !node.datacenter().isEmpty())
+                .map(Node::address)
+                .collect(Collectors.toSet());
+        Map<String, Node> nodesByAddress = new HashMap<>();
+        for (Node node : nodes) {
+            SourceLocation location = node.line().location();
+            if (!nodesByAddress.computeIfAbsent(node.address(), address -> node).isSameAs(node)) {
+                problems.add(
+                        location, "Two nodes have the address " + Quoted.of(node.address()) + ": give each its own");
+            }
+            if (!located.isEmpty() && !located.contains(node.address())) {
+                problems.add(location, "No line 'Datacenter:' precedes this node: paste the output from its start");
+            }
+            if (!node.line().text().startsWith("UN")) {
+                problems.notes()
+                        .addGuess(
+                                location,
+                                "node " + node.address() + " is imported, although its state is "
+                                        + node.line().text().substring(0, 2));
+            }
         }
     }
 

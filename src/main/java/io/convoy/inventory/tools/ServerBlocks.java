@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,9 +30,11 @@ final class ServerBlocks {
             "listeners",
             "advertised.listeners",
             "advertised.host.name",
+            "host.name",
             "broker.rack",
             "zookeeper.connect",
             "controller.quorum.voters",
+            "controller.quorum.bootstrap.servers",
             "cluster.id",
             "inter.broker.protocol.version");
 
@@ -48,14 +51,15 @@ final class ServerBlocks {
         if (isOneServer && (ids.size() <= 1 || listOverridden(lines).isEmpty())) {
             return List.of(lines);
         }
-        List<List<PropertyLine>> paragraphs =
-                cutBefore(
+        Stream<List<List<PropertyLine>>> bySection = Stream.<ToIntFunction<PropertyLine.Section>>of(
+                        PropertyLine.Section::file, PropertyLine.Section::paragraph, PropertyLine.Section::comment)
+                .map(number -> cutBefore(
                                 lines,
-                                (block, line) ->
-                                        line.paragraph() != block.first().paragraph())
+                                (block, line) -> number.applyAsInt(line.section())
+                                        != number.applyAsInt(block.first().section()))
                         .stream()
                         .filter(block -> !listDecisiveKeys(block).isEmpty())
-                        .toList();
+                        .toList());
         List<List<PropertyLine>> byFirstKey = cutBefore(
                 lines,
                 (block, line) ->
@@ -69,7 +73,10 @@ final class ServerBlocks {
                         .distinct()
                         .count()
                 == 1;
-        return Stream.of(paragraphs, byFirstKey, hasUniformKeys ? byRepeatedKey : List.<List<PropertyLine>>of())
+        return Stream.concat(
+                        bySection,
+                        Stream.of(byFirstKey, hasUniformKeys ? byRepeatedKey : List.<List<PropertyLine>>of())
+                                .filter(ServerBlocks::hasClearBoundaries))
                 .filter(ServerBlocks::isUnambiguous)
                 .findFirst()
                 .or(() -> isOneServer ? Optional.of(List.of(lines)) : Optional.empty())
@@ -116,6 +123,25 @@ final class ServerBlocks {
                         || blocks.stream().allMatch(block -> block.stream()
                                 .anyMatch(line -> line.key().equals("zookeeper.connect")
                                         || line.key().equals("log.dirs"))));
+    }
+
+    /** A block's last lines could also be the first of the next block, unless that block has their keys too. */
+    private static boolean hasClearBoundaries(List<List<PropertyLine>> blocks) {
+        for (int index = 1; index < blocks.size(); index++) {
+            Set<String> nextKeys =
+                    blocks.get(index).stream().map(ServerBlocks::normalizeKey).collect(Collectors.toSet());
+            List<PropertyLine> block = blocks.get(index - 1);
+            for (int last = block.size() - 1; last >= 0 && !nextKeys.contains(normalizeKey(block.get(last))); last--) {
+                if (DECISIVE_KEYS.contains(block.get(last).key())) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private static String normalizeKey(PropertyLine line) {
+        return line.key().replace("advertised.", "").replace("broker.id", "node.id");
     }
 
     private static boolean startsLike(PropertyLine first, PropertyLine line) {

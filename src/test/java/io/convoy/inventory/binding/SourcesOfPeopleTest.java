@@ -55,6 +55,8 @@ class SourcesOfPeopleTest {
         return Stream.of(
                         "sources.txt",
                         "ambiguous-sources.txt",
+                        "pasted-sources.txt",
+                        "table-sources.txt",
                         "version-sources.txt",
                         "compose-sources.txt",
                         "managed-sources.txt",
