@@ -6,8 +6,10 @@ import io.convoy.inventory.file.ProblemCollector;
 import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.model.Quoted;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,13 +36,14 @@ final class ComposeFileReader implements DocumentFormatReader {
         List<ComposeService> services = document.get("services").entries().keySet().stream()
                 .map(name -> ComposeService.of(name, document.get("services"), collector.problems()))
                 .toList();
-        ComposeNodeFilter filter = new ComposeNodeFilter(services, collector);
+        String project = ComposeVariables.removeUnresolved(
+                ComposeVariables.applyDefaults(document.get("name").text()));
+        ComposeNodeFilter filter = new ComposeNodeFilter(services, project, collector);
         List<ComposeNode> nodes = services.stream()
                 .flatMap(service -> filter.detectKind(service).map(kind -> new ComposeNode(service, kind)).stream())
                 .toList();
         ComposeTopology topology = new ComposeTopology(nodes);
-        String project = ComposeVariables.removeUnresolved(
-                ComposeVariables.applyDefaults(document.get("name").text()));
+        requireDistinctIds(nodes, collector);
         Map<String, Long> usesByName = nodes.stream()
                 .flatMap(node -> Stream.of(node.service().name(), node.service().getText("hostname"))
                         .distinct())
@@ -50,6 +53,26 @@ final class ComposeFileReader implements DocumentFormatReader {
             hosts.forEach(host -> collector.add(node.toRow(host, topology, project, collector)));
             if (!hosts.isEmpty()) {
                 noteAssumptions(node.service(), collector);
+            }
+        }
+    }
+
+    /** Refuses Kafka servers that claim one id in one cluster, as the alternatives of different profiles do. */
+    private static void requireDistinctIds(List<ComposeNode> nodes, FactCollector collector) {
+        Map<List<Object>, String> servicesById = new HashMap<>();
+        for (ComposeNode node : nodes) {
+            String name = node.service().name();
+            Optional<String> other = node.findServerKey()
+                    .filter(key -> !collector.mapping().clusters().containsKey(name))
+                    .map(key -> servicesById.putIfAbsent(key, name));
+            if (other.isPresent()) {
+                throw collector
+                        .problems()
+                        .addAndReject(
+                                node.service().location(),
+                                "Services " + Quoted.of(other.get()) + " and " + Quoted.of(name)
+                                        + " have the same node id, so they are not one cluster. Remove one, or name their clusters"
+                                        + " under 'clusters' in a mapping (--mapping FILE), with the services as keys");
             }
         }
     }
@@ -66,10 +89,12 @@ final class ComposeFileReader implements DocumentFormatReader {
         }
         String hostname = service.getText("hostname");
         boolean isUsable = hostname.matches("[^${]+") && usesByName.getOrDefault(hostname, 0L) == 1;
+        boolean isNumberTaken = IntStream.rangeClosed(1, replicas)
+                .anyMatch(number -> usesByName.containsKey(service.name() + "-" + number));
         return replicas == 1
                 ? List.of(isUsable ? hostname : service.name())
                 : IntStream.rangeClosed(1, replicas)
-                        .mapToObj(number -> service.name() + "-" + number)
+                        .mapToObj(number -> service.name() + (isNumberTaken ? "_" : "-") + number)
                         .toList();
     }
 

@@ -5,6 +5,8 @@ import io.convoy.inventory.gathering.Column;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.model.Quoted;
+import java.util.List;
+import java.util.Optional;
 
 /** A Compose service that runs Cassandra or Kafka. It turns the service's settings into the values of an import row. */
 record ComposeNode(ComposeService service, String kind) {
@@ -16,6 +18,18 @@ record ComposeNode(ComposeService service, String kind) {
 
     boolean isKafka() {
         return kind.equals("kafka");
+    }
+
+    /** Returns a Kafka server's id together with the settings that identify its cluster; empty if it has no fixed id. */
+    Optional<List<Object>> findServerKey() {
+        String id = service.getVariable("KAFKA_NODE_ID", "KAFKA_CFG_NODE_ID", "KAFKA_BROKER_ID", "KAFKA_CFG_BROKER_ID");
+        return isKafka() && id.matches("\\d+") && !service.hasSettingsInOtherFiles()
+                ? Optional.of(List.of(
+                        id,
+                        ComposeTopology.readClusterId(service),
+                        ComposeTopology.identifyQuorum(service),
+                        service.getVariable(ZOOKEEPER_VARIABLES)))
+                : Optional.empty();
     }
 
     FactRow toRow(String host, ComposeTopology topology, String project, FactCollector collector) {
@@ -33,6 +47,8 @@ record ComposeNode(ComposeService service, String kind) {
             cluster = topology.findKafkaClusterName(service).orElse(cluster);
         } else {
             addCassandraSettings(row.withIdentity(topology.identifyRing(service)), project, collector);
+            collector.guessValue(
+                    row, Column.CLUSTER, topology.findClusterNameOfSeeds(service), "a seed has this cluster name");
         }
         collector.guessValue(row, Column.CLUSTER, cluster, "no setting names a cluster");
         return row;

@@ -18,7 +18,7 @@ final class ComposeNodeFilter {
     private static final String REMEDY = "; if it is a node, list it under 'clusters' in a mapping";
 
     private static final Pattern SERVER_COMMAND = Pattern.compile(
-            "kafka-server-start|/etc/(confluent|kafka)/docker/run|start-kafka\\.sh|(kafka|cassandra)/run\\.sh|cassandra +-[fR]|entrypoint\\.sh +cassandra|^(cassandra|kafka)$|^-[A-Za-z]\\S*+(?: -\\S++)*+$");
+            "kafka-server-start|/etc/(confluent|kafka)/docker/run|start-kafka\\.sh|(kafka|cassandra)/run\\.sh|cassandra +-[fR]|entrypoint\\.sh +(cassandra|-[fR]\\b)|^(cassandra|kafka)$|^-[A-Za-z]\\S*+(?: -\\S++)*+$");
 
     /** Matches the usual names of an image's start script, which the scripts of jobs have too. */
     private static final Pattern START_SCRIPT = Pattern.compile("/run\\.sh|entrypoint\\.sh['\" ]*$");
@@ -30,9 +30,11 @@ final class ComposeNodeFilter {
     private static final Pattern CLIENT_PORT = Pattern.compile("\\b90[49]2\\b");
 
     private final FactCollector collector;
+    private final String project;
     private final Set<String> jobs;
 
-    ComposeNodeFilter(List<ComposeService> services, FactCollector collector) {
+    ComposeNodeFilter(List<ComposeService> services, String project, FactCollector collector) {
+        this.project = project;
         this.collector = collector;
         this.jobs = services.stream()
                 .flatMap(service -> service.get("depends_on").entries().entrySet().stream())
@@ -57,7 +59,8 @@ final class ComposeNodeFilter {
         if (image.isOtherSoftware()) {
             return Optional.empty();
         }
-        if (image.isProduct() || isMapped(service)) {
+        // An application is often named after the project, and then the mapping only renames the project's cluster.
+        if (image.isProduct() || (isMapped(service) && !service.name().equals(project))) {
             return findPossibleKind(service);
         }
         boolean isBroker = service.hasKafkaSetting("PROCESS_ROLES")
@@ -110,7 +113,8 @@ final class ComposeNodeFilter {
         boolean hasStartScript = START_SCRIPT.matcher(removeClients(command)).find();
         Matcher client = CLIENT_COMMAND.matcher(command);
         if (!hasStartScript && client.find()) {
-            return Optional.of("it runs " + Quoted.of(client.group(1)) + " instead of a node");
+            return Optional.of("it runs " + Quoted.of(client.group(1)) + " instead of a node"
+                    + (hasServerSettings(service) ? REMEDY : ""));
         }
         Optional<String> exclusion = NameMeaning.of(service.name()).exclusion();
         if (exclusion.isPresent() || command.isEmpty()) {

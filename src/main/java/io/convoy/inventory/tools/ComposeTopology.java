@@ -24,20 +24,25 @@ final class ComposeTopology {
 
     private final Set<String> seeds = new HashSet<>();
     private final boolean areSeedsInFile;
+
+    /** Holds the stated cluster name, or an empty string, for each network name of a Cassandra node. */
+    private final Map<String, String> clusterNamesByNode = new HashMap<>();
+
     private final Map<String, String> firstBrokersByClusterId = new HashMap<>();
 
     ComposeTopology(List<ComposeNode> nodes) {
-        Set<String> networkNames = new HashSet<>();
+
         for (ComposeNode candidate : nodes) {
             ComposeService node = candidate.service();
             if (!candidate.isKafka()) {
                 seeds.addAll(listSeeds(node));
-                networkNames.addAll(node.listNetworkNames());
+                node.listNetworkNames()
+                        .forEach(name -> clusterNamesByNode.put(name, node.getVariable("CASSANDRA_CLUSTER_NAME")));
             } else if (!readClusterId(node).isEmpty() && !isController(node)) {
                 firstBrokersByClusterId.putIfAbsent(readClusterId(node), node.name());
             }
         }
-        areSeedsInFile = networkNames.containsAll(seeds);
+        areSeedsInFile = clusterNamesByNode.keySet().containsAll(seeds);
     }
 
     static String readClusterId(ComposeService node) {
@@ -54,6 +59,15 @@ final class ComposeTopology {
         String service = firstBrokersByClusterId.getOrDefault(readClusterId(node), node.name());
         return Optional.of(NUMERIC_SUFFIX.matcher(service).replaceFirst(""))
                 .filter(name -> firstBrokersByClusterId.size() > 1);
+    }
+
+    /** Returns the cluster name that one of the node's seeds states, or an empty string. */
+    String findClusterNameOfSeeds(ComposeService node) {
+        return listSeeds(node).stream()
+                .map(seed -> clusterNamesByNode.getOrDefault(seed, ""))
+                .filter(name -> !name.isEmpty() && !ComposeVariables.isUnresolved(name))
+                .findFirst()
+                .orElse("");
     }
 
     /**

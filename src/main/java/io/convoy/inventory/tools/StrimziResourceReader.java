@@ -5,6 +5,7 @@ import io.convoy.inventory.foreign.DocumentNode;
 import io.convoy.inventory.foreign.NodeDistribution;
 import io.convoy.inventory.gathering.ClusterIdentity;
 import io.convoy.inventory.gathering.Column;
+import io.convoy.inventory.gathering.CountedLayout;
 import io.convoy.inventory.gathering.FactCollector;
 import io.convoy.inventory.gathering.FactRow;
 import io.convoy.inventory.model.KafkaCluster;
@@ -56,7 +57,7 @@ final class StrimziResourceReader implements DocumentFormatReader {
                 || document.getPath("metadata", "annotations", NODE_POOLS_ANNOTATION)
                         .text()
                         .equals("enabled");
-        if (!hasPools && kafka.get("replicas").intValue() > 0) {
+        if (!hasPools && kafka.get("replicas").intValue() > 0 && claimLayout(document, name, List.of(), collector)) {
             new NodeDistribution(kafka.get("replicas").intValue(), List.of("unknown"))
                     .addRows(collector, kafka.location(), brokerRow -> identify(brokerRow, document, name));
         }
@@ -65,6 +66,28 @@ final class StrimziResourceReader implements DocumentFormatReader {
                     document.getPath("spec", "zookeeper").location(),
                     "the ZooKeeper servers of " + Quoted.of(name) + " are not brokers");
         }
+    }
+
+    /**
+     * Returns whether the resource's nodes count. Strimzi uses either {@code spec.kafka.replicas} or node pools, so the
+     * kind that comes second is left out.
+     *
+     * @param pools the name of the node pool, or nothing for a {@code Kafka} resource
+     */
+    private static boolean claimLayout(
+            DocumentNode resource, String cluster, List<String> pools, FactCollector collector) {
+        CountedLayout first = collector.keepFirstLayout(
+                resource.getPath("metadata", "namespace").text() + "/" + cluster,
+                new CountedLayout(resource.location(), 0, "", pools));
+        boolean isSameKind = first.racks().isEmpty() == pools.isEmpty();
+        if (!isSameKind) {
+            collector.leaveOut(
+                    resource.location(),
+                    "these nodes of " + Quoted.of(cluster) + ": it has node pools without the annotation "
+                            + NODE_POOLS_ANNOTATION + ", and its nodes are counted from "
+                            + first.location().describeLine());
+        }
+        return isSameKind;
     }
 
     private static FactRow identify(FactRow row, DocumentNode resource, String cluster) {
@@ -135,8 +158,11 @@ final class StrimziResourceReader implements DocumentFormatReader {
             collector.leaveOut(document.location(), "node pool '" + name + "' has neither brokers nor controllers");
             return;
         }
-        collector.problems().notes().addGuess(document.location(), "node pool '" + name + "' is treated as a rack");
         String cluster = document.getPath("metadata", "labels", CLUSTER_LABEL).text();
+        if (!claimLayout(document, cluster, List.of(name), collector)) {
+            return;
+        }
+        collector.problems().notes().addGuess(document.location(), "node pool '" + name + "' is treated as a rack");
         new NodeDistribution(spec.get("replicas").intValue(), List.of(name))
                 .addRows(
                         collector,

@@ -144,6 +144,20 @@ class EveryHostAccountedForTest {
                         "\n",
                         "\n"),
                 new Format(
+                        "Compose with variables and extends",
+                        all,
+                        "services:\n  base: {environment: {KAFKA_BROKER_RACK: r}}\n",
+                        "  hNUMBER: {extends: base, image: '${REGISTRY}/IMAGE:${TAG:-VERSION}',  environment: ['KAFKA_CFG_PROCESS_ROLES=${ROLE:-DUTY}']}",
+                        "\n",
+                        "\n"),
+                new Format(
+                        "cass-operator",
+                        cassandra,
+                        "kind: List\nitems:\n",
+                        "- {kind: CassandraDatacenter, metadata: {name: dNUMBER, namespace: n, uid: uNUMBER}, spec: {clusterName: c, serverVersion: 4.1.10, size: 1}}",
+                        "\n",
+                        "\n"),
+                new Format(
                         "table",
                         all,
                         "cluster,kind,version,datacenter,provider,region,rack,host\n",
