@@ -23,11 +23,7 @@ final class RowReader {
     /** Matches a host name in the {@code nodes} column, where some tables list names instead of a count. */
     private static final Pattern HOST_NAME = Pattern.compile("(?=.*[A-Za-z.])[\\w.-]{2,}");
 
-    /** Without a comma between them, only such words are hosts, because "see wiki" is not a list. */
-    private static final Pattern NUMBERED_HOST =
-            Pattern.compile("\\d+(\\.\\d+){3}|[A-Za-z][\\w.-]*[\\d.][\\w.-]+|[A-Za-z][\\w.-]*\\d");
-
-    private static final int MAX_HOST_LENGTH = 253;
+    private static final Pattern IP_ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
 
     private final TableHeader header;
     private final DescriptiveColumns descriptiveColumns;
@@ -114,17 +110,25 @@ final class RowReader {
                     cell,
                     cellCleaner.readValue(cell, row.cells().get(index)));
         });
-        List<String> hosts = List.of(facts.getText(Column.NODES).split("[,;\\s]+"));
-        Pattern hostName =
-                facts.getText(Column.NODES).matches("(?s).*[,;\\n].*") && hosts.size() > 1 ? HOST_NAME : NUMBERED_HOST;
-        if (!hosts.isEmpty()
-                && hosts.stream()
-                        .allMatch(name -> name.length() <= MAX_HOST_LENGTH
-                                && hostName.matcher(name).matches())) {
-            hosts.forEach(name -> collector.add(facts.copyForHost(name)));
-        } else {
+        List<String> hosts = listHosts(facts.getText(Column.NODES));
+        if (hosts.isEmpty()) {
             collector.add(facts);
         }
+        hosts.forEach(name -> collector.add(facts.copyForHost(name)));
+    }
+
+    /** Returns the hosts that a cell lists in place of a count. Plain words need commas, because "see wiki" is not a list. */
+    private static List<String> listHosts(String cell) {
+        List<String> words = List.of(cell.split("[,;\\s]+"));
+        boolean hasCommas = cell.split("[,;\\n]+").length == words.size();
+        boolean isList = words.size() > 1
+                && words.stream()
+                        .allMatch(word -> HOST_NAME.matcher(word).matches()
+                                && (hasCommas
+                                        || word.chars()
+                                                .anyMatch(character ->
+                                                        character == '.' || Character.isDigit(character))));
+        return isList || IP_ADDRESS.matcher(cell).matches() ? words : List.of();
     }
 
     private void checkFormulas(TableRow row) {

@@ -30,8 +30,8 @@ import java.util.stream.Stream;
  */
 final class NodetoolOutputReader implements TextFormatReader {
 
-    private static final Pattern DATACENTER = Pattern.compile("(?:^|nodetool.{0,200} )Datacenter:\\s++([^=]+)");
-    private static final Pattern STATUS_COMMAND = Pattern.compile("nodetool\\b.{0,200}\\bstatus\\b");
+    private static final Pattern DATACENTER = Pattern.compile("Datacenter:\\s++([^=]+)");
+
     private static final Pattern STATUS_HEADER = Pattern.compile("Status=Up/Down|--\\h+Address\\h+Load");
     private static final Pattern RING_HEADER = Pattern.compile("Address\\s+(DC\\s+)?Rack\\s+Status\\s+State");
     private static final Pattern VERSION_LINE = Pattern.compile("(?m)" + PastedText.INDENTATION + "ReleaseVersion: ");
@@ -162,7 +162,14 @@ final class NodetoolOutputReader implements TextFormatReader {
         private void readLine(TextLine line) {
             Matcher name = NAME.matcher(line.text());
             Matcher datacenter = DATACENTER.matcher(line.text());
-            if (STATUS_COMMAND.matcher(line.text()).find()) {
+            boolean isCommand = line.text().contains("nodetool") && line.text().contains(" status");
+            boolean startsDatacenter = isCommand ? datacenter.find() : datacenter.lookingAt();
+            if (NodetoolRing.countNodes(line.text()) > (startsDatacenter ? 0 : 1)) {
+                throw line.problems()
+                        .addAndReject(
+                                line.location(), "The output has lost its line breaks here: paste it as plain text");
+            }
+            if (isCommand) {
                 requireFewOutputs(line);
                 ring = Optional.empty();
             }
@@ -179,7 +186,7 @@ final class NodetoolOutputReader implements TextFormatReader {
                 descriptions.add(description);
                 takeLeadingVersions();
                 ring = Optional.empty();
-            } else if (datacenter.find()) {
+            } else if (startsDatacenter) {
                 if (!currentRing().tryStartDatacenter(datacenter.group(1).strip())) {
                     requireFewOutputs(line);
                     ring = Optional.empty();

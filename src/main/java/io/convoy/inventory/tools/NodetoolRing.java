@@ -32,9 +32,12 @@ final class NodetoolRing {
     private static final Pattern NODE =
             Pattern.compile("\\S\\S\\s+(\\S+)\\s+(\\?|[\\d.,]+)\\s*([KMGTP]?i?B|bytes)?\\s+(.*)");
 
-    /** Matches the host id and what follows it. A node with a single token has that token before its rack. */
-    private static final Pattern HOST_ID_AND_RACK = Pattern.compile(
-            "(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|null)\\s+(?:-?\\d+\\s+(?=\\S))?(.+)");
+    /** Matches the host id and what follows it. */
+    private static final Pattern HOST_ID_AND_RACK =
+            Pattern.compile("(\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|null)\\s+(.+)");
+
+    /** A node with a single token has no count of tokens before its host id, but the token after it. */
+    private static final Pattern SINGLE_TOKEN = Pattern.compile("^(\\S++\\s++(?:\\S{36}|null)\\s++)-?\\d++\\s++");
 
     /** Matches the load, tokens, ownership and host id in a line that starts in an unusual way. */
     private static final Pattern NODE_COLUMNS =
@@ -65,7 +68,11 @@ final class NodetoolRing {
     }
 
     static boolean isNodeLine(String text) {
-        return STATUS.matcher(text).matches() || NODE_COLUMNS.matcher(text).find();
+        return STATUS.matcher(text).matches() || countNodes(text) > 0;
+    }
+
+    static long countNodes(String text) {
+        return NODE_COLUMNS.matcher(text).results().count();
     }
 
     static String removePort(String address) {
@@ -74,7 +81,9 @@ final class NodetoolRing {
 
     void addNode(TextLine line) {
         Matcher node = NODE.matcher(line.text());
-        String columns = STATUS.matcher(line.text()).matches() && node.matches() ? node.group(4) : "";
+        String columns = STATUS.matcher(line.text()).matches() && node.matches()
+                ? SINGLE_TOKEN.matcher(node.group(4)).replaceFirst("$1")
+                : "";
         Matcher tail = HOST_ID_AND_RACK.matcher(columns);
         boolean hasHostId = tail.find();
         // If the host id is abbreviated or masked, the rack is the last column.

@@ -51,7 +51,7 @@ final class ServerBlocks {
         if (isOneServer && (ids.size() <= 1 || listOverridden(lines).isEmpty())) {
             return List.of(lines);
         }
-        Stream<List<List<PropertyLine>>> bySection = Stream.<ToIntFunction<PropertyLine.Section>>of(
+        Optional<List<List<PropertyLine>>> bySection = Stream.<ToIntFunction<PropertyLine.Section>>of(
                         PropertyLine.Section::file, PropertyLine.Section::paragraph, PropertyLine.Section::comment)
                 .map(number -> cutBefore(
                                 lines,
@@ -59,7 +59,12 @@ final class ServerBlocks {
                                         != number.applyAsInt(block.first().section()))
                         .stream()
                         .filter(block -> !listDecisiveKeys(block).isEmpty())
-                        .toList());
+                        .toList())
+                .filter(ServerBlocks::isUnambiguous)
+                .findFirst();
+        if (bySection.isPresent()) {
+            return bySection.get();
+        }
         List<List<PropertyLine>> byFirstKey = cutBefore(
                 lines,
                 (block, line) ->
@@ -73,13 +78,15 @@ final class ServerBlocks {
                         .distinct()
                         .count()
                 == 1;
-        return Stream.concat(
-                        bySection,
-                        Stream.of(byFirstKey, hasUniformKeys ? byRepeatedKey : List.<List<PropertyLine>>of())
-                                .filter(ServerBlocks::hasClearBoundaries))
+        Optional<List<List<PropertyLine>>> byKeys = Stream.of(
+                        byFirstKey, hasUniformKeys ? byRepeatedKey : List.<List<PropertyLine>>of())
                 .filter(ServerBlocks::isUnambiguous)
-                .findFirst()
-                .or(() -> isOneServer ? Optional.of(List.of(lines)) : Optional.empty())
+                .filter(blocks -> listBoundaryLines(blocks).stream()
+                        .noneMatch(line -> line.key().equals("process.roles")))
+                .findFirst();
+        byKeys.map(ServerBlocks::listBoundaryLines).orElse(List.of()).forEach(line -> problems.notes()
+                .addGuess(line.location(), line.key() + " stands between two servers and is assigned to the first"));
+        return byKeys.or(() -> isOneServer ? Optional.of(List.of(lines)) : Optional.empty())
                 .orElseThrow(
                         () -> problems.addAndReject(
                                 (ids.isEmpty() ? listOverridden(lines).get(0) : ids.get(ids.size() - 1)).location(),
@@ -107,7 +114,7 @@ final class ServerBlocks {
     /**
      * Returns whether each block clearly describes its own server. A single file that overrides its id also splits into
      * blocks with one id each. To rule that out, either all or none of the blocks must set listeners, or each must set
-     * {@code zookeeper.connect} or {@code log.dirs}.
+     * {@code zookeeper.connect}, {@code log.dirs} or {@code process.roles}.
      */
     private static boolean isUnambiguous(List<List<PropertyLine>> blocks) {
         return blocks.size() > 1
@@ -121,23 +128,22 @@ final class ServerBlocks {
                                         .count()
                                 == 1
                         || blocks.stream().allMatch(block -> block.stream()
-                                .anyMatch(line -> line.key().equals("zookeeper.connect")
-                                        || line.key().equals("log.dirs"))));
+                                .anyMatch(line -> Set.of("zookeeper.connect", "log.dirs", "process.roles")
+                                        .contains(line.key()))));
     }
 
-    /** A block's last lines could also be the first of the next block, unless that block has their keys too. */
-    private static boolean hasClearBoundaries(List<List<PropertyLine>> blocks) {
+    /** Returns the decisive lines at the end of a block that the next block lacks, and that could therefore be its start. */
+    private static List<PropertyLine> listBoundaryLines(List<List<PropertyLine>> blocks) {
+        List<PropertyLine> lines = new ArrayList<>();
         for (int index = 1; index < blocks.size(); index++) {
             Set<String> nextKeys =
                     blocks.get(index).stream().map(ServerBlocks::normalizeKey).collect(Collectors.toSet());
             List<PropertyLine> block = blocks.get(index - 1);
             for (int last = block.size() - 1; last >= 0 && !nextKeys.contains(normalizeKey(block.get(last))); last--) {
-                if (DECISIVE_KEYS.contains(block.get(last).key())) {
-                    return false;
-                }
+                lines.add(block.get(last));
             }
         }
-        return true;
+        return lines.stream().filter(line -> DECISIVE_KEYS.contains(line.key())).toList();
     }
 
     private static String normalizeKey(PropertyLine line) {

@@ -128,11 +128,12 @@ final class ServerPropertiesReader implements TextFormatReader {
     private static void readQuorum(
             Map<String, String> properties, FactRow row, SourceLocation location, FactCollector collector) {
         String voters = properties.getOrDefault("controller.quorum.voters", "");
-        row.withIdentity(identifyQuorum(voters + ","
-                + VOTER.matcher(voters)
-                        .replaceAll(voter -> Matcher.quoteReplacement(
-                                voter.group().substring(voter.group(1).length() + 1)))
-                + "," + properties.getOrDefault("controller.quorum.bootstrap.servers", "")));
+        // A dynamic quorum names its controllers without ids, so the voters are listed in both forms.
+        row.withIdentity(identifyQuorum(String.join(
+                ",",
+                voters,
+                voters.replaceAll("\\d{1,10}@", ""),
+                properties.getOrDefault("controller.quorum.bootstrap.servers", ""))));
         for (MatchResult voter : VOTER.matcher(voters).results().toList()) {
             if (row.getText(Column.HOST).equals("controller-" + voter.group(1))) {
                 row.with(Column.ADDRESS, voter.group(2));
@@ -149,7 +150,7 @@ final class ServerPropertiesReader implements TextFormatReader {
     }
 
     static ClusterIdentity identifyQuorum(String voters) {
-        return ClusterIdentity.of("controller quorum", List.of(voters.split(",")));
+        return ClusterIdentity.ofQuorum(voters);
     }
 
     /** Splits {@code zookeeper.connect} into the servers and the chroot, and sets both on the row. */

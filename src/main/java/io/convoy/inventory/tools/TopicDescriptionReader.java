@@ -51,7 +51,7 @@ final class TopicDescriptionReader implements TextFormatReader {
             String start = line.text().substring(0, Math.min(line.text().length(), MAX_LINE_LENGTH));
             Matcher topic = TOPIC.matcher(start);
             Matcher partition = PARTITION.matcher(start);
-            if (partition.find()) {
+            if (partition.lookingAt()) {
                 partitions++;
                 topics.add(partition.group(1));
                 Arrays.stream(partition.group(2).split("[,\\s]+"))
@@ -64,7 +64,7 @@ final class TopicDescriptionReader implements TextFormatReader {
                         .add(
                                 line.location(),
                                 "This partition's line is cut off or changed: it needs the topic, leader and replicas");
-            } else if (topic.find()
+            } else if (topic.lookingAt()
                     && !topicIds.computeIfAbsent(topic.group(1), name -> topic.group(2))
                             .equals(topic.group(2))) {
                 throw collector

@@ -165,6 +165,27 @@ class EveryHostAccountedForTest {
                         "\n",
                         "\n"),
                 new Format(
+                        "table with roles",
+                        EnumSet.of(Role.BROKER, Role.CONTROLLER, Role.ZOOKEEPER, Role.CONNECT),
+                        "cluster;kind;version;provider;region;rack;nodes;Node Type\n",
+                        "c;kafka;3.9.2;aws;r;rNUMBER;1;DUTY",
+                        "\n",
+                        "\n"),
+                new Format(
+                        "workbook",
+                        all,
+                        "cluster,kind,version,datacenter,provider,region,rack,host\n",
+                        "CLUSTER,PRODUCT,VERSION,d,aws,r,a,hNUMBER",
+                        "\n",
+                        "\n"),
+                new Format(
+                        "properties",
+                        kafka,
+                        "",
+                        "> ==> NUMBER <==\n> node.id = NUMBER\n>\n> process.roles=\\\n>   DUTY",
+                        "\n",
+                        "\n"),
+                new Format(
                         "properties",
                         kafka,
                         "",
@@ -268,7 +289,14 @@ class EveryHostAccountedForTest {
                 .filter(file -> List.of("properties", "capacity", "topics").contains(format.name()));
         return new InventoryReader(ByteSize.parse("1MiB"))
                 .readWithReport(
-                        new ImportSources(List.of(new SourceFile("", text.getBytes(UTF_8))), Optional.empty(), mapping),
+                        new ImportSources(
+                                List.of(new SourceFile(
+                                        "",
+                                        format.name().equals("workbook")
+                                                ? TestWorkbooks.fromCsv(text)
+                                                : text.getBytes(UTF_8))),
+                                Optional.empty(),
+                                mapping),
                         "fleet");
     }
 
