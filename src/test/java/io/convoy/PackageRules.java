@@ -18,7 +18,7 @@ final class PackageRules {
             inventory.keys            model
             inventory.gathering       model file
             inventory.table           model file gathering
-            inventory.foreign         file gathering
+            inventory.foreign         model file gathering
             inventory.tools           model file gathering foreign
             inventory.binding         model file gathering table tools
             inventory.document        model file binding
