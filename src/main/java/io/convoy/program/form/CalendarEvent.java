@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.Date;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TimeZone;
@@ -69,6 +68,12 @@ final class CalendarEvent {
         if (start == null || start.getValue() == null) {
             throw refuse(event, "has no DTSTART");
         }
+        if (event.getRecurrenceId() != null) {
+            // This event replaces one occurrence, although some applications copy the recurrence of the series into it.
+            event.removeProperties(RecurrenceRule.class);
+            event.removeProperties(RecurrenceDates.class);
+            event.removeProperties(ExceptionDates.class);
+        }
         return new CalendarEvent(event, start, timeResolver, overridden);
     }
 
@@ -102,9 +107,10 @@ final class CalendarEvent {
     List<LocalDateTime> listStartTimes(Instant until) {
         Set<LocalDateTime> startTimes = new TreeSet<>();
         startTimes.add(CalendarTimeResolver.toLocalDateTime(start.getValue()));
+        // Some holiday feeds write an empty RRULE, which the library would expand as a yearly rule.
         event.getProperties(RecurrenceRule.class).stream()
                 .map(rule -> rule.getValue())
-                .filter(Objects::nonNull)
+                .filter(rule -> rule != null && rule.getFrequency() != null)
                 .forEach(rule -> startTimes.addAll(listRecurrences(rule, until)));
         for (RecurrenceDates dates : event.getRecurrenceDates()) {
             dates.getDates().forEach(date -> startTimes.add(toEventLocalTime(dates, date)));

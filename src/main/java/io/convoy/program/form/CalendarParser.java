@@ -27,7 +27,8 @@ final class CalendarParser {
      */
     private static final Set<Integer> UNKNOWN_ZONE_WARNINGS = Set.of(5, 37, 38, 39, 43);
 
-    private static final Pattern BOUNDARY = Pattern.compile("(BEGIN|END):(VCALENDAR|VEVENT|VTIMEZONE)");
+    private static final Pattern BOUNDARY =
+            Pattern.compile("(BEGIN|END):(VCALENDAR|VEVENT|VTIMEZONE|VTODO|VJOURNAL|VFREEBUSY)");
 
     private CalendarParser() {}
 
@@ -60,7 +61,7 @@ final class CalendarParser {
         return calendars;
     }
 
-    /** Refuses a file in which a calendar, event or zone lacks its start or end, because the parser would silently drop what is missing. */
+    /** Refuses a file in which a calendar or one of its components lacks its start or end, because the parser would silently drop what is missing. */
     private static void requireComplete(String text) {
         Map<String, Integer> openLines = new LinkedHashMap<>();
         List<String> lines = text.lines().toList();

@@ -18,7 +18,7 @@ final class RecurrenceRuleValidator {
 
     /** Matches the parts of a rule that the parser applies or that have no effect. The parser ignores all others. */
     private static final Pattern KNOWN_PART = Pattern.compile(
-            "(FREQ|UNTIL|COUNT|INTERVAL|WKST|BY(HOUR|DAY|MONTHDAY|YEARDAY|WEEKNO|MONTH|SETPOS)|X-[^=]*)=.*|RSCALE=GREGORIAN|SKIP=OMIT");
+            "(FREQ|UNTIL|INTERVAL|WKST|BY(HOUR|DAY|MONTHDAY|YEARDAY|WEEKNO|MONTH|SETPOS)|X-[^=]*)=.*|COUNT=0*[1-9]\\d*|RSCALE=GREGORIAN|SKIP=OMIT");
 
     private RecurrenceRuleValidator() {}
 
@@ -62,7 +62,7 @@ final class RecurrenceRuleValidator {
                 throw unsupported("a rule with " + Quoted.of(part) + ", which RFC 5545 does not define");
             }
         }
-        if (line.indexOf('=', line.indexOf(':')) >= 0 && !line.contains("FREQ=")) {
+        if (!line.substring(line.indexOf(':') + 1).isBlank() && !line.contains("FREQ=")) {
             throw unsupported("a rule without FREQ");
         }
     }
