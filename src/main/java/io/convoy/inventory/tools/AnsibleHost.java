@@ -30,6 +30,7 @@ record AnsibleHost(
     /** Matches the variables with the address at which Ansible logs in. It counts only if no other variable gives an address. */
     static final Pattern SSH_ADDRESS = Pattern.compile("ansible_(ssh_)?host");
 
+    static final Pattern CONNECTION = Pattern.compile("ansible_connection");
     static final Pattern SEEDS = Pattern.compile("(cassandra_)?seeds");
     static final Pattern QUORUM = Pattern.compile("(kafka_)?(controller_)?quorum_voters");
 
@@ -42,7 +43,7 @@ record AnsibleHost(
     /** Adds a variable if the import can use it. */
     static void putIfRecognised(String variable, Scalar value, Map<String, Scalar> target) {
         if (NamedValues.isRecognised(variable)
-                || Stream.of(SSH_ADDRESS, SEEDS, QUORUM, COMBINED)
+                || Stream.of(SSH_ADDRESS, CONNECTION, SEEDS, QUORUM, COMBINED)
                         .anyMatch(pattern -> pattern.matcher(variable).matches())) {
             target.put(variable, value);
         }

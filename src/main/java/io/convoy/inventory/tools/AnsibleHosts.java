@@ -222,8 +222,14 @@ final class AnsibleHosts {
         variables.resolveEnvironment(row, collector);
         variables.copyTo(row, EXCLUDED_COLUMNS);
         variables.copyPlainVersion(row, collector);
+        // With AWS Systems Manager, ansible_host is an instance id instead of an address.
+        boolean usesSystemsManager = variables
+                .findValue(AnsibleHost.CONNECTION)
+                .filter(plugin -> plugin.text().endsWith("aws_ssm"))
+                .isPresent();
         variables
                 .findValue(AnsibleHost.SSH_ADDRESS)
+                .filter(address -> !usesSystemsManager)
                 .ifPresent(address -> row.with(Column.ADDRESS, address.place(), address.text()));
         row.with(Column.ADDRESS, IP_ADDRESS.matcher(host.name()).matches() ? host.name() : "");
         if (kind.equals("kafka")) {
