@@ -216,8 +216,7 @@ final class SourceReader {
     private Refusal rejectUnrecognised(SourceFile file, Set<ImportFormat> detectedFormats) {
         String ignoredItems = String.join("; ", problems.notes().toReport().ignored());
         String explanation = detectedFormats.isEmpty()
-                ? FileTypeHint.forText(TextDecoder.decodeAnyCharset(file.content(), problems))
-                        .orElse("Convoy does not recognise the format of this file")
+                ? describeUnknownText(TextDecoder.decodeAnyCharset(file.content(), problems))
                 : "This was read as " + describeFormats(detectedFormats)
                         + ", and no cluster of Cassandra or Kafka was found in it"
                         + (ignoredItems.isEmpty()
@@ -227,5 +226,13 @@ final class SourceReader {
         return problems.addAndReject(
                 problems.rootLocation(1, 1),
                 explanation + ". docs/inventory.md shows every form that is read, with a sample");
+    }
+
+    /** Explains a file of no known format. Operators pass whole {@code group_vars} directories, in which many files say nothing about clusters. */
+    private String describeUnknownText(String text) {
+        return FileTypeHint.forText(text).orElse("Convoy does not recognise the format of this file")
+                + (sources.files().size() > 1 && isDocument(text)
+                        ? ". If it holds Ansible variables, none is named like cassandra_*, kafka_* or ansible_*: leave the file out"
+                        : "");
     }
 }
