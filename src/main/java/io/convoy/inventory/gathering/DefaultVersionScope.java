@@ -40,7 +40,11 @@ final class DefaultVersionScope {
                 .map(cluster -> cluster.versions().get(0).text())
                 .distinct()
                 .count();
-        return Optional.of(clusters).filter(found -> !hasSeveralKinds(found) && statedVersions == 1);
+        if (!hasSeveralKinds(clusters) && statedVersions == 1) {
+            return Optional.of(clusters);
+        }
+        // One mapping may serve many tables, so a table without an empty cell needs no default.
+        return clusters.stream().allMatch(Candidate::isFromTable) ? Optional.of(List.of()) : Optional.empty();
     }
 
     private static boolean hasSeveralKinds(List<Candidate> clusters) {
