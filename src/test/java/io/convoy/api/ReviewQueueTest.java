@@ -110,6 +110,16 @@ class ReviewQueueTest {
     }
 
     @Test
+    void aTextInPlaceOfTheListOfPlansIsRefusedWithoutJavaTypeNames() {
+        json(Map.of("plans", first))
+                .post("/api/v1/reviews/approvals")
+                .then()
+                .statusCode(400)
+                .body("problems[0].pointer", equalTo("/plans"))
+                .body("problems[0].message", equalTo("Write a list here, as in [a, b]"));
+    }
+
+    @Test
     void onlyAReviewerOrItsAuthorResolvesACommentOnAnApprovedPlan() {
         String author = createToken("cat", "planner");
         approve(given(), first);

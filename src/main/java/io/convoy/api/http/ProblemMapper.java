@@ -16,7 +16,9 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
@@ -103,10 +105,26 @@ class ProblemMapper {
 
     private static Response toMalformedJsonResponse(JsonProcessingException jsonError, UriInfo uri) {
         String detail = "The body is not the JSON that is expected here";
-        Problem problem = jsonError instanceof UnrecognizedPropertyException unknownProperty
-                ? JsonErrorTranslator.toProblem(jsonError, describeUnknownKey(unknownProperty))
-                : JsonErrorTranslator.toProblem(jsonError);
+        Problem problem = describeMismatch(jsonError)
+                .map(message -> JsonErrorTranslator.toProblem(jsonError, message))
+                .orElseGet(() -> JsonErrorTranslator.toProblem(jsonError));
         return ProblemResponses.of(400, detail, uri.getPath(), List.of(problem));
+    }
+
+    /** Describes the errors for which Jackson's own message names Java types. */
+    private static Optional<String> describeMismatch(JsonProcessingException jsonError) {
+        if (jsonError instanceof UnrecognizedPropertyException unknownProperty) {
+            return Optional.of(describeUnknownKey(unknownProperty));
+        }
+        if (!(jsonError instanceof MismatchedInputException mismatch) || mismatch.getTargetType() == null) {
+            return Optional.empty();
+        }
+        if (Collection.class.isAssignableFrom(mismatch.getTargetType())) {
+            return Optional.of("Write a list here, as in [a, b]");
+        }
+        return Map.class.isAssignableFrom(mismatch.getTargetType())
+                ? Optional.of("Write an object here, as in {\"key\": value}")
+                : Optional.empty();
     }
 
     private static String describeUnknownKey(UnrecognizedPropertyException unknownProperty) {

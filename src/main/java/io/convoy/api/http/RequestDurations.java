@@ -7,6 +7,9 @@ import java.time.Duration;
 /** Parses durations in API requests. */
 public final class RequestDurations {
 
+    /** A longer duration can overflow when it is added to an instant. Each route has its own, lower limit. */
+    private static final Duration LONGEST = Duration.ofDays(100 * 365);
+
     private RequestDurations() {}
 
     /**
@@ -15,6 +18,14 @@ public final class RequestDurations {
      * @param pointer the JSON pointer of the value, for the error message
      */
     public static Duration parse(String text, String pointer) {
+        Duration duration = parseSyntax(text, pointer);
+        if (duration.compareTo(LONGEST) > 0 || duration.compareTo(LONGEST.negated()) < 0) {
+            throw Refusal.invalidAt(pointer, "This duration is far too long: write one such as PT30S or 2h");
+        }
+        return duration;
+    }
+
+    private static Duration parseSyntax(String text, String pointer) {
         try {
             return DurationText.parse(text);
         } catch (IllegalArgumentException e) {

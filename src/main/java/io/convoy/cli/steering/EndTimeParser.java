@@ -16,7 +16,7 @@ final class EndTimeParser {
             return text.contains("-")
                     ? OffsetDateTime.parse(text).toInstant()
                     : now.plus(DurationText.parse(text.toLowerCase(Locale.ROOT)));
-        } catch (DateTimeException | IllegalArgumentException e) {
+        } catch (DateTimeException | IllegalArgumentException | ArithmeticException e) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a time with a zone: write 2027-01-31T06:00Z, 2027-01-31T06:00+01:00, or 8h",
                     e);

@@ -35,7 +35,7 @@ public final class JsonErrorTranslator {
                 .findFirst()
                 .orElse("")
                 .replaceFirst(": Failed to deserialize java\\..*", "")
-                .replaceAll("`[a-zA-Z0-9_.$]*\\.([A-Za-z0-9_$]+)`", "$1");
+                .replaceAll("`[a-zA-Z0-9_.$]*\\.([A-Za-z0-9_$]+)(?:<[^`]*>)?`", "$1");
     }
 
     private static String toJsonPointer(JsonProcessingException failure) {

@@ -4,6 +4,7 @@ import static io.restassured.RestAssured.get;
 import static io.restassured.RestAssured.given;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.hamcrest.Matchers.containsString;
 
 import io.convoy.PostgresForTests;
 import io.convoy.api.ApiClusters;
@@ -94,6 +95,19 @@ class FreezeCommandsTest {
         put(Map.of("until", after(Duration.ofHours(1))), 422);
         put(Map.of("reason", "late", "until", after(Duration.ofHours(-1))), 422);
         put(Map.of("reason", "long", "until", after(Duration.ofDays(15))), 422);
+
+        get(path + "/schema-changes").then().statusCode(200);
+    }
+
+    @Test
+    void theConsoleRefusesADurationThatOverflowsTheClock() {
+        given().header("Sec-Fetch-Site", "same-origin")
+                .formParam("reason", "disk swap")
+                .formParam("duration", "PT" + Long.MAX_VALUE + "S")
+                .post("/ui/clusters/" + name + "/freeze")
+                .then()
+                .statusCode(422)
+                .body(containsString("far too long"));
 
         get(path + "/schema-changes").then().statusCode(200);
     }

@@ -24,4 +24,10 @@ class UntilTest {
                 .hasMessageContaining("not a time with a zone");
         assertThatThrownBy(() -> EndTimeParser.parse("tomorrow", NOW)).hasMessageContaining("8h");
     }
+
+    @Test
+    void aDurationThatOverflowsTheClockIsRefused() {
+        assertThatThrownBy(() -> EndTimeParser.parse("PT" + Long.MAX_VALUE + "S", NOW))
+                .hasMessageContaining("8h");
+    }
 }
