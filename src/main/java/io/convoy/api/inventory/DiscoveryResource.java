@@ -3,6 +3,7 @@ package io.convoy.api.inventory;
 import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.discovery.DiscoveryService;
+import io.convoy.inventory.document.AnnotatedInventory;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.model.Fleet;
 import jakarta.ws.rs.Consumes;
@@ -10,7 +11,7 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.Produces;
 import jakarta.ws.rs.core.MediaType;
-import java.util.stream.Collectors;
+import java.util.List;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.eclipse.microprofile.openapi.annotations.responses.APIResponse;
 import org.eclipse.microprofile.openapi.annotations.tags.Tag;
@@ -39,12 +40,11 @@ class DiscoveryResource {
     @APIResponse(responseCode = "422", description = "Nothing answers at the address, or the login is refused")
     public String discoverAsYaml(@Nullable DiscoveryRequest request) {
         Fleet fleet = discoverFleet(request);
-        String comments = discoveryService.findWarnings(request == null ? "" : request.requireAddress(), fleet).stream()
-                // A warning may quote text from a node. Line breaks and control characters are replaced, so that it
-                // stays inside the YAML comment.
-                .map(warning -> "# Warning: " + warning.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ") + "\n")
-                .collect(Collectors.joining());
-        return comments + InventoryExport.toYaml(fleet);
+        List<String> warnings =
+                discoveryService.findWarnings(request == null ? "" : request.requireAddress(), fleet).stream()
+                        .map(warning -> "Warning: " + warning)
+                        .toList();
+        return new AnnotatedInventory(warnings, InventoryExport.toYaml(fleet)).toYaml();
     }
 
     @POST

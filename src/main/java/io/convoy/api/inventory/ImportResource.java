@@ -4,7 +4,6 @@ import io.convoy.api.http.RequiresPermission;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.binding.ImportSources;
 import io.convoy.inventory.binding.SourceFile;
-import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.store.InventoryImporter;
 import jakarta.ws.rs.BeanParam;
 import jakarta.ws.rs.Consumes;
@@ -109,6 +108,6 @@ class ImportResource {
     }
 
     private String convertToYaml(ImportSources sources, ImportOptions options) {
-        return InventoryExport.toYaml(importer.readFleet(sources, options.fleetNameForDryRun()));
+        return importer.convert(sources, options.fleetNameForDryRun()).toYaml();
     }
 }

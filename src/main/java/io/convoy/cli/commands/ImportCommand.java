@@ -6,6 +6,7 @@ import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.client.MultipartForm;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.ImportReport;
+import io.convoy.inventory.document.AnnotatedInventory;
 import io.convoy.inventory.document.ProposedTargets;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -160,11 +161,8 @@ final class ImportCommand implements Callable<Integer> {
             request.put("credentials", discovery.credentials);
         }
         String yaml = client.postAs("/inventory/discoveries", request, YAML);
-        session.printMessages(yaml.lines()
-                .takeWhile(line -> line.startsWith("# Warning: "))
-                .map(line -> line.substring("# ".length()))
-                .toList());
         if (write == null) {
+            session.printWarnings(AnnotatedInventory.parse(yaml).notes());
             ImportReport.show(session, client.postBytes(importPath(), yaml.getBytes(UTF_8)));
         } else {
             writeInventory(yaml, write);
@@ -181,7 +179,10 @@ final class ImportCommand implements Callable<Integer> {
 
     private void writeInventory(String yaml, Path file) throws IOException {
         ProposedTargets targets = ProposedTargets.parse(Objects.requireNonNullElse(destination, ""), strategy);
-        Files.writeString(file, targets.addToInventory(yaml), StandardOpenOption.CREATE_NEW);
+        AnnotatedInventory read = AnnotatedInventory.parse(yaml);
+        session.printWarnings(read.notes());
+        AnnotatedInventory completed = new AnnotatedInventory(read.notes(), targets.addToInventory(read.inventory()));
+        Files.writeString(file, completed.toYaml(), StandardOpenOption.CREATE_NEW);
         session.printActionResult(file.toString(), "written", "Written: " + file);
         if (targets.isRehearsal()) {
             session.printMessages(List.of(

@@ -100,6 +100,13 @@ public final class CommandSession {
         }
     }
 
+    /** Prints lines that machine-readable output does not contain. In those formats they go to standard error. */
+    public void printWarnings(List<String> lines) {
+        PrintWriter writer = isHumanReadable() ? out() : err();
+        lines.forEach(writer::println);
+        writer.flush();
+    }
+
     /** Prints the result of an action for which the server returns no response body. */
     public void printActionResult(String name, String action, String message) {
         printResult(

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.convoy.api.inventory.ImportBody;
 import io.convoy.cli.client.ApiResponses;
+import io.convoy.inventory.file.SourceReport;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
@@ -34,8 +35,17 @@ public final class ImportReport {
         ImportBody result = ApiResponses.read(response, ImportBody.class);
         if (session.isHumanReadable()) {
             new ImportReport(session.out()).printReport(result);
+        } else if (session.isJsonOrYaml()) {
+            session.printList(response, CHANGE_COLUMNS);
         } else {
-            session.printList(session.isJsonOrYaml() ? response : listChanges(result), CHANGE_COLUMNS);
+            session.printWarnings(new SourceReport(
+                            result.recognisedAs(),
+                            result.understood(),
+                            result.guessed(),
+                            result.left(),
+                            result.questions())
+                    .listCaveats());
+            session.printList(listChanges(result), CHANGE_COLUMNS);
         }
     }
 

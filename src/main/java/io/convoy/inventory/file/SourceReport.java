@@ -2,6 +2,7 @@ package io.convoy.inventory.file;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Shows the operator how the files of an import were interpreted.
@@ -27,5 +28,13 @@ public record SourceReport(
         guessed = List.copyOf(guessed);
         ignored = List.copyOf(ignored);
         questions = List.copyOf(questions);
+    }
+
+    /** Returns one line for each guess and for each piece of content that was not imported. */
+    public List<String> listCaveats() {
+        return Stream.concat(
+                        guessed.stream().map(note -> "Guessed, " + note),
+                        ignored.stream().map(note -> "Skipped, " + note))
+                .toList();
     }
 }

@@ -11,6 +11,7 @@ import io.convoy.inventory.binding.ImportSources;
 import io.convoy.inventory.binding.InventoryReader;
 import io.convoy.inventory.binding.InventoryReader.ReadResult;
 import io.convoy.inventory.binding.SourceKind;
+import io.convoy.inventory.document.AnnotatedInventory;
 import io.convoy.inventory.document.InventoryExport;
 import io.convoy.inventory.file.ImportFormat;
 import io.convoy.inventory.file.SourceReport;
@@ -109,6 +110,12 @@ public class InventoryImporter {
     /** Parses the files into a fleet, without merging it with the stored inventory. */
     public Fleet readFleet(ImportSources sources, Optional<String> fleetName) {
         return readSources(sources, fleetName).fleet();
+    }
+
+    /** Converts the files to an inventory file whose comments say what was guessed or left out. Stores nothing. */
+    public AnnotatedInventory convert(ImportSources sources, Optional<String> fleetName) {
+        ReadResult read = readSources(sources, fleetName);
+        return new AnnotatedInventory(read.report().listCaveats(), InventoryExport.toYaml(read.fleet()));
     }
 
     /**
