@@ -15,7 +15,9 @@ record CellCleaner(ProblemCollector problems) {
     /** Matches non-breaking spaces, which are replaced with ordinary ones. */
     private static final Pattern NON_BREAKING_SPACES = Pattern.compile("[\\u00A0\\u2007\\u202F]");
 
-    private static final Pattern INVISIBLE_CHARACTERS = Pattern.compile("[\\u200B-\\u200F\\u2060\\uFEFF]");
+    /** Joiners between two non-ASCII characters are kept: they are part of the spelling in Persian and in emoji. */
+    private static final Pattern INVISIBLE_CHARACTERS = Pattern.compile("[\\u200B\\u200E\\u200F\\u2060\\uFEFF]"
+            + "|(?<!\\P{ASCII})[\\u200C\\u200D]+|[\\u200C\\u200D]+(?!\\P{ASCII})");
 
     /** Matches the markers that force a spreadsheet to treat a value as text: {@code ="4.10"} and {@code '4.10}. */
     private static final Pattern TEXT_MARKER = Pattern.compile("=\"(.*)\"|'(.*?)'?", Pattern.DOTALL);
