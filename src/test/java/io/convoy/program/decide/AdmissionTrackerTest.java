@@ -89,6 +89,7 @@ class AdmissionTrackerTest {
     @Test
     void generatedProgramsStartTheSameClustersAtTheSameTimes() {
         assertThat(LongStream.range(FIRST_SEED, FIRST_SEED + PROGRAMS)
+                        .parallel()
                         .map(seed -> countComparedStarts(RandomPrograms.of(seed), seed))
                         .sum())
                 .isGreaterThan(5 * PROGRAMS);
