@@ -120,7 +120,7 @@ class ProblemMapper {
             return Optional.empty();
         }
         if (Collection.class.isAssignableFrom(mismatch.getTargetType())) {
-            return Optional.of("Write a list here, as in [a, b]");
+            return Optional.of(JsonErrorTranslator.LIST_EXPECTED);
         }
         return Map.class.isAssignableFrom(mismatch.getTargetType())
                 ? Optional.of("Write an object here, as in {\"key\": value}")

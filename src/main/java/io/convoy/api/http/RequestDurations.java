@@ -7,7 +7,7 @@ import java.time.Duration;
 /** Parses durations in API requests. */
 public final class RequestDurations {
 
-    /** A longer duration can overflow when it is added to an instant. Each route has its own, lower limit. */
+    /** Keeps the sum of an instant and a duration far from overflow. Each route has its own, lower limit. */
     private static final Duration LONGEST = Duration.ofDays(100 * 365);
 
     private RequestDurations() {}

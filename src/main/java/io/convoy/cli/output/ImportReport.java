@@ -38,13 +38,7 @@ public final class ImportReport {
         } else if (session.isJsonOrYaml()) {
             session.printList(response, CHANGE_COLUMNS);
         } else {
-            session.printWarnings(new SourceReport(
-                            result.recognisedAs(),
-                            result.understood(),
-                            result.guessed(),
-                            result.left(),
-                            result.questions())
-                    .listCaveats());
+            session.printWarnings(SourceReport.listCaveats(result.guessed(), result.left()));
             session.printList(listChanges(result), CHANGE_COLUMNS);
         }
     }
@@ -70,7 +64,7 @@ public final class ImportReport {
     private void printReport(ImportBody result) {
         result.recognisedAs().forEach(format -> out.println("Read as " + format));
         result.understood().forEach(note -> out.println("  " + note));
-        result.guessed().forEach(guess -> out.println("Guessed, " + guess));
+        SourceReport.describeGuesses(result.guessed()).forEach(out::println);
         printClusters("+", result.added(), result.facts());
         printChanges(result.changed());
         printClusters("-", result.removed(), result.facts());
@@ -78,7 +72,7 @@ public final class ImportReport {
             out.println("Not in the file, but kept (--prune removes them):");
             printClusters(" ", result.missing(), result.facts());
         }
-        result.left().forEach(skipped -> out.println("Skipped, " + skipped));
+        SourceReport.describeOmissions(result.left()).forEach(out::println);
         result.questions().forEach(question -> out.println("Missing information: " + question));
         printTotals(result);
         out.flush();

@@ -31,10 +31,16 @@ public record SourceReport(
     }
 
     /** Returns one line for each guess and for each piece of content that was not imported. */
-    public List<String> listCaveats() {
-        return Stream.concat(
-                        guessed.stream().map(note -> "Guessed, " + note),
-                        ignored.stream().map(note -> "Skipped, " + note))
+    public static List<String> listCaveats(List<String> guessed, List<String> ignored) {
+        return Stream.concat(describeGuesses(guessed), describeOmissions(ignored))
                 .toList();
+    }
+
+    public static Stream<String> describeGuesses(List<String> guessed) {
+        return guessed.stream().map(note -> "Guessed, " + note);
+    }
+
+    public static Stream<String> describeOmissions(List<String> ignored) {
+        return ignored.stream().map(note -> "Skipped, " + note);
     }
 }

@@ -115,7 +115,9 @@ public class InventoryImporter {
     /** Converts the files to an inventory file whose comments say what was guessed or left out. Stores nothing. */
     public AnnotatedInventory convert(ImportSources sources, Optional<String> fleetName) {
         ReadResult read = readSources(sources, fleetName);
-        return new AnnotatedInventory(read.report().listCaveats(), InventoryExport.toYaml(read.fleet()));
+        SourceReport report = read.report();
+        return new AnnotatedInventory(
+                SourceReport.listCaveats(report.guessed(), report.ignored()), InventoryExport.toYaml(read.fleet()));
     }
 
     /**

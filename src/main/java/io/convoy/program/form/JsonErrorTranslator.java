@@ -10,6 +10,9 @@ import java.util.stream.Collectors;
 /** Converts a Jackson error into a {@link Problem} with its line, column and JSON pointer. */
 public final class JsonErrorTranslator {
 
+    /** The message for any other value in place of a list. */
+    public static final String LIST_EXPECTED = "Write a list here, as in [a, b]";
+
     private JsonErrorTranslator() {}
 
     /** Converts an error, using a simplified form of Jackson's own message. */

@@ -135,7 +135,7 @@ final class ProgramErrorTranslator {
     private static String describeWrongShape(MismatchedInputException mismatch) {
         Class<?> targetType = mismatch.getTargetType();
         if (targetType != null && Collection.class.isAssignableFrom(targetType)) {
-            return "Write a list here, as in [a, b]";
+            return JsonErrorTranslator.LIST_EXPECTED;
         }
         return targetType != null && EXPECTED_FORMATS.containsKey(targetType)
                 ? "This is not valid here: write " + describeExpectedFormat(targetType, "")
