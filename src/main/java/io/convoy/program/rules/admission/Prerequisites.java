@@ -47,17 +47,20 @@ record Prerequisites(List<List<Integer>> groups, List<List<Integer>> groupsByClu
         return indexes;
     }
 
+    /** A cluster does not wait for itself. For its own members, the group is halved until each waits for the parts without it. */
     private void addGroup(List<Integer> group, List<Integer> dependents) {
-        int groupIndex = groups.size();
-        groups.add(List.copyOf(group));
+        List<Integer> members = new ArrayList<>();
         for (int dependent : dependents) {
             if (Collections.binarySearch(group, dependent) < 0) {
-                groupsByCluster.get(dependent).add(groupIndex);
-            } else if (group.size() > 1) {
-                // A cluster does not wait for itself. Without a cycle, a group has at most one such cluster.
                 groupsByCluster.get(dependent).add(groups.size());
-                groups.add(group.stream().filter(index -> index != dependent).toList());
+            } else {
+                members.add(dependent);
             }
+        }
+        groups.add(List.copyOf(group));
+        if (!members.isEmpty() && group.size() > 1) {
+            addGroup(group.subList(0, group.size() / 2), members);
+            addGroup(group.subList(group.size() / 2, group.size()), members);
         }
     }
 

@@ -51,6 +51,20 @@ class PrerequisitesTest {
                 .containsExactlyInAnyOrder("c0", "c2");
     }
 
+    @Test
+    void aCyclicRuleStoresNoPairsOfClusters() {
+        ProgramRoster roster = createRoster(4_096, "clusters: '', after: ''");
+
+        assertThat(roster.prerequisiteGroups().stream().mapToInt(List::size).sum())
+                .isEqualTo(13 * 4_096);
+        assertThat(roster.members().get(77).afterGroups().stream()
+                        .flatMap(group -> roster.prerequisiteGroups().get(group).stream()))
+                .hasSize(4_095)
+                .doesNotHaveDuplicates()
+                .doesNotContain(77);
+        assertThat(roster.findDependencyCycle()).hasSize(2);
+    }
+
     private static ProgramRoster createRoster(int size, String rule) {
         return ProgramRoster.of(
                 ProgramSerializer.parse(
