@@ -229,9 +229,6 @@ KAFKA_IMAGE = {
 def upgrade(older, newer, work, clusters, seconds):
     """Starts runs with one build and finishes them with another. Returns the clusters whose runs did not succeed."""
     deadline = time.monotonic() + seconds
-    (work / "lab").mkdir(exist_ok=True)
-    for cluster in {*clusters} - {"orders", "ledger", "accounts", "shop"}:
-        (work / f"lab/{cluster}.image.json").write_text(json.dumps({"settings": KAFKA_IMAGE}))
     with Labs(older, work, clusters) as labs:
         with Server(older, work, "lab") as server:
             prepare(server, older)
@@ -248,6 +245,8 @@ def upgrade(older, newer, work, clusters, seconds):
             paused = {*started} - {*left_out}
             wait_until("the pauses", lambda: all(operator.poll()[name]["state"] == "PAUSED" for name in paused))
             runs = operator.poll()
+        for cluster in {*clusters} - {"orders", "ledger", "accounts", "shop"}:
+            (work / f"lab/{cluster}.image.json").write_text(json.dumps({"settings": KAFKA_IMAGE}))
         log(f"Upgrading to {newer.checkout}")
         with Server(newer, work, "lab") as server:
 

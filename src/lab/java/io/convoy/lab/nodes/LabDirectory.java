@@ -65,7 +65,7 @@ public record LabDirectory(Path root) {
      */
     record MachineImage(Map<String, String> settings) {}
 
-    /** Sets the default settings for every node of the cluster that any process creates from now on. */
+    /** Sets the default settings for every node of the cluster that any process creates from now on, except ZooKeeper servers. */
     public void setMachineImage(ClusterName cluster, Map<String, String> settings) {
         LabFiles.writeAtomically(machineImageFile(cluster), new MachineImage(settings));
     }
@@ -77,6 +77,7 @@ public record LabDirectory(Path root) {
     private NodeOrder withImageSettings(NodeOrder order) {
         Map<String, String> settings = new TreeMap<>(order.settings());
         LabFiles.read(machineImageFile(order.cluster()), MachineImage.class)
+                .filter(image -> !order.software().equals("zookeeper"))
                 .ifPresent(image -> image.settings().forEach(settings::putIfAbsent));
         return new NodeOrder(
                 order.cluster(),
