@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /** A K8ssandra cluster of two datacenters moves to the point of no return and back, then in its operator's own way while all goes wrong. */
 @Tag("nightly")
@@ -64,6 +65,10 @@ class K8ssandraTroubleIT {
 
     @Test
     @Order(2)
+    @DisabledIfSystemProperty(
+            named = "convoy.operators",
+            matches = ".+",
+            disabledReason = "Only the simulated Management API can be made to fail a rebuild")
     void theMoveCompletesDespiteConvoyCrashesPodFailuresAndKubernetesOutages() throws IOException {
         TestConvoy convoy = rig.convoy();
         K8ssandraLab kubernetes = rig.shop().kubernetes();
