@@ -15,6 +15,7 @@ import io.convoy.migration.schema.permits.WaitingJobs;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +25,7 @@ import java.util.Optional;
  * streams have ended, and is not called until the freeze is back.
  *
  * <p>A gap lasts until its earliest end, and then until the {@link WaitingJobs} have had their turn or their time to
- * return is over.
+ * return is over. Jobs that are refused again, because a node is down, keep it open for at most half of the longest freeze.
  */
 @Singleton
 class FreezeGaps {
@@ -42,14 +43,15 @@ class FreezeGaps {
     /** Returns the step's outcome during a gap, or empty if the schema is to be frozen. */
     Optional<Outcome> keepGapOpen(Position position, StepContext context) {
         return SchemaWindows.findLongestFreeze(position)
-                .flatMap(longest -> FreezeCycle.find(context.notes(), context.step()))
-                .filter(cycle -> cycle.phase() == FreezeCycle.Phase.GAP)
-                .map(gap -> advanceGap(gap, context));
+                .flatMap(longest -> FreezeCycle.find(context.notes(), context.step())
+                        .filter(cycle -> cycle.phase() == FreezeCycle.Phase.GAP)
+                        .map(gap -> advanceGap(gap, longest, context)));
     }
 
-    private Outcome advanceGap(FreezeCycle gap, StepContext context) {
+    private Outcome advanceGap(FreezeCycle gap, Duration longestFreeze, StepContext context) {
         Instant now = context.now();
-        Instant latestEnd = gap.since().plus(WaitingJobs.RETURN_TIME);
+        Instant latestEnd =
+                gap.since().plus(Collections.max(List.of(WaitingJobs.RETURN_TIME, longestFreeze.dividedBy(2))));
         int jobs = now.isBefore(latestEnd) ? waitingJobs.count(context.cluster().name()) : 0;
         if (jobs == 0 && !now.isBefore(gap.until())) {
             gap.endGap().saveTo(context.notes(), context.step());
@@ -61,7 +63,7 @@ class FreezeGaps {
         String detail = now.isBefore(gap.until())
                 ? "for at least " + DurationText.format(Duration.between(now, gap.until()))
                 : "for at most " + DurationText.format(Duration.between(now, latestEnd)) + ", because "
-                        + Plurals.format(jobs, "refused job has", "refused jobs have") + " not returned yet";
+                        + Plurals.format(jobs, "refused job has", "refused jobs have") + " not been served yet";
         return report(
                 gap,
                 release.isComplete() ? "The copy pauses for schema changes, " + detail : release.describe(),

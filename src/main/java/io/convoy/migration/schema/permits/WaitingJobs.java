@@ -25,6 +25,9 @@ public class WaitingJobs {
     /** How long a job without a permit has for its change. */
     private static final Duration CHANGE_TIME = Duration.ofSeconds(30);
 
+    private static final String SET_EXPIRY =
+            "update schema_waiting_job set expires_at = ? where cluster = ? and job = ? and expires_at > ?";
+
     private final Sql sql;
     private final Clock clock;
 
@@ -45,12 +48,7 @@ public class WaitingJobs {
         Instant now = clock.instant();
         if (permission.allowed()) {
             Instant servedAt = purpose.isPresent() ? now : now.plus(CHANGE_TIME);
-            sql.execute(
-                    "update schema_waiting_job set expires_at = ? where cluster = ? and job = ? and expires_at > ?",
-                    servedAt,
-                    cluster.value(),
-                    job,
-                    servedAt);
+            sql.execute(SET_EXPIRY, servedAt, cluster.value(), job, servedAt);
         } else if (permission.awaitsGap()) {
             sql.execute("delete from schema_waiting_job where cluster = ? and expires_at <= ?", cluster.value(), now);
             sql.execute(
@@ -58,6 +56,9 @@ public class WaitingJobs {
                     cluster.value(),
                     job,
                     now.plus(RETURN_TIME));
+        } else {
+            // A job that returns while a node restarts keeps its turn.
+            sql.execute(SET_EXPIRY, now.plus(RETURN_TIME), cluster.value(), job, now);
         }
         permission.requireAllowed();
     }

@@ -14,6 +14,8 @@ import io.convoy.simulation.Beans;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -29,11 +31,12 @@ final class DroppingJob {
 
     int drops;
     Duration longestWait = Duration.ZERO;
-    String longestRefusal = "";
+    List<String> refusalsOfLongestWait = List.of();
 
     private final SimulatedCluster simulated;
     private final Beans beans;
     private final Supplier<Cluster> entry;
+    private final List<String> refusals = new ArrayList<>();
     private ServerRing.Table table;
 
     DroppingJob(SimulatedCluster simulated, Beans beans, Supplier<Cluster> entry) {
@@ -44,6 +47,7 @@ final class DroppingJob {
     }
 
     void scheduleNextRun() {
+        refusals.clear();
         VirtualTime.after(RETRY_DELAY.multipliedBy(8L + simulated.ring.random.nextInt(5)), () -> ask(Duration.ZERO));
     }
 
@@ -66,9 +70,10 @@ final class DroppingJob {
                             .permissionFor(cluster.name())
                             .allowed();
             Duration total = isOnlyNodeDown ? waited : waited.plus(RETRY_DELAY);
+            refusals.add(now + ": " + refusal.detail());
             if (total.compareTo(longestWait) > 0) {
                 longestWait = total;
-                longestRefusal = now + ": " + refusal.detail();
+                refusalsOfLongestWait = List.copyOf(refusals);
             }
             VirtualTime.schedule(now.plus(RETRY_DELAY), () -> ask(total));
         }

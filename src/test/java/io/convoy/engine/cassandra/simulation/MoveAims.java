@@ -53,7 +53,7 @@ final class MoveAims {
                     .allMatch(server -> server.datacenter.startsWith("new") && server.hasClients());
             SoftAssertions.assertSoftly(aims -> {
                 aims.assertThat(world.job.longestWait)
-                        .as("wait for a permit until %s", world.job.longestRefusal)
+                        .as("wait for a permit after %s", world.job.refusalsOfLongestWait)
                         .isLessThanOrEqualTo(LONGEST_FREEZE);
                 // No plan foresees a replaced node, whose ranges are copied and compared again.
                 if (!hasAmendments) {

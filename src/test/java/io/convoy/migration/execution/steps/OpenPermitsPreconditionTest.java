@@ -88,7 +88,7 @@ class OpenPermitsPreconditionTest {
     void aGapWaitsForARefusedJobAndItsPermitAndThenFreezesAgain() {
         beginGapAfterARefusal();
 
-        assertThat(check("rebuild-dc_new")).get().asString().contains("1 refused job has not returned");
+        assertThat(check("rebuild-dc_new")).get().asString().contains("1 refused job has not been served");
         assertThat(guard.allowsDrops(cluster.name())).isTrue();
         assertThat(freezes.find(cluster.name())).isEmpty();
 
@@ -109,26 +109,14 @@ class OpenPermitsPreconditionTest {
     }
 
     @Test
-    void aGapEndsIfARefusedJobNeverReturns() {
+    void aGapEndsAfterHalfOfTheLongestFreezeAlthoughAJobStillWaits() {
         beginGapAfterARefusal();
 
-        now = readCycle().since().plus(Duration.ofMinutes(15));
-        assertThat(check("rebuild-dc_new")).get().asString().contains("has not returned");
+        now = readCycle().since().plus(Duration.ofMinutes(59));
+        assertThat(check("rebuild-dc_new")).get().asString().contains("has not been served");
 
-        now = readCycle().since().plus(WaitingJobs.RETURN_TIME);
+        now = readCycle().since().plus(Duration.ofHours(1));
         assertThat(check("rebuild-dc_new")).get().asString().contains("is over");
-    }
-
-    @Test
-    void aRefusalThatNoGapWillEndIsNotRecorded() {
-        assertThatExceptionOfType(Refusal.class)
-                .isThrownBy(() -> waitingJobs.requireAllowed(
-                        SchemaPermission.refused("a node is down", Duration.ofSeconds(30)),
-                        cluster.name(),
-                        JOB,
-                        Optional.empty()));
-
-        assertThat(waitingJobs.count(cluster.name())).isZero();
     }
 
     /** Begins a gap as the rebuild's handler would, and advances to its earliest end. */

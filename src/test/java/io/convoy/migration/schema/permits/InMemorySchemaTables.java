@@ -52,7 +52,7 @@ public final class InMemorySchemaTables {
     void requireAllowed(SchemaPermission permission, ClusterName cluster, Actor caller, Optional<String> purpose) {
         if (permission.allowed()) {
             refusedAt.remove(caller);
-        } else if (permission.awaitsGap()) {
+        } else if (permission.awaitsGap() || count(cluster) > 0) {
             refusedAt.put(caller, VirtualTime.now());
         }
         permission.requireAllowed();
