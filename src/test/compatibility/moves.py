@@ -130,7 +130,9 @@ class Operator:
         return {run["cluster"]: run for run in runs}
 
     def answer(self, run):
-        if run["kind"] in QUESTIONS and run["polled"] and (run["id"], run["step"]) not in self.answered:
+        # The only node of a new datacenter cannot become its own seed without a restart.
+        is_question = run["kind"] in QUESTIONS or "no seed that stays" in run["reason"]
+        if is_question and run["polled"] and (run["id"], run["step"]) not in self.answered:
             path = f"/api/v1/runs/{run['id']}/steps/{run['step']}/confirmation"
             if self.server.send("POST", path, {"comment": "confirmed"}).status < 400:
                 self.answered.add((run["id"], run["step"]))
