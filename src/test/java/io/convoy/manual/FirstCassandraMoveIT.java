@@ -76,6 +76,7 @@ class FirstCassandraMoveIT {
         page.runThrough("convoy import --discover");
         softly.assertThat(shell.run("cat orders.yaml")).contains(OLD_NODES).contains(OLD_DATACENTER, "env:ORDERS_JMX");
         softly.assertThat(page.runThrough("convoy network")).containsPattern("us-east .*europe-west3 .*7000");
+        softly.assertThat(shell.run("convoy assess")).contains("1 ready, 0 blocked");
         network.closePort(NEW_NODES.get(1), 7000);
         aftercare.startWaveAgainstAnOpenControl(page);
         assertProbeFindsTheClosedPort(run);

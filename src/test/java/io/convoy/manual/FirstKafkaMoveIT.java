@@ -99,6 +99,7 @@ class FirstKafkaMoveIT {
         assertThat(page.runThrough("convoy network"))
                 .containsPattern("us-east .*europe-west3 .*19092")
                 .contains("19094", "12181", "12888", "13888");
+        assertThat(shell.run("convoy assess")).contains("1 ready, 0 blocked");
         page.runThrough("convoy wave start");
         assertThat(shell.run("curl --silent --fail -H 'Accept: text/csv' $CONVOY_URL/api/v1/waves/pilot/network"))
                 .contains("clicks,clients,,europe-west3,clicks-eu-1.internal clicks-eu-2.internal,tcp,19094,");
