@@ -32,7 +32,7 @@ public record NodeStatus(
                 node.address(),
                 node.datacenter(),
                 node.rack(),
-                node.lifecycle().isInService(),
+                node.lifecycle().isInService() && !node.hasLeft(),
                 node.lifecycle(),
                 since,
                 node.operation().map(NodeStatus::roundProgress),

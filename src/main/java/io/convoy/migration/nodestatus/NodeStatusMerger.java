@@ -105,11 +105,17 @@ final class NodeStatusMerger {
                 .map(Datacenter::name)
                 .collect(Collectors.toSet());
         return previousNodes.values().stream()
-                .filter(node -> node.member() || node.lifecycle() == NodeLifecycle.DELETED)
+                .filter(node -> node.member() || node.lifecycle() == NodeLifecycle.DELETED || isStoppedAndRetired(node))
                 .filter(node -> !names.contains(node.name()) && datacenters.contains(node.datacenter()))
                 .map(node -> node.withLifecycle(NodeLifecycle.DELETED, now, false, "it has left the cluster"))
                 .sorted(Comparator.comparing(NodeStatus::name))
                 .toList();
+    }
+
+    /** A run can delete a decommissioned node, and remove it from the inventory, between two probes. */
+    private boolean isStoppedAndRetired(NodeStatus node) {
+        return node.lifecycle() == NodeLifecycle.STOPPED
+                && allDatacenters().noneMatch(datacenter -> datacenter.name().equals(node.datacenter()));
     }
 
     private List<NodeStatus> findAbsentNodes(

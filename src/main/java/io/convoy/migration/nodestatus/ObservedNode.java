@@ -10,6 +10,7 @@ import java.util.OptionalLong;
  * @param fullyAvailable whether the node is up and normal, agrees on the schema, and neither sends nor receives a
  *     stream
  * @param reason why the node is not fully available, or an empty string if it is
+ * @param hasLeft whether the node has left the cluster, although its process still runs
  */
 public record ObservedNode(
         String name,
@@ -19,7 +20,20 @@ public record ObservedNode(
         NodeLifecycle lifecycle,
         Optional<Operation> operation,
         boolean fullyAvailable,
-        String reason) {
+        String reason,
+        boolean hasLeft) {
+
+    public ObservedNode(
+            String name,
+            String address,
+            String datacenter,
+            String rack,
+            NodeLifecycle lifecycle,
+            Optional<Operation> operation,
+            boolean fullyAvailable,
+            String reason) {
+        this(name, address, datacenter, rack, lifecycle, operation, fullyAvailable, reason, false);
+    }
 
     /** A long-running operation on a node, such as a rebuild. */
     public record Operation(String kind, OptionalDouble progress, OptionalLong etaSeconds) {}

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.TestClusters;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.CountedNodes;
+import io.convoy.inventory.model.Datacenter;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +50,32 @@ class NodeStatusMergerTest {
         assertThat(of(after, "orders-dc_old-3").lifecycle()).isEqualTo(NodeLifecycle.DELETED);
         assertThat(of(after, "orders-dc_old-3").member()).isFalse();
         assertThat(after).hasSize(6);
+    }
+
+    @Test
+    void aDecommissionedNodeIsNoMemberAndIsDeletedWithItsDatacenter() {
+        Datacenter former = new Datacenter(
+                "dc_former",
+                "lab",
+                "local",
+                new CountedNodes(List.of(new CountedNodes.Group("r1", 1, Optional.empty()))));
+        List<NodeStatus> before = first(List.of(new ObservedNode(
+                "former-1",
+                "127.67.2.1",
+                former.name(),
+                "r1",
+                NodeLifecycle.STOPPED,
+                Optional.empty(),
+                false,
+                "",
+                true)));
+
+        List<NodeStatus> after =
+                new NodeStatusMerger(cluster, List.of(former), before, LATER).mergeObservation(ring("127.67.0.1"));
+
+        assertThat(of(before, "former-1").member()).isFalse();
+        assertThat(of(after, "former-1").lifecycle()).isEqualTo(NodeLifecycle.DELETED);
+        assertThat(of(after, "orders-dc_old-3").lifecycle()).isEqualTo(NodeLifecycle.STOPPED);
     }
 
     @Test

@@ -44,6 +44,7 @@ record NonMemberDiagnosis(NodeDirectory.Entry node, boolean isMoving, boolean is
                 lifecycle,
                 Optional.empty(),
                 false,
-                reason);
+                reason,
+                lifecycle == NodeLifecycle.STOPPED);
     }
 }

@@ -12,6 +12,7 @@ import io.convoy.engine.cassandra.connection.RebuildTableFixture;
 import io.convoy.engine.cassandra.model.KnownTools;
 import io.convoy.engine.cassandra.model.RingMember;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
+import io.convoy.engine.cassandra.probe.CassandraStatusProbe;
 import io.convoy.engine.cassandra.rebuild.ClearRebuildHistoryHandler;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.engine.cassandra.ring.TopologyObserver;
@@ -21,6 +22,7 @@ import io.convoy.lab.nodes.LabNode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RemainingNodes;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.nodestatus.ObservedNode;
 import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.migration.plan.model.CassandraStep.DropSuperuser;
 import io.convoy.migration.plan.model.CassandraStep.ForgetRebuild;
@@ -82,6 +84,7 @@ final class DatacenterDepartureScenarios {
             boolean hasNodes = address.equals(move.newAddresses().get(0));
             assertThat(RemainingNodes.existIn(rig.notes(), NEW)).isEqualTo(hasNodes);
             if (hasNodes) {
+                assertHasLeftButStillRuns(address);
                 // Convoy grants permits here. Both statements write permissions at EACH_QUORUM.
                 move.changeSchema("CREATE TABLE bulk.temporary (id int PRIMARY KEY)");
                 move.changeSchema("DROP TABLE bulk.temporary");
@@ -95,6 +98,17 @@ final class DatacenterDepartureScenarios {
         assertThat(topology.members()).extracting(RingMember::datacenter).containsOnly(OLD);
         assertThat(topology.superusers()).doesNotContain(CassandraRig.CONVOY_ROLE);
         assertDecommissionedAndDeadNodesAreDeleted(move.newAddresses().get(0), stopped.address());
+    }
+
+    private void assertHasLeftButStillRuns(String address) {
+        try (CassandraRig observer = new CassandraRig(
+                rig.cluster().name(), List.of(move.oldAddresses().get(0), address))) {
+            CassandraStatusProbe probe = new CassandraStatusProbe(observer.connections());
+            await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(probe.observeNodes(observer.cluster()))
+                    .filteredOn(ObservedNode::hasLeft)
+                    .extracting(ObservedNode::address)
+                    .containsExactly(address));
+        }
     }
 
     private void assertDecommissionedAndDeadNodesAreDeleted(String decommissioned, String dead) {
