@@ -42,11 +42,7 @@ class ActiveRunRestrictions implements RunRestrictions {
         }
     }
 
-    /**
-     * Returns why the run's current step rules out schema changes, if it does. {@code isDatacenterLeaving} is first
-     * called with the assumption that the step has begun, so that the database query in {@code hasBegun} runs only if
-     * its result matters.
-     */
+    /** Returns why the run's current step rules out schema changes, if it does. */
     private Optional<Restriction> findRestriction(Run run) {
         Position position = Position.of(run, plans.requirePlan(run));
         if (SchemaWindows.reliesOnFreeze(position)) {
@@ -60,10 +56,9 @@ class ActiveRunRestrictions implements RunRestrictions {
                     cycle.filter(current -> current.phase() == FreezeCycle.Phase.FROZEN)
                             .map(current -> toNextGap(current, position))));
         }
-        boolean isLeaving = SchemaWindows.isDatacenterLeaving(position, true)
-                && (hasBegun(run, position)
-                        || (SchemaWindows.isDatacenterLeaving(position, false)
-                                && !SchemaWindows.isBetweenDecommissions(position, notes.open(run.id()))));
+        boolean isLeaving = (SchemaWindows.isAtRemoval(position) && hasBegun(run, position))
+                || (SchemaWindows.isDatacenterLeaving(position, false)
+                        && !SchemaWindows.isBetweenDecommissions(position, notes.open(run.id())));
         return isLeaving
                 ? restrictWithoutGap("Run " + run.id()
                         + " is removing a datacenter; Cassandra cannot write roles and rights until that is complete")

@@ -12,6 +12,7 @@ import io.convoy.migration.plan.model.CassandraStep.ReleaseSchema;
 import io.convoy.migration.plan.model.CassandraStep.RepairViews;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import io.convoy.migration.plan.model.KubernetesStep.DeleteCluster;
+import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import java.time.Duration;
 import java.util.List;
@@ -82,21 +83,29 @@ final class SchemaWindows {
         for (Step step : isForward ? position.completedSteps() : position.undoneSteps()) {
             isLeaving = removesNodes(step, isForward) || (isLeaving && !replicatesAuth(step));
         }
-        Optional<Step> currentStep = position.findCurrentStep();
-        return isLeaving
-                || (hasBegun
-                        && currentStep
-                                .filter(step -> removesNodes(step, isForward))
-                                .isPresent());
+        return isLeaving || (hasBegun && isAtRemoval(position));
+    }
+
+    static boolean isAtRemoval(Position position) {
+        return position.findCurrentStep()
+                .filter(step -> removesNodes(step, position.direction() == Direction.FORWARD))
+                .isPresent();
     }
 
     /**
-     * Returns whether the next step decommissions a node of a datacenter that is known to have nodes left. They hold its
-     * single replica of system_auth, so roles and permissions can be written until that step begins.
+     * Returns whether a decommission is still to come in a leaving datacenter that is known to have nodes left. They hold
+     * its single replica of system_auth, so roles and permissions can be written until that step begins. An amendment can
+     * put hours of other steps before it.
      */
     static boolean isBetweenDecommissions(Position position, RunNotes notes) {
         return position.direction() == Direction.FORWARD
-                && position.currentSteps(DecommissionNode.class)
+                && position.plan().steps().stream()
+                        .skip(position.step())
+                        .map(PlannedStep::apply)
+                        .takeWhile(step -> !replicatesAuth(step))
+                        .filter(DecommissionNode.class::isInstance)
+                        .map(DecommissionNode.class::cast)
+                        .limit(1)
                         .anyMatch(step -> RemainingNodes.existIn(notes, step.datacenter()));
     }
 

@@ -9,10 +9,13 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.PlannedStep;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -56,6 +59,30 @@ class SchemaWindowsTest {
                 .doesNotContain("withdraw-system_auth");
         new RemainingNodes(0).saveTo(notes, "dc_old");
         assertThat(listSteps(provisioned, Direction.FORWARD, isBetween)).isEmpty();
+    }
+
+    @Test
+    void tablesMayChangeAtAStepThatWasAddedBetweenDecommissions() {
+        RunNotes notes = JsonNotes.empty();
+        new RemainingNodes(1).saveTo(notes, "dc_old");
+        List<PlannedStep> steps = new ArrayList<>(provisioned.steps());
+        List<String> names = listSteps(provisioned, Direction.FORWARD, position -> true);
+        Collections.rotate(steps.subList(names.indexOf("verify-dc_new"), names.indexOf("decommission-127.1.1.3")), -1);
+        ChangePlan amended = new ChangePlan(
+                provisioned.fleet(),
+                provisioned.cluster(),
+                provisioned.strategy(),
+                provisioned.summary(),
+                List.of(),
+                List.of(),
+                steps);
+
+        assertThat(listSteps(
+                        amended,
+                        Direction.FORWARD,
+                        position -> SchemaWindows.isDatacenterLeaving(position, false)
+                                && SchemaWindows.isBetweenDecommissions(position, notes)))
+                .containsExactly("decommission-127.1.1.2", "verify-dc_new", "decommission-127.1.1.3");
     }
 
     @Test
