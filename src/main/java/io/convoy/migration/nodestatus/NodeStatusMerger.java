@@ -70,7 +70,8 @@ final class NodeStatusMerger {
                 .filter(NodeStatus::member)
                 .forEach(node -> nodes.add(node.withLifecycle(NodeLifecycle.UNREACHABLE, now, true, reason)));
         previousNodes.values().stream()
-                .filter(node -> node.lifecycle() == NodeLifecycle.DELETED)
+                .filter(node ->
+                        node.lifecycle() == NodeLifecycle.DELETED || (!node.member() && isStoppedAndRetired(node)))
                 .forEach(nodes::add);
         nodes.sort(Comparator.comparing(NodeStatus::datacenter).thenComparing(NodeStatus::name));
         nodes.addAll(findAbsentNodes(nodes, reason, NodeLifecycle.UNREACHABLE));

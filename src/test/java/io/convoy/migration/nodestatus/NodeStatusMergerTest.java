@@ -74,6 +74,11 @@ class NodeStatusMergerTest {
                 new NodeStatusMerger(cluster, List.of(former), before, LATER).mergeObservation(ring("127.67.0.1"));
 
         assertThat(of(before, "former-1").member()).isFalse();
+        List<NodeStatus> failed =
+                new NodeStatusMerger(cluster, List.of(former), before, LATER).mergeFailure("timed out");
+        assertThat(new NodeStatusMerger(cluster, List.of(former), failed, LATER).mergeObservation(ring("127.67.0.1")))
+                .as("after a failed probe in between")
+                .contains(of(after, "former-1"));
         assertThat(of(after, "former-1").lifecycle()).isEqualTo(NodeLifecycle.DELETED);
         assertThat(of(after, "orders-dc_old-3").lifecycle()).isEqualTo(NodeLifecycle.STOPPED);
     }
