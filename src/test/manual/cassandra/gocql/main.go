@@ -58,7 +58,7 @@ func main() {
 		if err := request(session, ledger); err != nil {
 			fmt.Println("FAILED", err)
 		}
-		time.Sleep(100 * time.Millisecond)
+		time.Sleep(250 * time.Millisecond)
 	}
 }
 

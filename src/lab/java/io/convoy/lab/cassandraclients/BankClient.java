@@ -34,7 +34,7 @@ public final class BankClient {
 
     /** Starts the workload and returns after its first transaction. */
     public void start(CqlClientConfig clientConfig) {
-        CqlSession session = clientConfig.connect();
+        CqlSession session = clientConfig.connectTokenAware("bank");
         stopped = false;
         runIteration(session);
         worker = CompletableFuture.runAsync(() -> runUntilStopped(session), task -> new Thread(task, "bank").start());

@@ -9,13 +9,18 @@ import java.util.function.Function;
  */
 final class SwitchableClient<T> implements AutoCloseable {
 
+    private final Function<CqlClientConfig, CqlSession> connect;
     private final Function<CqlSession, T> prepare;
     private CqlSession session;
     private T prepared;
 
-    SwitchableClient(CqlClientConfig clientConfig, Function<CqlSession, T> prepare) {
+    SwitchableClient(
+            CqlClientConfig clientConfig,
+            Function<CqlClientConfig, CqlSession> connect,
+            Function<CqlSession, T> prepare) {
+        this.connect = connect;
         this.prepare = prepare;
-        this.session = clientConfig.connect();
+        this.session = connect.apply(clientConfig);
         this.prepared = prepare.apply(session);
     }
 
@@ -29,7 +34,7 @@ final class SwitchableClient<T> implements AutoCloseable {
 
     /** Sends further requests through a new session. Requests in flight complete on the old session. */
     void cutOver(CqlClientConfig clientConfig) {
-        CqlSession newSession = clientConfig.connect();
+        CqlSession newSession = connect.apply(clientConfig);
         T newPrepared = prepare.apply(newSession);
         CqlSession oldSession = swapSession(newSession, newPrepared);
         oldSession.closeAsync();

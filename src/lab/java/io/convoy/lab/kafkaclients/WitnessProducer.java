@@ -29,7 +29,9 @@ final class WitnessProducer {
      * The records that fall due within one tick are sent as one batch per partition. The brokers' work follows the
      * number of requests, not of records.
      */
-    private static final long TICK_MILLIS = 100;
+    private static final long LONGEST_TICK_MILLIS = 250;
+
+    private static final int BATCH_SIZE = 50;
 
     private final int recordsPerSecond;
     private final List<AcknowledgedRows> acknowledged;
@@ -75,7 +77,7 @@ final class WitnessProducer {
             while (sent < dueCount && !stopped) {
                 sendRecord(NumberedRecord.nextRoundRobin(sent++, acknowledged.size()));
             }
-            LabWaits.sleepMillis(TICK_MILLIS);
+            LabWaits.sleepMillis(Math.min(LONGEST_TICK_MILLIS, BATCH_SIZE * 1000L / recordsPerSecond));
         }
     }
 
