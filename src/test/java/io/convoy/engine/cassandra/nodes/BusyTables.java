@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class BusyTables implements AutoCloseable {
 
     static final String KEYSPACE = "busy";
-    static final int PARTITIONS = 40;
+    private static final int PARTITIONS = 40;
     static final int ROWS_PER_PARTITION = 25;
 
     private static final int CONCURRENT_WRITES = 25;

@@ -90,15 +90,21 @@ class DatacenterComparisonIT {
         CqlNode right = rig.clusterConnections().cqlNode(NEW.addresses().get(0));
         RowComparison comparison =
                 RowComparison.of(left, BusyTables.KEYSPACE, "lines").orElseThrow();
-        TokenSubrange ring = new TokenSubrange(Long.MIN_VALUE, Long.MAX_VALUE);
+        // Each poll advances by one row but reads a whole page, so the range is limited to a few partitions.
+        int partitions = 8;
+        long lastToken = session.execute("SELECT DISTINCT token(id) FROM busy.lines")
+                .all()
+                .get(partitions - 1)
+                .getLong(0);
+        TokenSubrange range = new TokenSubrange(Long.MIN_VALUE, lastToken);
         SubrangeProgress progress = SubrangeProgress.notStarted();
         while (!progress.ended() && progress.failures() == 0) {
-            progress = comparison.advance(progress, ring, left, right, Instant.now(), System.nanoTime());
+            progress = comparison.advance(progress, range, left, right, Instant.now(), System.nanoTime());
         }
 
         assertThat(progress.lastFailure()).isEmpty();
         assertThat(progress.isEqual()).isTrue();
-        assertThat(progress.rows()).isEqualTo(BusyTables.PARTITIONS * BusyTables.ROWS_PER_PARTITION);
+        assertThat(progress.rows()).isEqualTo(partitions * BusyTables.ROWS_PER_PARTITION);
     }
 
     @Test
