@@ -1,15 +1,21 @@
 package io.convoy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.convoy.HostileServer;
 import io.convoy.LocalServers;
+import io.convoy.cli.client.ConvoyClient;
 import io.restassured.RestAssured;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,12 +59,14 @@ class ArchiveIT {
     }
 
     @Test
-    void theServerStartsAndImportsASampleInventory() throws Exception {
+    void theServerImportsASampleInventoryAndSurvivesAHostileBroker() throws Exception {
         int port = LocalServers.findFreePort();
         String url = "http://127.0.0.1:" + port;
         Path log = archive.link().resolveSibling("server.log");
         ProcessBuilder up = archive.command("up").redirectOutput(log.toFile());
         up.environment().put("CONVOY_PORT", Integer.toString(port));
+        // As in the container, the server would exit if it allocated the answer that the broker announces.
+        up.environment().put("CONVOY_JAVA_OPTS", "-Xmx384m -XX:+ExitOnOutOfMemoryError");
         Process server = up.start();
         try {
             await().atMost(Duration.ofMinutes(5))
@@ -67,6 +75,8 @@ class ArchiveIT {
                             .isTrue())
                     .ignoreExceptions()
                     .until(() -> RestAssured.get(url + "/q/health/ready").statusCode() == 200);
+            assertOnlyTheRequestToAHostileBrokerFails(new ConvoyClient(URI.create(url), Optional.empty()), log);
+
             ProcessBuilder client = archive.command(
                     "import", archive.root().resolve("inventory/demo.yaml").toString());
             client.environment().put("CONVOY_URL", url);
@@ -81,6 +91,17 @@ class ArchiveIT {
             server.destroy();
             server.waitFor();
         }
+    }
+
+    private static void assertOnlyTheRequestToAHostileBrokerFails(ConvoyClient client, Path log) {
+        try (HostileServer broker = new HostileServer(HostileServer.Behaviour.WEB)) {
+            String address = "127.0.0.1:" + broker.port();
+
+            assertThatThrownBy(() -> client.post("/inventory/discoveries", Map.of("address", "kafka://" + address)))
+                    .hasMessageContaining(address);
+        }
+        assertThat(log).content(StandardCharsets.UTF_8).contains("announced an answer of 1213486160 bytes");
+        assertThat(client.get("/clusters").path("items")).isEmpty();
     }
 
     private static String run(ProcessBuilder command) throws IOException, InterruptedException {
