@@ -12,8 +12,6 @@ public enum NodeFeature {
     WRITES_BY_TABLE(4, 0),
     /** A repair can compare Merkle trees without streaming. */
     PREVIEW_REPAIR(4, 0),
-    /** Roles can be restricted to datacenters. */
-    NETWORK_PERMISSIONS(4, 0),
     /** The node can read its seeds again from its configuration file, and report them. */
     SEED_LIST(4, 0),
     /** The node refuses a decommission while another one is running. */
