@@ -111,7 +111,7 @@ final class ConvoyCommand implements Runnable {
     private static CommandLine createWithoutGroups() {
         CommandLine convoy = new CommandLine(new ConvoyCommand());
         ServiceLoader.load(OptionalCommand.class).forEach(convoy::addSubcommand);
-        SteeringCommands.addTo(convoy);
+        SteeringCommands.addTo(convoy, name -> true);
         return convoy;
     }
 
@@ -138,10 +138,8 @@ final class ConvoyCommand implements Runnable {
             }
         }
         CommandLine steering = new CommandLine(CommandSpec.create().name("convoy"));
-        SteeringCommands.addTo(steering);
-        return arguments.length > 0 && steering.getSubcommands().containsKey(arguments[0])
-                ? configure(steering)
-                : createCommandLine();
+        SteeringCommands.addTo(steering, name -> arguments.length > 0 && name.equals(arguments[0]));
+        return steering.getSubcommands().isEmpty() ? createCommandLine() : configure(steering);
     }
 
     private static CommandLine configure(CommandLine convoy) {

@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
  * <p>A <em>permit</em> is a client job's time-limited right to change the schema. A freeze refuses new permits, and is
  * enforced on the nodes once the open ones have ended.
  */
-@Command(name = "freezes")
 final class FreezeCommands {
 
     private static final List<Column> COLUMNS = List.of(

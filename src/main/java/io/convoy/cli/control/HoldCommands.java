@@ -22,7 +22,6 @@ import picocli.CommandLine.Parameters;
  * The commands that set and release holds, which pause the migration of selected clusters at their next safe point.
  * Each method is a top-level command.
  */
-@Command(name = "holds")
 final class HoldCommands {
 
     private static final String SCOPE_DESCRIPTION = "program, wave:NAME, region:PROVIDER/REGION, or a cluster's name.";

@@ -17,13 +17,12 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The commands for a run that is stuck: {@code override}, {@code waive} and {@code abandon}. Each method is a top-level
- * command. The name {@code ways-out} only labels the group and is never typed.
+ * command.
  *
  * <p>A <em>run</em> is one execution of a cluster's migration plan. A <em>guard</em> is a check that runs just before
  * data is deleted. A run's <em>leases</em> are the settings that it has changed temporarily, and its <em>evidence</em>
  * is its report for auditors.
  */
-@Command(name = "ways-out")
 final class OverrideCommands {
 
     static final String REASON_DESCRIPTION = "The reason, for the audit record and the evidence.";

@@ -25,7 +25,6 @@ import picocli.CommandLine.Parameters;
  * The commands that pause, resume and roll back a run, and confirm the steps that wait for an operator's answer. Each
  * method is a top-level command.
  */
-@Command(name = "run")
 final class RunControlCommands {
 
     private static final String POINT_OF_NO_RETURN = "point-of-no-return";

@@ -18,9 +18,8 @@ import picocli.CommandLine.Parameters;
  * schedule). {@code retry} repeats the failed step of a run that needs attention, or else schedules a skipped or
  * rolled-back cluster again.
  *
- * <p>Each method is a top-level command. The name {@code choice} only labels the group and is never typed.
+ * <p>Each method is a top-level command.
  */
-@Command(name = "choice")
 final class SkipAndRetryCommands {
 
     @Command(

@@ -1,8 +1,9 @@
 package io.convoy.cli.control;
 
-import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 
 /**
  * Registers the commands with which operators control migrations, such as {@code pause}, {@code hold} and {@code wave},
@@ -13,11 +14,11 @@ public final class SteeringCommands {
     private SteeringCommands() {}
 
     /**
-     * Adds all commands to the root command. Commands that are declared as methods must be static, because the root
+     * Adds the commands with the wanted names to the root command. Commands that are declared as methods must be static, because the root
      * command becomes their parent.
      */
-    public static void addTo(CommandLine rootCommand) {
-        List.of(
+    public static void addTo(CommandLine rootCommand, Predicate<String> isWanted) {
+        Stream.of(
                         new TodayCommand(),
                         new OpenCommand(),
                         new WaveCommand(),
@@ -29,15 +30,18 @@ public final class SteeringCommands {
                         new CalendarCommand(),
                         new NotifyCommand(),
                         new MyClustersCommand())
+                .filter(command -> isWanted.test(
+                        command.getClass().getAnnotation(Command.class).name()))
                 .forEach(rootCommand::addSubcommand);
         Stream.of(
-                        new RunControlCommands(),
-                        new OverrideCommands(),
-                        new HoldCommands(),
-                        new FreezeCommands(),
-                        new SkipAndRetryCommands())
-                .map(CommandLine::new)
-                .flatMap(group -> group.getSubcommands().entrySet().stream())
-                .forEach(command -> rootCommand.addSubcommand(command.getKey(), command.getValue()));
+                        RunControlCommands.class,
+                        OverrideCommands.class,
+                        HoldCommands.class,
+                        FreezeCommands.class,
+                        SkipAndRetryCommands.class)
+                .flatMap(group -> CommandLine.getCommandMethods(group, null).stream())
+                .filter(method ->
+                        isWanted.test(method.getAnnotation(Command.class).name()))
+                .forEach(rootCommand::addSubcommand);
     }
 }

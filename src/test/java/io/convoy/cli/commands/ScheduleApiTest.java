@@ -318,7 +318,7 @@ class ScheduleApiTest {
         String[] arguments = Stream.concat(
                         Stream.of(words), Stream.of("--url", RestAssured.baseURI + ":" + RestAssured.port))
                 .toArray(String[]::new);
-        assertThat(ConvoyCommand.createCommandLine()
+        assertThat(ConvoyCommand.createCommandLineFor(arguments)
                         .setOut(writer)
                         .setErr(writer)
                         .execute(arguments))

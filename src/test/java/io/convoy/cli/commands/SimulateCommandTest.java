@@ -72,7 +72,7 @@ class SimulateCommandTest {
         words[0] = "simulate";
         words[1] = FLEET;
         System.arraycopy(options, 0, words, 2, options.length);
-        return ConvoyCommand.createCommandLine()
+        return ConvoyCommand.createCommandLineFor(words)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(words);
