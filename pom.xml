@@ -68,11 +68,12 @@
     <!-- The Quarkus tests share one server, so they all run in the same tier. -->
     <tests.quarkus.phase>none</tests.quarkus.phase>
     <!-- Tests end before the optimising compiler has paid for itself. Those that are named, as benchmarks are, keep it. -->
-    <tests.jvm>-XX:-PrintWarnings -Xverify:none -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=384m</tests.jvm>
+    <tests.jvm>-XX:-PrintWarnings -Xverify:none -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -Xms512m -XX:MetaspaceSize=384m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</tests.jvm>
     <sbom.phase>none</sbom.phase>
     <!-- .ci/lint and each lane of .ci/full have their own directories. -->
     <build.root>${project.basedir}/target</build.root>
     <it.directory>target</it.directory>
+    <convoy.jar>${project.build.directory}/quarkus-app/quarkus-run.jar</convoy.jar>
     <it.reports>${project.build.directory}/failsafe-reports</it.reports>
     <!-- K8ssandra's real CRDs. Where the directory is missing, the tests use the lab's minimal ones. -->
     <convoy.lab.crds>${project.basedir}/../shared/crds</convoy.lab.crds>
@@ -638,6 +639,8 @@
           <compilerArgs>
             <arg>${compiler.lint}</arg>
             <arg>-Werror</arg>
+            <!-- Otherwise each concatenation generates classes at its first use, which slows every start and every command. -->
+            <arg>-XDstringConcat=inline</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>${compiler.plugin}</arg>
@@ -742,7 +745,7 @@
             <convoy.secrets.environment>*</convoy.secrets.environment>
             <convoy.secrets.directories>/</convoy.secrets.directories>
             <aws.disableEc2Metadata>true</aws.disableEc2Metadata>
-            <convoy.jar>${project.build.directory}/quarkus-app/quarkus-run.jar</convoy.jar>
+            <convoy.jar>${convoy.jar}</convoy.jar>
             <convoy.archive>${project.build.directory}/${project.build.finalName}.tar.gz</convoy.archive>
             <convoy.version>${project.version}</convoy.version>
             <it.directory>${it.directory}</it.directory>

@@ -17,14 +17,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The server and the client commands of the unpacked archive. {@link DemoMigrationIT} runs its demo. */
 @Timeout(600)
-@Tag("second-lane")
 class ArchiveIT {
 
     private static final String VERSION = System.getProperty("convoy.version");

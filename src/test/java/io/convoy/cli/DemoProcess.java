@@ -2,6 +2,7 @@ package io.convoy.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.cli.demo.ConvoyJvm;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,15 +49,8 @@ final class DemoProcess {
     }
 
     private static Process start(String... options) throws IOException {
-        ProcessBuilder demo = new ProcessBuilder(
-                ProcessHandle.current().info().command().orElse("java"),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-jar",
-                System.getProperty("convoy.jar"),
-                "demo",
-                "--data",
-                "20MiB");
+        ProcessBuilder demo = ConvoyJvm.createCommand(ConvoyJvm.findJar());
+        demo.command().addAll(List.of("demo", "--data", "20MiB"));
         demo.command().addAll(List.of(options));
         demo.environment()
                 .put(

@@ -21,14 +21,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code convoy sandbox}, from the release archive. */
 @Timeout(600)
-@Tag("second-lane")
 class SandboxIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);

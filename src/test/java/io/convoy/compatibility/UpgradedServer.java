@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.convoy.PostgresForTests;
+import io.convoy.cli.demo.ConvoyJvm;
 import io.convoy.reporting.export.destination.DirectoryDestination;
 import io.convoy.reporting.export.format.StoredCopy;
 import java.io.IOException;
@@ -113,20 +114,11 @@ final class UpgradedServer implements AutoCloseable {
     }
 
     void start() throws IOException {
-        ProcessBuilder command = new ProcessBuilder(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:-PrintWarnings",
-                        "-Xverify:none",
-                        "-XX:MetaspaceSize=192m",
-                        "-Xms256m",
-                        "-jar",
-                        System.getProperty("convoy.jar"),
-                        "up")
+        ProcessBuilder command = ConvoyJvm.createCommand(ConvoyJvm.findJar(), "-Xms256m")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("convoy.log").toFile());
+        command.command().add("up");
         command.environment()
                 .putAll(Map.of(
                         "QUARKUS_DATASOURCE_JDBC_URL", databaseUrl,

@@ -17,12 +17,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that a real API server accepts the objects of the chart and {@code k8s/rbac}, and knows all their fields. */
+@Tag("kubernetes")
 class AcceptedManifestsIT {
 
     private static final LabKubernetesClient API =

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Runs {@code docs/examples/provisioners} with the real ssh, Ansible and OpenTofu. A small process stands in for the server. */
-@Tag("second-lane")
+@Tag("manual")
 class ExampleProvisionersIT {
 
     private static final ObjectMapper JSON = new ObjectMapper();

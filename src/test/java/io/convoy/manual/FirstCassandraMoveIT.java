@@ -14,12 +14,14 @@ import org.assertj.core.api.SoftAssertions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows the Cassandra half of {@code docs/getting-started/first-migration.md} on stock Cassandra 4.1 with a host for each node, host names, TLS and JMX through ssh, while gocql and Python clients work, and then the {@link AftercareWalkthrough}. */
 @ExtendWith(OnLabHosts.class)
+@Tag("manual")
 class FirstCassandraMoveIT {
 
     private static final List<String> OLD_NODES = List.of("10.2.1.1", "10.2.1.2", "10.2.1.3");

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * work. The test is the operator: it starts and stops what Convoy asks for, and makes two mistakes that Convoy must notice.
  * Each server has its own host. The inventory has host names, while the old brokers advertise IP addresses.
  */
-@Tag("second-lane")
 @ExtendWith(OnLabHosts.class)
+@Tag("manual")
 class FirstKafkaMoveIT {
 
     private static final String OLD_ZOOKEEPER = "10.9.9.1";

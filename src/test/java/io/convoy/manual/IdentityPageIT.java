@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * claims of {@code docs/operations/identity.md} on the way. Keycloak is addressed as {@code localhost} and Convoy as {@code 127.0.0.1}, which a browser treats
  * as two sites.
  */
-@Tag("second-lane")
+@Tag("manual")
 class IdentityPageIT {
     private static final String REALM = "convoy";
     private static final String PLAN_PAGE = "/ui/clusters/orders/plans/1";

@@ -1,5 +1,6 @@
 package io.convoy.manual;
 
+import io.convoy.lab.software.ShortLivedJvm;
 import java.io.PrintWriter;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
@@ -46,9 +47,8 @@ final class OnLabHosts implements InvocationInterceptor {
                 OperatorShell.SCRIPTS.resolve("hosts").toString(),
                 "enter",
                 System.getProperty("java.home") + "/bin/java",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-D" + INSIDE + "=true"));
+        command.addAll(ShortLivedJvm.OPTIONS);
         System.getProperties().stringPropertyNames().stream()
                 .filter(key -> key.startsWith("convoy."))
                 .forEach(key -> command.add("-D" + key + "=" + System.getProperty(key)));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.LocalServers;
+import io.convoy.cli.demo.ConvoyJvm;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -209,15 +210,15 @@ final class OperatorShell implements AfterEachCallback {
 
     /** Installs a launcher script that never rebuilds Convoy and that records the server's process id. */
     private Path installConvoy() throws IOException {
-        Path jar = Path.of(System.getProperty("convoy.jar", "target/quarkus-app/quarkus-run.jar"));
+        String command =
+                String.join("' '", ConvoyJvm.createCommand(ConvoyJvm.findJar()).command());
         Path installation = Files.createDirectory(root.resolve("convoy"));
         Files.createSymbolicLink(installation.resolve("docs"), Path.of("docs").toAbsolutePath());
-        Path launcher = Files.writeString(
-                installation.resolve("convoy"), """
+        Path launcher = Files.writeString(installation.resolve("convoy"), """
                 #!/usr/bin/env bash
                 if [ "${1:-}" = up ]; then echo $$ > "$TEST_PIDS/convoy"; fi
-                exec '%s/bin/java' -XX:-PrintWarnings -Xverify:none -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar '%s' "$@"
-                """.formatted(System.getProperty("java.home"), jar.toAbsolutePath()));
+                exec '%s' "$@"
+                """.formatted(command));
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
         return installation;
     }

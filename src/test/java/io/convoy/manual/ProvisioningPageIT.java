@@ -2,10 +2,12 @@ package io.convoy.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Follows the commands of {@code docs/guides/provisioning.md} against the packaged product. */
+@Tag("manual")
 class ProvisioningPageIT {
 
     @RegisterExtension

@@ -8,7 +8,6 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -37,29 +36,16 @@ final class DemoServer implements AutoCloseable {
     }
 
     static DemoServer start(DemoDirectory directory, int port, Map<String, String> secrets) {
-        return start(findApplicationJar(), directory, port, secrets);
+        return start(ConvoyJvm.findJar(), directory, port, secrets);
     }
 
     static DemoServer start(Path jar, DemoDirectory directory, int port, Map<String, String> secrets) {
-        ProcessBuilder command = new ProcessBuilder(List.of(
-                        ProcessHandle.current().info().command().orElse("java"),
-                        "-XX:+UseSerialGC",
-                        // The server shares its cores with the clusters and runs only for minutes, so it uses only the
-                        // JVM's cheap C1 compiler (level 1). Benchmarks set level 4 for full optimisation.
-                        "-XX:TieredStopAtLevel=" + Integer.getInteger("convoy.demo.compiler", 1),
-                        // Verifying the classes would only prolong the start.
-                        "-XX:-PrintWarnings",
-                        "-Xverify:none",
-                        "-XX:MetaspaceSize=192m",
-                        "-Xms192m",
-                        "-Xmx384m",
-                        "-Dconvoy.lab.directory=" + directory.labDirectory(),
-                        "-jar",
-                        jar.toString(),
-                        "up"))
+        ProcessBuilder command = ConvoyJvm.createCommand(
+                        jar, "-Xms192m", "-Xmx384m", "-Dconvoy.lab.directory=" + directory.labDirectory())
                 .redirectErrorStream(true)
                 .redirectOutput(
                         ProcessBuilder.Redirect.appendTo(directory.serverLog().toFile()));
+        command.command().add("up");
         command.environment().put("CONVOY_PROVISION_ADAPTER", "lab");
         // Everything in the demo runs on this machine, so webhooks must be allowed to call loopback addresses.
         command.environment().put("CONVOY_HOOKS_LOOPBACK", "true");
@@ -74,13 +60,6 @@ final class DemoServer implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException("Convoy's server did not start", e);
         }
-    }
-
-    /** Returns the path of the jar that this process is running. */
-    static Path findApplicationJar() {
-        return Path.of(System.getProperty(
-                        "convoy.jar", System.getProperty("java.class.path").split(":", -1)[0]))
-                .toAbsolutePath();
     }
 
     private void awaitReady(Path log) {

@@ -7,6 +7,7 @@ import io.convoy.lab.files.NodeDescription;
 import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.lab.software.LowMemoryJvm;
 import io.convoy.lab.software.ServerSoftware;
+import io.convoy.lab.software.ShortLivedJvm;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -89,13 +90,11 @@ final class CassandraCommandLine {
     private static List<String> listJvmOptions(
             NodeDescription node, LabCassandraFiles files, ServerSoftware software, List<String> archiveOptions) {
         List<String> options = new ArrayList<>(archiveOptions);
+        options.addAll(ShortLivedJvm.OPTIONS);
         options.addAll(lowMemoryOptions(files.directory()));
         options.addAll(agentOptions(software));
-        if (CassandraRelease.of(node.version()) != CassandraRelease.V4_1_OR_LATER) {
-            // These releases start without a class archive. Skipping bytecode verification saves part of that time.
-            options.add("-Xverify:none");
-        } else if (!agentOptions(software).isEmpty()) {
-            options.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:+AllowArchivingWithJavaAgent"));
+        if (!agentOptions(software).isEmpty()) {
+            options.add("-XX:+AllowArchivingWithJavaAgent");
         }
         Optional.ofNullable(node.settings().get(CassandraServerKind.AGENT_SETTING))
                 .ifPresent(jar -> options.add("-javaagent:" + jar));
@@ -116,8 +115,6 @@ final class CassandraCommandLine {
 
     private static List<String> lowMemoryOptions(LabNodeDirectory directory) {
         return List.of(
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-XX:-UsePerfData",
                 "-XX:+ExitOnOutOfMemoryError",
                 "-XX:ErrorFile=" + directory.logs().resolve("hs_err_%p.log"),

@@ -7,9 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.LocalServers;
 import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.demo.ConvoyJvm;
 import io.convoy.cli.output.AuditVerificationFormatter;
 import io.convoy.cli.server.ConvoyHome;
 import io.convoy.cli.server.PostgresProcesses;
+import io.convoy.cli.server.UnpackedPostgres;
 import io.convoy.web.api.audit.AuditVerificationBody;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
 import java.io.IOException;
@@ -26,7 +28,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,7 +35,6 @@ import picocli.CommandLine;
 
 /** Backs up the packaged Convoy while runs are in flight, lets it move on, and restores the older state. */
 @Timeout(900)
-@Tag("second-lane")
 class BackupIT {
 
     private static final Duration LONGEST_WAIT = Duration.ofMinutes(3);
@@ -62,6 +62,7 @@ class BackupIT {
     @Test
     void aRestoredServerStartsOnlyWhenConfirmedAndItsRunsWaitForTheOperator() throws Exception {
         Path backup = directory.resolve("running.zip");
+        UnpackedPostgres.copyInto(new ConvoyHome(home()));
         Process original = startServer(Map.of());
         startRuns();
         await().atMost(LONGEST_WAIT)
@@ -206,15 +207,7 @@ class BackupIT {
     }
 
     private Process start(Map<String, String> environment, String... arguments) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:-PrintWarnings",
-                        "-Xverify:none",
-                        "-XX:MetaspaceSize=192m",
-                        "-jar",
-                        System.getProperty("convoy.jar"))
+        ProcessBuilder builder = ConvoyJvm.createCommand(ConvoyJvm.findJar())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(processes.size() + ".log").toFile());
         builder.command().addAll(List.of(arguments));

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.Timeout;
 /** A whole Convoy on a PostgreSQL with a synchronous standby: the first is killed for good, then the other one's disk is full. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
-@Tag("second-lane")
 class DatabaseTroubleIT {
 
     private static final Logger LOG = Logger.getLogger(DatabaseTroubleIT.class);

@@ -43,7 +43,6 @@ import org.junit.jupiter.api.Timeout;
  * orders, which the audit reads. Both producers abort every third transaction.
  */
 @Tag("nightly")
-@Tag("second-lane")
 @Timeout(900)
 @org.junit.jupiter.api.TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)

@@ -54,7 +54,7 @@ class FleetStatusBenchmark {
         if (OLDER_JAR.isPresent()) {
             measureBuild("older build", OLDER_JAR.get(), false);
         }
-        measureBuild("this build", DemoServer.findApplicationJar(), true);
+        measureBuild("this build", ConvoyJvm.findJar(), true);
     }
 
     private static void measureBuild(String build, Path jar, boolean hasFleetRoute) throws Exception {

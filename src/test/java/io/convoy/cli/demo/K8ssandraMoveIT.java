@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(3000)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("kubernetes")
 class K8ssandraMoveIT {
 
     private static final List<String> TOOL_SECRETS = List.of("shop-reaper", "shop-reaper-ui");

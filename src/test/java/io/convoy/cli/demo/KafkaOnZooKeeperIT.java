@@ -49,7 +49,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("nightly")
 @Timeout(1800)
-@Tag("second-lane")
 class KafkaOnZooKeeperIT {
 
     private static final DemoDirectory DIRECTORY = new DemoDirectory(TestLab.DIRECTORY);

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Timeout;
 /** A whole Convoy takes a real cluster through each strategy while clients use it, and is killed in each phase. */
 @Tag("nightly")
 @Timeout(1800)
-@Tag("second-lane")
 class KafkaStrategiesIT {
 
     private static final DemoDirectory PLACE = new DemoDirectory(TestLab.DIRECTORY);

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
+@Tag("cassandra")
 class KilledConvoyIT {
 
     private static OrdersRig rig;

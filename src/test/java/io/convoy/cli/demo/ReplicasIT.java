@@ -141,7 +141,7 @@ class ReplicasIT {
     private static TestInstance replica(String name, TestPostgres postgres, FakeExternalSystems world) {
         return new TestInstance(
                 Path.of(System.getProperty(
-                        "convoy.older.jar", DemoServer.findApplicationJar().toString())),
+                        "convoy.older.jar", ConvoyJvm.findJar().toString())),
                 PLACE.resolve(name),
                 environment(postgres, world));
     }

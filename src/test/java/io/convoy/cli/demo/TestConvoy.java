@@ -8,6 +8,7 @@ import io.convoy.cli.client.ApiResponses;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.AuditVerificationFormatter;
 import io.convoy.cli.output.RunView;
+import io.convoy.cli.server.UnpackedPostgres;
 import io.convoy.common.base.ClusterName;
 import io.convoy.web.api.audit.AuditVerificationBody;
 import io.convoy.web.api.runs.RunDetail;
@@ -42,6 +43,7 @@ final class TestConvoy implements AutoCloseable {
         this.demoDirectory = demoDirectory;
         this.clusterName = clusterName;
         this.secrets = secrets;
+        UnpackedPostgres.copyInto(demoDirectory.home());
         this.server = DemoServer.start(demoDirectory, port, secrets);
     }
 

@@ -1,6 +1,7 @@
 package io.convoy.cli.demo;
 
 import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.server.UnpackedPostgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,13 +17,14 @@ public final class TestInstance implements AutoCloseable {
     private DemoServer server;
 
     public TestInstance(Path directory, Map<String, String> environment) {
-        this(DemoServer.findApplicationJar(), directory, environment);
+        this(ConvoyJvm.findJar(), directory, environment);
     }
 
     /** Starts an instance from the jar of another build. A restart uses the current build. */
     public TestInstance(Path jar, Path directory, Map<String, String> environment) {
         this.demoDirectory = new DemoDirectory(directory);
         this.environment = environment;
+        UnpackedPostgres.copyInto(demoDirectory.home());
         this.server = DemoServer.start(jar, demoDirectory, port, environment);
     }
 

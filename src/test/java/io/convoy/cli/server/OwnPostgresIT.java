@@ -21,12 +21,10 @@ import java.util.Optional;
 import java.util.Properties;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts with the home directory of an earlier version, which trusted every local user and whose server was killed. */
-@Tag("second-lane")
 class OwnPostgresIT {
 
     @TempDir

@@ -23,6 +23,7 @@ public final class TestPostgres implements AutoCloseable {
 
     public TestPostgres(DemoDirectory demoDirectory) throws IOException, SQLException {
         demoDirectory.deleteServerData();
+        UnpackedPostgres.copyInto(demoDirectory.home());
         this.launcher = new PostgresLauncher(
                 demoDirectory.home().ensureExists(), administrator, BundledPostgres.findFreePort());
         this.postgres = launcher.start();

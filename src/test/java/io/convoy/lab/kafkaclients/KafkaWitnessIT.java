@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("second-lane")
+@Tag("kafka")
 class KafkaWitnessIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(5);

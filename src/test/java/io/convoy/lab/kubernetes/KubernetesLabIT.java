@@ -11,11 +11,13 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests behaviour of a real API server that a fake would not reproduce. */
 @Timeout(300)
+@Tag("kubernetes")
 class KubernetesLabIT {
 
     private static final String NAMESPACE = "default";

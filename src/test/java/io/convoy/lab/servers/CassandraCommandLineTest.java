@@ -59,7 +59,7 @@ class CassandraCommandLineTest {
     void theClassArchiveIsUsedWhereThereIsOne() throws IOException {
         assertThat(arguments(Optional.of(Path.of("/cache/cassandra.jsa"))))
                 .contains("\"-XX:SharedArchiveFile=/cache/cassandra.jsa\"");
-        assertThat(arguments(Optional.empty())).doesNotContain("Archive");
+        assertThat(arguments(Optional.empty())).doesNotContain("SharedArchiveFile");
     }
 
     @Test

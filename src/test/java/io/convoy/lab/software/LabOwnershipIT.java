@@ -12,8 +12,10 @@ import io.convoy.migration.provision.ProvisionState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("cassandra")
 class LabOwnershipIT {
 
     private static final Path ROOT = Path.of("target", "lab-abandoned");

@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Test;
 
 /** Checks every page of the console in a real browser, over the running program of the sample fleet. */
 @Tag("nightly")
-@Tag("second-lane")
 class ConsoleBrowserIT {
 
     @Test

@@ -17,13 +17,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Tests user journeys through the console by keyboard, in a real browser and with the packaged server. */
 @Timeout(900)
-@Tag("second-lane")
 class ConsoleJourneyIT {
 
     private static final Path PLACE = Path.of("target", "journey").toAbsolutePath();

@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -26,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
  * names a host, so Convoy has nothing to resolve or connect to.
  */
 @Timeout(900)
-@Tag("second-lane")
 class EstateIT {
 
     private static final Path DIRECTORY = Path.of("target", "estate").toAbsolutePath();

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Timeout;
 /** Two real datacenters of one node each are compared while a client writes into them without a pause; then the guards are tried on them. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
+@Tag("cassandra")
 class DatacenterComparisonIT {
 
     private static final InMemoryComparisonBaselines MARKS = new InMemoryComparisonBaselines();
@@ -104,7 +106,7 @@ class DatacenterComparisonIT {
 
         assertThat(progress.lastFailure()).isEmpty();
         assertThat(progress.isEqual()).isTrue();
-        assertThat(progress.rows()).isEqualTo(partitions * BusyTables.ROWS_PER_PARTITION);
+        assertThat(progress.rows()).isEqualTo((long) partitions * BusyTables.ROWS_PER_PARTITION);
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Timeout;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
+@Tag("cassandra")
 class DatacenterMoveIT {
 
     private final DatacenterMoveRig move = new DatacenterMoveRig();

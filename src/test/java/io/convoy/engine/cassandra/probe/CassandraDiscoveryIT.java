@@ -26,9 +26,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Discovery reads a real cluster. */
+@Tag("cassandra")
 class CassandraDiscoveryIT {
 
     private static LabCluster source;

@@ -45,11 +45,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Clusters as production has them: certificates on both sides, encryption between nodes, JMX with TLS and a password. */
 @Timeout(900)
+@Tag("cassandra")
 class SecuredClusterIT {
 
     private static final int JMX_PORT = 7299;

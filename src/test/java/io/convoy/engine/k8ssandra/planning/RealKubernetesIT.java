@@ -53,6 +53,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,6 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
  * instructions.
  */
 @Timeout(300)
+@Tag("kubernetes")
 class RealKubernetesIT {
 
     private static final Map<String, LabResourceKind> KINDS = Map.of(

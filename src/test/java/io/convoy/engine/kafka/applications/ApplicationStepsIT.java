@@ -50,9 +50,9 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 
 /** Moves a writer and its reader between two real brokers with both strategies, without a Convoy server. */
-@Tag("second-lane")
 @Timeout(600)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("kafka")
 class ApplicationStepsIT {
 
     private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -67,7 +67,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
-@Tag("second-lane")
+@Tag("kafka")
 class NewBrokerSettingsIT {
 
     private static final ClusterName CLUSTER = new ClusterName("legacy");

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Discovery reads a real broker, with a login and without. */
 @Timeout(300)
-@Tag("second-lane")
+@Tag("kafka")
 class KafkaDiscoveryIT {
 
     private static KafkaRig rig;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("second-lane")
+@Tag("kafka")
 class ClientPositionReaderIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

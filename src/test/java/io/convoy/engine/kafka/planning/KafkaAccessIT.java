@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
  * refuses a login.
  */
 @Timeout(900)
-@Tag("second-lane")
+@Tag("kafka")
 class KafkaAccessIT {
 
     private static final SecuredListeners LISTENERS = KafkaClusterPair.LISTENERS;

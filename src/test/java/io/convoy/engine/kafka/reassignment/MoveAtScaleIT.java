@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests in simulated time how much longer moves of 100 TB take than their copies. */
-@Tag("second-lane")
+@Tag("kafka")
 class MoveAtScaleIT {
 
     private static final long TOTAL = 100_000_000_000_000L;

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The steps that move a registry, against a real Apicurio Registry. It keeps its schemas in memory, so each start is a new, empty registry. */
 @Tag("nightly")
 @Timeout(900)
-@Tag("second-lane")
 class SchemaRegistryIT {
 
     private static final String VERSION = "2.3.1.Final";

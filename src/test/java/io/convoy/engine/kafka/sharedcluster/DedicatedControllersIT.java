@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
-@Tag("second-lane")
+@Tag("kafka")
 class DedicatedControllersIT {
 
     private static final KafkaLayout CONTROLLERS =

@@ -55,7 +55,6 @@ import org.junit.jupiter.api.Timeout;
 @Tag("nightly")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
-@Tag("second-lane")
 class LostBrokersIT {
 
     private static final KafkaLayout CONTROLLER =

@@ -59,7 +59,7 @@ import org.junit.jupiter.api.Timeout;
 /** A real KRaft cluster is taken over by new brokers, there, back, and there again, while records are written and read. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
-@Tag("second-lane")
+@Tag("kafka")
 class SharedClusterMoveIT {
 
     private static final KafkaLayout SOURCE = TestKafka.SOURCE;

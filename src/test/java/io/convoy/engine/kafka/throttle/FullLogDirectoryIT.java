@@ -35,7 +35,6 @@ import org.junit.jupiter.api.Timeout;
 /** The disk of a real broker fills while a partition is copied to it. It is a small file system of its own, which only root may mount. */
 @Tag("nightly")
 @Timeout(900)
-@Tag("second-lane")
 class FullLogDirectoryIT {
 
     private static final Path DISK = Path.of("target", "small-disk").toAbsolutePath();

@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Timeout;
 /** Partitions of a real cluster move under a throttle: through the death of a Convoy and of a broker, until nothing is left. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
-@Tag("second-lane")
+@Tag("kafka")
 class ThrottledMoveIT {
 
     /** Brokers measure a rate over eleven seconds, and let all of these through at once; over two it can be seen sooner. */

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
 /** The clients of a real cluster leave it for a second one, which Convoy founds; every record is read, none is copied. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
-@Tag("second-lane")
+@Tag("kafka")
 class DrainOutIT {
 
     private static final KafkaLayout SOURCE = KafkaClusterPair.SOURCE;

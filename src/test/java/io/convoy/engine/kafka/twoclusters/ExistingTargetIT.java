@@ -71,7 +71,7 @@ import org.junit.jupiter.api.Timeout;
 /** Plans, begins and rolls back moves into a real cluster that has a topic policy, restricted rights and another tenant. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
-@Tag("second-lane")
+@Tag("kafka")
 class ExistingTargetIT {
 
     private static final String OPTIONS = """

@@ -69,7 +69,7 @@ import org.junit.jupiter.api.Timeout;
 /** A real MirrorMaker of two workers carries a cluster's records and offsets to a second one; consumers follow, then producers. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
-@Tag("second-lane")
+@Tag("kafka")
 class MirrorMakerIT {
 
     private static final KafkaLayout SOURCE = KafkaClusterPair.SOURCE;

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real ZooKeeper servers without brokers are joined, forked and cleaned while ACLs protect another tenant's znodes. */
 @Timeout(300)
-@Tag("second-lane")
+@Tag("kafka")
 class SecuredEnsembleIT {
 
     private static final ClusterName CLUSTER = new ClusterName("secured");

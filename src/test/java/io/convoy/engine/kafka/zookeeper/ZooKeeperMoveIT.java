@@ -76,7 +76,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
-@Tag("second-lane")
+@Tag("kafka")
 class ZooKeeperMoveIT {
 
     private static final FourLetterCommands COMMANDS = ZooKeeperAccess.ANONYMOUS.commands();

@@ -63,7 +63,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(900)
-@Tag("second-lane")
+@Tag("kafka")
 class ZooKeeperPromotionIT {
 
     private static final FourLetterCommands COMMANDS = ZooKeeperAccess.ANONYMOUS.commands();

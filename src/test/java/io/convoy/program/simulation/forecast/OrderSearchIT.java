@@ -12,10 +12,8 @@ import io.convoy.program.simulation.run.RandomnessModel;
 import io.convoy.program.simulation.run.SimulationResult;
 import io.convoy.program.simulation.run.Simulator;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("second-lane")
 class OrderSearchIT {
 
     private static final Program BEFORE = Program2023.program();

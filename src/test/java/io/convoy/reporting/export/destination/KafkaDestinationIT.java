@@ -26,7 +26,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Writes to topics of a real broker. Each test has its own topic and export. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("second-lane")
+@Tag("kafka")
 class KafkaDestinationIT {
 
     private final Instant start = Clock.systemUTC().instant();

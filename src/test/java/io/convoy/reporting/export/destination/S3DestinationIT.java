@@ -26,7 +26,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +36,6 @@ import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
 /** Writes to locked, versioned buckets of a real MinIO. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("second-lane")
 class S3DestinationIT {
 
     private static final String PATH = "acme-1/000000000001.jsonl.gz";
