@@ -60,19 +60,20 @@ public record CqlClientConfig(
 
     /** Opens an application's session, which follows one keyspace's schema in order to send requests to their replicas. */
     CqlSession connectTokenAware(String keyspace) {
-        return configureSession(REQUEST_TIMEOUT, List.of(keyspace)).build();
+        return configureSession(REQUEST_TIMEOUT, keyspace).build();
     }
 
     CqlSessionBuilder configureSession(Duration requestTimeout) {
-        return configureSession(requestTimeout, List.of());
+        // Without schema metadata, the driver would not wait for schema agreement, so it follows a small keyspace.
+        return configureSession(requestTimeout, "system_traces");
     }
 
-    private CqlSessionBuilder configureSession(Duration requestTimeout, List<String> followedKeyspaces) {
+    private CqlSessionBuilder configureSession(Duration requestTimeout, String followedKeyspace) {
         DriverConfigLoader settings = DriverConfigLoader.programmaticBuilder()
                 // By default, every session reads the whole schema after every change, and each change waits a second
                 // for that.
-                .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, !followedKeyspaces.isEmpty())
-                .withStringList(DefaultDriverOption.METADATA_SCHEMA_REFRESHED_KEYSPACES, followedKeyspaces)
+                .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(100))
+                .withStringList(DefaultDriverOption.METADATA_SCHEMA_REFRESHED_KEYSPACES, List.of(followedKeyspace))
                 .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, requestTimeout)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_TIMEOUT, requestTimeout.dividedBy(2))
                 .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, REQUEST_TIMEOUT)
