@@ -70,9 +70,7 @@ public record CqlClientConfig(
 
     private CqlSessionBuilder configureSession(Duration requestTimeout, String followedKeyspace) {
         DriverConfigLoader settings = DriverConfigLoader.programmaticBuilder()
-                // By default, every session reads the whole schema after every change, and each change waits a second
-                // for that.
-                .withDuration(DefaultDriverOption.METADATA_SCHEMA_WINDOW, Duration.ofMillis(100))
+                // By default, every session reads the whole schema after every change.
                 .withStringList(DefaultDriverOption.METADATA_SCHEMA_REFRESHED_KEYSPACES, List.of(followedKeyspace))
                 .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, requestTimeout)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_TIMEOUT, requestTimeout.dividedBy(2))
