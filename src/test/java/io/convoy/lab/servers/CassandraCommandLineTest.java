@@ -59,7 +59,8 @@ class CassandraCommandLineTest {
     void theClassArchiveIsUsedWhereThereIsOne() throws IOException {
         assertThat(arguments(Optional.of(Path.of("/cache/cassandra.jsa"))))
                 .contains("\"-XX:SharedArchiveFile=/cache/cassandra.jsa\"");
-        assertThat(arguments(Optional.empty())).doesNotContain("SharedArchiveFile");
+        assertThat(arguments(Optional.empty()).replace("-XX:ArchiveRelocationMode=0", ""))
+                .doesNotContain("Archive");
     }
 
     @Test
