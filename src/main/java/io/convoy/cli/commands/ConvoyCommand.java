@@ -30,6 +30,7 @@ import io.convoy.common.base.Refusal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.ServiceLoader;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IHelpSectionRenderer;
@@ -111,7 +112,7 @@ final class ConvoyCommand implements Runnable {
     private static CommandLine createWithoutGroups() {
         CommandLine convoy = new CommandLine(new ConvoyCommand());
         ServiceLoader.load(OptionalCommand.class).forEach(convoy::addSubcommand);
-        SteeringCommands.addTo(convoy, name -> true);
+        SteeringCommands.list().forEach(convoy::addSubcommand);
         return convoy;
     }
 
@@ -129,17 +130,16 @@ final class ConvoyCommand implements Runnable {
      * allows, because picocli takes half a second to inspect all of them.
      */
     static CommandLine createCommandLineFor(String... arguments) {
-        for (Class<?> type : ConvoyCommand.class.getAnnotation(Command.class).subcommands()) {
-            if (arguments.length > 0
-                    && type != CompletionCommand.class
-                    && type.getAnnotation(Command.class).name().equals(arguments[0])) {
-                CommandSpec root = CommandSpec.create().name("convoy");
-                return configure(new CommandLine(root).addSubcommand(type));
-            }
-        }
-        CommandLine steering = new CommandLine(CommandSpec.create().name("convoy"));
-        SteeringCommands.addTo(steering, name -> arguments.length > 0 && name.equals(arguments[0]));
-        return steering.getSubcommands().isEmpty() ? createCommandLine() : configure(steering);
+        return Stream.concat(
+                        Stream.of(
+                                ConvoyCommand.class.getAnnotation(Command.class).subcommands()),
+                        SteeringCommands.list())
+                .filter(command -> arguments.length > 0
+                        && !command.equals(CompletionCommand.class)
+                        && command.getAnnotation(Command.class).name().equals(arguments[0]))
+                .findFirst()
+                .map(command -> configure(new CommandLine(CommandSpec.create().name("convoy")).addSubcommand(command)))
+                .orElseGet(ConvoyCommand::createCommandLine);
     }
 
     private static CommandLine configure(CommandLine convoy) {

@@ -1,47 +1,39 @@
 package io.convoy.cli.control;
 
-import java.util.function.Predicate;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
 
-/**
- * Registers the commands with which operators control migrations, such as {@code pause}, {@code hold} and {@code wave},
- * with picocli's root command.
- */
+/** The commands with which operators control migrations, such as {@code pause}, {@code hold} and {@code wave}. */
 public final class SteeringCommands {
 
     private SteeringCommands() {}
 
     /**
-     * Adds the commands with the wanted names to the root command. Commands that are declared as methods must be static, because the root
-     * command becomes their parent.
+     * Returns the classes and methods that declare the commands. The methods must be static, because the root command
+     * becomes their parent.
      */
-    public static void addTo(CommandLine rootCommand, Predicate<String> isWanted) {
-        Stream.of(
-                        new TodayCommand(),
-                        new OpenCommand(),
-                        new WaveCommand(),
-                        new NodeCommand(),
-                        new TuneCommand(),
-                        new ApprovalCommand(),
-                        new AmendCommand(),
-                        new CommentCommand(),
-                        new CalendarCommand(),
-                        new NotifyCommand(),
-                        new MyClustersCommand())
-                .filter(command -> isWanted.test(
-                        command.getClass().getAnnotation(Command.class).name()))
-                .forEach(rootCommand::addSubcommand);
-        Stream.of(
+    public static Stream<AnnotatedElement> list() {
+        Stream<Class<?>> classes = Stream.of(
+                TodayCommand.class,
+                OpenCommand.class,
+                WaveCommand.class,
+                NodeCommand.class,
+                TuneCommand.class,
+                ApprovalCommand.class,
+                AmendCommand.class,
+                CommentCommand.class,
+                CalendarCommand.class,
+                NotifyCommand.class,
+                MyClustersCommand.class);
+        Stream<Method> methods = Stream.of(
                         RunControlCommands.class,
                         OverrideCommands.class,
                         HoldCommands.class,
                         FreezeCommands.class,
                         SkipAndRetryCommands.class)
-                .flatMap(group -> CommandLine.getCommandMethods(group, null).stream())
-                .filter(method ->
-                        isWanted.test(method.getAnnotation(Command.class).name()))
-                .forEach(rootCommand::addSubcommand);
+                .flatMap(group -> CommandLine.getCommandMethods(group, null).stream());
+        return Stream.concat(classes, methods);
     }
 }
