@@ -1,9 +1,9 @@
 package io.convoy.lab.cassandraclients;
 
 import io.convoy.lab.files.LabException;
+import io.convoy.lab.files.LabFiles;
+import io.convoy.lab.software.Keytool;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -24,32 +24,8 @@ public record LabTlsKey(Path keyStoreFile) {
 
     /** Generates a new key for the given addresses with the JDK's keytool, replacing any existing file. */
     public void generate(List<String> addresses) {
-        try {
-            Files.createDirectories(keyStoreFile.getParent());
-            Files.deleteIfExists(keyStoreFile);
-            Process keytool = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                    .toString(),
-                            "-genkeypair",
-                            "-keyalg",
-                            "EC",
-                            "-dname",
-                            "CN=lab",
-                            "-ext",
-                            "san=ip:" + String.join(",ip:", addresses),
-                            "-storepass",
-                            PASSWORD,
-                            "-keystore",
-                            keyStoreFile.toString())
-                    .redirectErrorStream(true)
-                    .start();
-            String output = new String(keytool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (!Files.exists(keyStoreFile)) {
-                throw new LabException("keytool did not create a key: " + output);
-            }
-        } catch (IOException e) {
-            throw new LabException("No key could be written to " + keyStoreFile, e);
-        }
+        LabFiles.deleteTree(keyStoreFile);
+        Keytool.generateKeyPair(keyStoreFile, PASSWORD, "lab", "-ext", "san=ip:" + String.join(",ip:", addresses));
     }
 
     /** Returns the {@code cassandra.yaml} settings that enable mutual TLS for clients and between nodes. */

@@ -3,6 +3,7 @@ package io.convoy.inventory.tls;
 import io.convoy.common.base.SecretReference;
 import io.convoy.inventory.model.KafkaSecurity.Store;
 import io.convoy.inventory.model.NodeRoute.Tls;
+import io.convoy.lab.software.Keytool;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -16,7 +17,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -70,38 +70,8 @@ public final class TestStores {
     }
 
     private TestStores generateKeyPair(String name, String alias, String... extraArguments) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-J-XX:TieredStopAtLevel=1",
-                "-genkeypair",
-                "-alias",
-                alias,
-                "-keyalg",
-                "EC",
-                "-groupname",
-                "secp256r1",
-                "-dname",
-                "CN=" + alias,
-                "-storetype",
-                "PKCS12",
-                "-storepass",
-                PASSWORD,
-                "-keystore",
-                path(name)));
-        command.addAll(List.of(extraArguments));
-        try {
-            Process keytool =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            keytool.getInputStream().readAllBytes();
-            if (keytool.waitFor() != 0) {
-                throw new AssertionError("keytool could not create " + name);
-            }
-            return this;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new AssertionError(e);
-        }
+        Keytool.generateKeyPair(Path.of(path(name)), PASSWORD, alias, extraArguments);
+        return this;
     }
 
     /** Creates a trust store that trusts the root certificates of the named key stores. */

@@ -8,6 +8,7 @@ import io.convoy.inventory.model.KafkaSecurity.Mechanism;
 import io.convoy.inventory.model.KafkaSecurity.Protocol;
 import io.convoy.inventory.model.KafkaSecurity.Store;
 import io.convoy.inventory.model.Provisioning;
+import io.convoy.lab.software.Keytool;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.InputStream;
@@ -167,33 +168,7 @@ public final class SecuredListeners {
     /** Creates a key store with a key for this address, and a trust store with its certificate. */
     private void createKeyAndTrustStore(String keyStoreFile, String trustStoreFile) throws Exception {
         Files.deleteIfExists(FOLDER.resolve(keyStoreFile));
-        Process keytool = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "keytool")
-                                .toString(),
-                        "-genkeypair",
-                        "-alias",
-                        "lab",
-                        "-keyalg",
-                        "EC",
-                        "-groupname",
-                        "secp256r1",
-                        "-validity",
-                        "2",
-                        "-dname",
-                        "CN=lab",
-                        "-ext",
-                        "san=ip:" + address,
-                        "-storetype",
-                        "PKCS12",
-                        "-storepass",
-                        STORE_PASSWORD,
-                        "-keystore",
-                        path(keyStoreFile))
-                .inheritIO()
-                .start();
-        if (keytool.waitFor() != 0) {
-            throw new AssertionError("keytool could not create " + keyStoreFile);
-        }
+        Keytool.generateKeyPair(FOLDER.resolve(keyStoreFile), STORE_PASSWORD, "lab", "-ext", "san=ip:" + address);
         KeyStore keyStore = KeyStore.getInstance("PKCS12");
         try (InputStream stream = new FileInputStream(path(keyStoreFile))) {
             keyStore.load(stream, STORE_PASSWORD.toCharArray());
