@@ -25,7 +25,6 @@ import io.convoy.engine.cassandra.probe.CassandraStatusProbe;
 import io.convoy.engine.cassandra.rebuild.RebuildHandler;
 import io.convoy.engine.cassandra.rebuild.RebuildSettings;
 import io.convoy.engine.cassandra.ring.Ring;
-import io.convoy.engine.cassandra.ring.SchemaAgreement;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
@@ -145,7 +144,7 @@ abstract class OldVersionProtection {
         writeRows("orders", 0, 10);
         execute(
                 "ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1, 'dc_new': 1}");
-        awaitSchemaAgreement();
+        rig.awaitSchemaAgreement();
         startSlowRebuild();
 
         execute("DROP TABLE shop.staging");
@@ -399,12 +398,6 @@ abstract class OldVersionProtection {
     private ClientConsistencyUsage sampleLevels() {
         return rig.clusterConnections()
                 .sampleClientUsage(List.of(OLD, NEW), rig.connections().executor());
-    }
-
-    private void awaitSchemaAgreement() {
-        await().atMost(Duration.ofMinutes(1)).until(() -> new SchemaAgreement(rig.connections())
-                .findDisagreement(rig.clusterConnections(), Ring.of(rig.clusterConnections()))
-                .isEmpty());
     }
 
     private static CqlSession connectJob(String address, String datacenter) {

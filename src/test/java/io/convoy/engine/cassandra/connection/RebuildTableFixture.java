@@ -2,20 +2,17 @@ package io.convoy.engine.cassandra.connection;
 
 import static com.datastax.oss.driver.api.core.DefaultConsistencyLevel.LOCAL_QUORUM;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
 import io.convoy.engine.cassandra.ring.Ring;
-import io.convoy.engine.cassandra.ring.SchemaAgreement;
 import io.convoy.lab.cassandraclients.TestCql;
 import io.convoy.lab.cassandraclients.TestJmx;
 import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -62,12 +59,7 @@ public record RebuildTableFixture(CassandraRig rig, LabCluster source) {
                 .connectToAnyNode()
                 .executeSchemaChange("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY, v blob)"
                         + " WITH read_repair = 'NONE' AND compression = {'enabled': false}");
-        SchemaAgreement agreement = new SchemaAgreement(rig.connections());
-        await().atMost(Duration.ofMinutes(1)).until(() -> agreement
-                .findDisagreement(
-                        rig.clusterConnections(),
-                        Ring.read(rig.clusterConnections().connectToAnyNode()))
-                .isEmpty());
+        rig.awaitSchemaAgreement();
     }
 
     public void dropKeyspaces() {

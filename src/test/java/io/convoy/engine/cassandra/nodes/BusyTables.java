@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.nodes;
 
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
@@ -45,16 +46,26 @@ final class BusyTables implements AutoCloseable {
         session.execute(
                 "CREATE MATERIALIZED VIEW busy.by_amount AS SELECT id, day, line, amount, price FROM busy.lines WHERE amount IS NOT NULL"
                         + " AND id IS NOT NULL AND day IS NOT NULL AND line IS NOT NULL PRIMARY KEY (amount, id, day, line)");
+    }
+
+    /** Writes the first rows. Every node must know the tables by now. */
+    static void fillTables(CqlSession session) {
         for (int id = 0; id < PARTITIONS; id++) {
-            session.execute("INSERT INTO busy.marks (id) VALUES (" + id + ")");
-            session.execute("INSERT INTO busy.lines (id, shop) VALUES (" + id + ", 'here')");
-            session.execute("UPDATE busy.sums SET hits = hits + 7 WHERE id = " + id + " AND day = 1");
+            StringBuilder batch = new StringBuilder(
+                    "BEGIN UNLOGGED BATCH INSERT INTO busy.lines (id, shop) VALUES (" + id + ", 'here');");
             for (int row = 0; row < ROWS_PER_PARTITION; row++) {
-                session.execute("INSERT INTO busy.lines (id, day, line, price, amount, tags) VALUES (" + id + ", "
+                batch.append("INSERT INTO busy.lines (id, day, line, price, amount, tags) VALUES (" + id + ", "
                         + row / 5 + ", 'l" + row + "', (" + row + ", 'EUR'), " + row + ", {'new', 't" + row
-                        + "'}) USING TTL 864000");
+                        + "'}) USING TTL 864000;");
             }
+            writeEverywhere(session, batch + "APPLY BATCH");
+            writeEverywhere(session, "INSERT INTO busy.marks (id) VALUES (" + id + ")");
+            writeEverywhere(session, "UPDATE busy.sums SET hits = hits + 7 WHERE id = " + id + " AND day = 1");
         }
+    }
+
+    private static void writeEverywhere(CqlSession session, String statement) {
+        session.execute(SimpleStatement.newInstance(statement).setConsistencyLevel(ConsistencyLevel.ALL));
     }
 
     static BusyTables startWriting(CqlClientConfig clientConfig) {

@@ -75,6 +75,8 @@ class DatacenterComparisonIT {
         session.execute("CREATE KEYSPACE busy WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1,"
                 + " 'dc_new': 1}");
         BusyTables.createTables(session);
+        rig.awaitSchemaAgreement();
+        BusyTables.fillTables(session);
     }
 
     @AfterAll

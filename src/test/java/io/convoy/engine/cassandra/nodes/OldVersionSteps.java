@@ -24,7 +24,6 @@ import io.convoy.engine.cassandra.rebuild.ClearRebuildHistoryHandler;
 import io.convoy.engine.cassandra.rebuild.RebuildHandler;
 import io.convoy.engine.cassandra.rebuild.RebuildSettings;
 import io.convoy.engine.cassandra.ring.Ring;
-import io.convoy.engine.cassandra.ring.SchemaAgreement;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.engine.cassandra.ring.TopologyObserver;
 import io.convoy.engine.cassandra.settings.EffectiveSettings;
@@ -328,9 +327,7 @@ abstract class OldVersionSteps {
 
     private void changeSchema(String statement) {
         rig.clusterConnections().cqlNode(oldNode).executeSchemaChange(statement);
-        await().atMost(TIMEOUT).until(() -> new SchemaAgreement(rig.connections())
-                .findDisagreement(rig.clusterConnections(), Ring.of(rig.clusterConnections()))
-                .isEmpty());
+        rig.awaitSchemaAgreement();
     }
 
     private void write(String statement, Object... values) {

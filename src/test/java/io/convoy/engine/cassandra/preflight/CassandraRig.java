@@ -1,5 +1,7 @@
 package io.convoy.engine.cassandra.preflight;
 
+import static org.awaitility.Awaitility.await;
+
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
@@ -12,6 +14,8 @@ import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.ContactPoints;
 import io.convoy.engine.cassandra.connection.CredentialResolver;
 import io.convoy.engine.cassandra.model.Timeouts;
+import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.engine.cassandra.ring.SchemaAgreement;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
 import io.convoy.inventory.model.Cluster;
@@ -129,6 +133,13 @@ public final class CassandraRig implements AutoCloseable {
             ids.add(row.getInt("id"));
         }
         return ids;
+    }
+
+    /** Waits until every node has applied all schema changes. */
+    public void awaitSchemaAgreement() {
+        await().atMost(POLL_LIMITS.timeout()).until(() -> new SchemaAgreement(connections)
+                .findDisagreement(clusterConnections(), Ring.of(clusterConnections()))
+                .isEmpty());
     }
 
     @Override
