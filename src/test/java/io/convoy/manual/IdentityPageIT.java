@@ -27,10 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,7 +92,8 @@ class IdentityPageIT {
                     .path("id")
                     .asText();
             administrator = shell.run("echo $ADMIN_TOKEN").strip();
-            signInOnTheCommandLine(page, user, browser);
+            assertThat(new CommandLineSignIn(shell, user, browser).signIn(page, "pat"))
+                    .contains("as pat/sso with the roles administrator");
             assertThat(page.runThrough("convoy approve", 1)).contains("You created this plan");
             checkFourEyesAcrossCredentials(user, browser);
 
@@ -142,33 +140,6 @@ class IdentityPageIT {
                 "/" + REALM + "/clients",
                 client.formatted("scripts", JSON.readTree(realm).at("/clients/1/protocolMappers")));
         keycloak.administer("POST", "/" + REALM + "/clients", client.formatted("payroll", "[]"));
-    }
-
-    private void signInOnTheCommandLine(Walkthrough page, ConsoleUser user, Browser browser) throws Exception {
-        page.runUpTo("convoy login");
-        CompletableFuture<String> login =
-                CompletableFuture.supplyAsync(() -> page.runThrough("convoy login"), task -> new Thread(task).start());
-        user.visit(patiently()
-                .failFast(login::isDone)
-                .until(this::findDeviceLink, Optional::isPresent)
-                .orElseThrow());
-        user.enterPassword("pat");
-        user.click("[name=accept]");
-        browser.awaitText("Device Login Successful");
-        assertThat(login.get()).contains("as pat/sso with the roles administrator");
-    }
-
-    /** Reads the link from the output of the command that is still running. */
-    private Optional<String> findDeviceLink() throws IOException {
-        try (DirectoryStream<Path> outputs = Files.newDirectoryStream(shell.root(), "output-*")) {
-            for (Path output : outputs) {
-                Matcher link = Pattern.compile("Open (\\S+) and confirm").matcher(Files.readString(output));
-                if (link.find()) {
-                    return Optional.of(link.group(1));
-                }
-            }
-        }
-        return Optional.empty();
     }
 
     private void checkFourEyesAcrossCredentials(ConsoleUser user, Browser browser) throws Exception {
