@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -106,7 +107,7 @@ class SandboxIT {
             assertThat(sandbox.run("review", "payments"))
                     .contains("Last moment to go back", "Decommission", "Client   api");
             sandbox.get("/costs").then().body("pricedClusters", equalTo(212), "examplePrices", equalTo(true));
-            await().atMost(TIMEOUT).untilAsserted(() -> assertThat(
+            pollSlowly().untilAsserted(() -> assertThat(
                             sandbox.get("/clusters?limit=500").<List<String>>path("items.migrationState"))
                     .contains("MOVING", "WAITING_FOR_PERSON"));
 
@@ -128,7 +129,7 @@ class SandboxIT {
             assertThat(sandbox.get("/reports/status").<Integer>path("aftercare.closed"))
                     .isPositive();
             assertThat(sandbox.run("audit", "verify")).contains("no violation");
-            await().atMost(TIMEOUT).untilAsserted(() -> sandbox.get("/status?nodes=false")
+            pollSlowly().untilAsserted(() -> sandbox.get("/status?nodes=false")
                     .then()
                     .body("items.simulated", everyItem(equalTo(true))));
         }
@@ -186,18 +187,18 @@ class SandboxIT {
                     .then()
                     .statusCode(409);
             sandbox.request().get("/ui/clusters/orders/clients").then().statusCode(200);
-            await().atMost(TIMEOUT).untilAsserted(() -> sandbox.get("/status")
+            pollSlowly().untilAsserted(() -> sandbox.get("/status")
                     .then()
                     .body("items.simulated", contains(true, true, true, true, true, true)));
             List.of("orders", "clicks").forEach(cluster -> approve(sandbox, cluster));
             sandbox.request().post("/api/v1/waves/second/start").then().statusCode(200);
 
-            await().atMost(TIMEOUT)
+            pollSlowly()
                     .until(
                             () -> answerQuestions(sandbox),
                             states -> states.equals(List.of("SUCCEEDED", "SUCCEEDED", "SUCCEEDED")));
 
-            await().atMost(TIMEOUT).untilAsserted(() -> sandbox.get("/subscribers")
+            pollSlowly().untilAsserted(() -> sandbox.get("/subscribers")
                     .then()
                     .body("items.reason", contains(containsString("sandbox"))));
             assertThat(sandbox.get("/clusters/carts").asString()).doesNotContain(NETWORK, "ORDERS_");
@@ -246,5 +247,10 @@ class SandboxIT {
             port = listener.socket().getLocalPort();
         }
         return port;
+    }
+
+    /** Each poll reads the whole fleet, so frequent ones would delay the work that the test waits for. */
+    private static ConditionFactory pollSlowly() {
+        return await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
     }
 }

@@ -193,12 +193,10 @@ public final class KillRuns implements AutoCloseable {
                 .toList();
     }
 
+    /** Returns the states of the runs, in any order. */
     public List<String> readStates(List<RunId> runs) throws SQLException {
-        List<String> states = new ArrayList<>();
-        for (RunId run : runs) {
-            states.addAll(queryStrings("select state from run where id = ?", run.value()));
-        }
-        return states;
+        Object[] ids = runs.stream().map(RunId::value).toArray();
+        return queryStrings("select state from run where id = any (?)", connection.createArrayOf("uuid", ids));
     }
 
     /** Returns one line for each attempt of the run, with its step, direction, number and result. */

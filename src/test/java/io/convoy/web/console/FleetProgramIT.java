@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -159,7 +160,7 @@ class FleetProgramIT {
 
     private void reviewPlans() {
         user.click("Plans", "0 of 212").expand("Make the missing plans").click("Make 212 plans", "Made ");
-        await().atMost(TIMEOUT).until(() -> countClusters("planState=IN_REVIEW") == 212);
+        pollSlowly().until(() -> countClusters("planState=IN_REVIEW") == 212);
 
         user.click("Program", "Schedule").click("wave-1", "Waits for").click("Review its plans", "Review by group");
         user.click("Review by group", "Groups of alike plans").click("Plans like", "Read the plan of");
@@ -220,7 +221,7 @@ class FleetProgramIT {
     }
 
     private String awaitWaitingCluster() {
-        return await().atMost(TIMEOUT)
+        return pollSlowly()
                 .until(() -> listClusters("WAITING_FOR_PERSON"), names -> !names.isEmpty())
                 .get(0);
     }
@@ -235,7 +236,11 @@ class FleetProgramIT {
     }
 
     private void awaitState(String cluster, String state) {
-        await().atMost(TIMEOUT)
-                .untilAsserted(() -> assertThat(listClusters(state)).contains(cluster));
+        pollSlowly().untilAsserted(() -> assertThat(listClusters(state)).contains(cluster));
+    }
+
+    /** Each poll reads the whole fleet, so frequent ones would delay the work that the test waits for. */
+    private static ConditionFactory pollSlowly() {
+        return await().atMost(TIMEOUT).pollDelay(Duration.ZERO).pollInterval(Duration.ofSeconds(1));
     }
 }
