@@ -43,10 +43,8 @@ public final class CassandraWitness implements AutoCloseable {
     private volatile boolean stopped;
 
     private CassandraWitness(CqlClientConfig clientConfig, int writesPerSecond) {
-        this.client = new SwitchableClient<>(
-                clientConfig,
-                config -> config.connectTokenAware(KEYSPACE),
-                session -> new WitnessStatements(session, KEYSPACE));
+        this.client =
+                new SwitchableClient<>(clientConfig, KEYSPACE, session -> new WitnessStatements(session, KEYSPACE));
         this.writesPerSecond = writesPerSecond;
         worker.setDaemon(true);
     }

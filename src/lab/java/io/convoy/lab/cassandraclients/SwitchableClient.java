@@ -9,18 +9,15 @@ import java.util.function.Function;
  */
 final class SwitchableClient<T> implements AutoCloseable {
 
-    private final Function<CqlClientConfig, CqlSession> connect;
+    private final String keyspace;
     private final Function<CqlSession, T> prepare;
     private CqlSession session;
     private T prepared;
 
-    SwitchableClient(
-            CqlClientConfig clientConfig,
-            Function<CqlClientConfig, CqlSession> connect,
-            Function<CqlSession, T> prepare) {
-        this.connect = connect;
+    SwitchableClient(CqlClientConfig clientConfig, String keyspace, Function<CqlSession, T> prepare) {
+        this.keyspace = keyspace;
         this.prepare = prepare;
-        this.session = connect.apply(clientConfig);
+        this.session = clientConfig.connectTokenAware(keyspace);
         this.prepared = prepare.apply(session);
     }
 
@@ -34,7 +31,7 @@ final class SwitchableClient<T> implements AutoCloseable {
 
     /** Sends further requests through a new session. Requests in flight complete on the old session. */
     void cutOver(CqlClientConfig clientConfig) {
-        CqlSession newSession = connect.apply(clientConfig);
+        CqlSession newSession = clientConfig.connectTokenAware(keyspace);
         T newPrepared = prepare.apply(newSession);
         CqlSession oldSession = swapSession(newSession, newPrepared);
         oldSession.closeAsync();

@@ -54,7 +54,7 @@ public final class TableDropper implements AutoCloseable {
     private final Thread worker = new Thread(this::runUntilStopped, "table-dropper");
 
     private TableDropper(CqlClientConfig clientConfig, SchemaPermitSource permitSource, Duration pause) {
-        this.client = new SwitchableClient<>(clientConfig, CqlClientConfig::connect, session -> session);
+        this.client = new SwitchableClient<>(clientConfig, KEYSPACE, session -> session);
         this.permitSource = permitSource;
         this.pause = pause;
         worker.setDaemon(true);
