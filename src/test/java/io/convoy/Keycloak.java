@@ -10,6 +10,7 @@ import eu.maveniverse.maven.mima.context.Runtimes;
 import io.convoy.lab.files.LabFiles;
 import io.convoy.lab.files.PathLocks;
 import io.convoy.lab.software.LabHome;
+import io.convoy.lab.software.ShortLivedJvm;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -197,10 +198,6 @@ public final class Keycloak implements AutoCloseable {
                 "-Xms256m",
                 "-Xmx512m",
                 "-XX:MetaspaceSize=256m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:-PrintWarnings",
-                "-Xverify:none",
-                "-XX:+UseSerialGC",
                 "--add-opens=java.base/java.util=ALL-UNNAMED",
                 "--add-opens=java.base/java.util.concurrent=ALL-UNNAMED",
                 "--add-opens=java.base/java.security=ALL-UNNAMED",
@@ -215,6 +212,7 @@ public final class Keycloak implements AutoCloseable {
                 "-cp",
                 home.resolve("lib/quarkus-run.jar").toString(),
                 "io.quarkus.bootstrap.runner.QuarkusEntryPoint"));
+        command.addAll(1, ShortLivedJvm.OPTIONS);
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command)
                 .directory(directory.toFile())

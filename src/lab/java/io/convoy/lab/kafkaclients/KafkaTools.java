@@ -7,6 +7,7 @@ import io.convoy.lab.software.ServerArtifact;
 import io.convoy.lab.software.ServerJarResolver;
 import io.convoy.lab.software.ServerJars;
 import io.convoy.lab.software.ServerJava;
+import io.convoy.lab.software.ShortLivedJvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -91,8 +92,8 @@ public final class KafkaTools {
     }
 
     private String runTool(String tool, String... arguments) {
-        List<String> command = new ArrayList<>(
-                List.of(ServerJava.find().toString(), "-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"));
+        List<String> command = new ArrayList<>(List.of(ServerJava.find().toString(), "-Xmx128m", "-XX:-UsePerfData"));
+        command.addAll(ShortLivedJvm.OPTIONS);
         command.addAll(List.of("-cp", jars.classPath(), tool, "--bootstrap-server", bootstrapServers));
         command.addAll(Arrays.asList(arguments));
         try {

@@ -134,6 +134,8 @@ public final class KubernetesLab implements AutoCloseable {
                 "--listen-peer-urls=" + peerUrl,
                 "--initial-advertise-peer-urls=" + peerUrl,
                 "--initial-cluster=default=" + peerUrl,
+                // The lab kills processes, but the machine never loses power.
+                "--unsafe-no-fsync",
                 // K8ssandra's CRDs exceed etcd's default request size limit.
                 "--max-request-bytes=10485760");
     }

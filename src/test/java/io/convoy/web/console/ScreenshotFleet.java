@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.cli.client.ConvoyClient;
+import io.convoy.cli.demo.ConvoyJvm;
 import io.convoy.program.scheduling.lifecycle.MigrationState;
 import io.convoy.web.api.inventory.ClusterSummary;
 import io.convoy.web.api.runs.RunSummary;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -37,17 +39,9 @@ final class ScreenshotFleet implements AutoCloseable {
             port = socket.getLocalPort();
         }
         client = new ConvoyClient(URI.create("http://127.0.0.1:" + port), Optional.empty());
-        process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-jar",
-                        JAR.toString(),
-                        "sandbox",
-                        "--speed=1",
-                        "--port=" + port)
-                .redirectErrorStream(true)
-                .redirectOutput(LOG.toFile())
-                .start();
+        ProcessBuilder command = ConvoyJvm.createCommand(JAR);
+        command.command().addAll(List.of("sandbox", "--speed=1", "--port=" + port));
+        process = command.redirectErrorStream(true).redirectOutput(LOG.toFile()).start();
     }
 
     URI awaitConsole() {

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.services;
 
 import static org.awaitility.Awaitility.await;
 
+import io.convoy.lab.software.ShortLivedJvm;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,9 +32,8 @@ final class ServiceProcess {
                 "-Xms128m",
                 "-Xmx256m",
                 "-XX:MetaspaceSize=128m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Djava.net.preferIPv4Stack=true"));
+        command.addAll(ShortLivedJvm.OPTIONS);
         command.addAll(javaArguments);
         this.url = url;
         this.process = new ProcessBuilder(command)
