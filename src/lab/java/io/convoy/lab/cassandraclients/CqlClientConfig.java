@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
 import io.convoy.lab.servers.CassandraServerKind;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -60,19 +61,21 @@ public record CqlClientConfig(
 
     /** Opens an application's session, which follows one keyspace's schema in order to send requests to their replicas. */
     CqlSession connectTokenAware(String keyspace) {
-        return configureSession(REQUEST_TIMEOUT, keyspace).build();
+        return configureSession(
+                        REQUEST_TIMEOUT,
+                        DriverConfigLoader.programmaticBuilder()
+                                .withStringList(
+                                        DefaultDriverOption.METADATA_SCHEMA_REFRESHED_KEYSPACES, List.of(keyspace)))
+                .build();
     }
 
     CqlSessionBuilder configureSession(Duration requestTimeout) {
-        // Without schema metadata, the driver would not wait for schema agreement, so it follows a small keyspace.
-        return configureSession(requestTimeout, "system_traces");
+        // The driver waits for schema agreement only in the keyspaces that it follows, so this session follows all.
+        return configureSession(requestTimeout, DriverConfigLoader.programmaticBuilder());
     }
 
-    private CqlSessionBuilder configureSession(Duration requestTimeout, String followedKeyspace) {
-        DriverConfigLoader settings = DriverConfigLoader.programmaticBuilder()
-                // By default, every session reads the whole schema after every change.
-                .withStringList(DefaultDriverOption.METADATA_SCHEMA_REFRESHED_KEYSPACES, List.of(followedKeyspace))
-                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, requestTimeout)
+    private CqlSessionBuilder configureSession(Duration requestTimeout, ProgrammaticDriverConfigLoaderBuilder options) {
+        DriverConfigLoader settings = options.withDuration(DefaultDriverOption.REQUEST_TIMEOUT, requestTimeout)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_AGREEMENT_TIMEOUT, requestTimeout.dividedBy(2))
                 .withDuration(DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, REQUEST_TIMEOUT)
                 .withDuration(DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, REQUEST_TIMEOUT)

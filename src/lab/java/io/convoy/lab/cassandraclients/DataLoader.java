@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import io.convoy.common.base.ByteSize;
 import io.convoy.lab.files.LabException;
+import io.convoy.lab.files.LabWaits;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
@@ -48,6 +49,7 @@ public final class DataLoader {
         session.execute(keyspace.createStatement());
         session.execute("CREATE TABLE IF NOT EXISTS " + keyspace.name()
                 + ".data (id bigint PRIMARY KEY, payload blob) WITH compression = {'enabled': false}");
+        LabWaits.waitUntil(CqlClientConfig.SCHEMA_TIMEOUT, () -> LocalSchemaAgreement.isReached(session));
         PreparedStatement insert =
                 session.prepare("INSERT INTO " + keyspace.name() + ".data (id, payload) VALUES (?, ?)");
         for (long id = 0; id < spec.countRowsOf(keyspace); id++) {

@@ -3,7 +3,6 @@ package io.convoy.lab.cassandraclients;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
-import com.datastax.oss.driver.api.core.loadbalancing.NodeDistance;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import io.convoy.lab.files.LabWaits;
@@ -147,32 +146,12 @@ public final class TableDropper implements AutoCloseable {
         }
         created.incrementAndGet();
         tables.add(table);
-        awaitSchemaAgreement();
+        LabWaits.waitUntil(AGREEMENT_TIMEOUT, () -> client.withPrepared(LocalSchemaAgreement::isReached));
         for (int row = 0; row < ROWS_PER_TABLE; row++) {
             executeStatement(
                     "INSERT INTO %s.%s (id, note) VALUES (%d, 'intermediate result')".formatted(KEYSPACE, table, row),
                     true);
         }
-    }
-
-    /**
-     * Waits until all local nodes have the same schema, because a node that does not know a table yet rejects its rows.
-     * The driver's own check asks only one node, which may be out of date too.
-     */
-    private void awaitSchemaAgreement() {
-        LabWaits.waitUntil(AGREEMENT_TIMEOUT, () -> client.withPrepared(TableDropper::hasSchemaAgreement));
-    }
-
-    private static boolean hasSchemaAgreement(CqlSession session) {
-        SimpleStatement versionQuery =
-                SimpleStatement.newInstance("SELECT schema_version FROM system.local WHERE key = 'local'");
-        return session.getMetadata().getNodes().values().stream()
-                        .filter(node -> node.getDistance() == NodeDistance.LOCAL && node.getOpenConnections() > 0)
-                        .flatMap(node -> session.execute(versionQuery.setNode(node)).all().stream())
-                        .map(row -> row.getUuid(0))
-                        .distinct()
-                        .count()
-                <= 1;
     }
 
     private void dropOldestTable() {

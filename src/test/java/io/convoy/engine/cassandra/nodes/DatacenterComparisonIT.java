@@ -75,6 +75,9 @@ class DatacenterComparisonIT {
         session.execute("CREATE KEYSPACE busy WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1,"
                 + " 'dc_new': 1}");
         BusyTables.createTables(session);
+        assertThat(session.getMetadata().getKeyspace(BusyTables.KEYSPACE))
+                .as("the driver waits for schema agreement only in a keyspace that it follows")
+                .isPresent();
         rig.awaitSchemaAgreement();
         BusyTables.fillTables(session);
     }
@@ -155,9 +158,9 @@ class DatacenterComparisonIT {
     @Test
     @Order(3)
     void theComparisonResumesAndSucceedsAfterARepair() {
-        try (CassandraRig somebody = new CassandraRig(OLD.cluster(), OLD.addresses())) {
-            somebody.completeStep(
-                    new RepairKeyspaceHandler(somebody.connections()),
+        try (CassandraRig repairRig = new CassandraRig(OLD.cluster(), OLD.addresses())) {
+            repairRig.completeStep(
+                    new RepairKeyspaceHandler(repairRig.connections()),
                     new RepairKeyspace(BusyTables.KEYSPACE, List.of(OLD.datacenter(), NEW.datacenter())));
         }
 
