@@ -57,6 +57,10 @@ public final class Browser implements AutoCloseable {
                         "--disable-dev-shm-usage",
                         "--disable-background-networking",
                         "--disable-component-update",
+                        // Despite these options, Chromium contacts its maker's services unless their names fail to
+                        // resolve.
+                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*, EXCLUDE localhost",
+                        "--no-proxy-server",
                         "--disable-quic",
                         "--disable-sync",
                         "--no-first-run",

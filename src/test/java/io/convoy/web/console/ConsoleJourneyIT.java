@@ -70,6 +70,16 @@ class ConsoleJourneyIT {
         browser.openPage(convoy.client().resolveUrl(path).toString());
     }
 
+    /** Any other Chromium would take this name for the loopback address. */
+    @Test
+    void theBrowserResolvesNoOtherHostName() {
+        String url =
+                "http://convoy.localhost:" + convoy.client().resolveUrl("/").getPort();
+
+        assertThat(browser.sendCommand("Page.navigate", Map.of("url", url)).toString())
+                .contains("ERR_NAME_NOT_RESOLVED");
+    }
+
     @Test
     void aRunIsPausedAnsweredProvenAndReplayed() {
         startRun("orders");
