@@ -249,7 +249,7 @@ public final class Keycloak implements AutoCloseable {
         }
     }
 
-    private static Path download() throws IOException {
+    static Path download() throws IOException {
         try (Context maven = Runtimes.INSTANCE
                 .getRuntime()
                 .create(ContextOverrides.create().withUserSettings(true).build())) {

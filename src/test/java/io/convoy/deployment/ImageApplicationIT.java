@@ -25,7 +25,7 @@ class ImageApplicationIT {
         FileUtils.deleteDirectory(ImageApplication.BUILD_DIRECTORY.toFile());
         copyProductionClasses(ImageApplication.BUILD_DIRECTORY.resolve("classes"));
 
-        String output = ImageApplication.build("-Dmaven.main.skip");
+        String output = ImageApplication.build("--offline", "-Dmaven.main.skip");
 
         assertThat(output).as("the build adds no source root").doesNotContain(":add-source");
         Path application = ImageApplication.BUILD_DIRECTORY.resolve("quarkus-app");
