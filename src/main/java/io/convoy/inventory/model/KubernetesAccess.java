@@ -52,17 +52,6 @@ public record KubernetesAccess(
         datacenters = Collections.unmodifiableMap(new TreeMap<>(datacenters));
     }
 
-    /** Creates the settings of a cluster that runs entirely in one Kubernetes cluster. */
-    public KubernetesAccess(
-            Optional<SecretReference> kubeconfig,
-            Optional<String> context,
-            String namespace,
-            String cluster,
-            Optional<SecretReference> template,
-            boolean standardRebuild) {
-        this(kubeconfig, context, namespace, cluster, template, standardRebuild, Map.of(), Map.of());
-    }
-
     /** Returns these settings with another context of the same kubeconfig. */
     public KubernetesAccess withContext(String otherContext) {
         return new KubernetesAccess(

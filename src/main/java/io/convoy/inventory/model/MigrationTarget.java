@@ -64,36 +64,6 @@ public record MigrationTarget(
         waivers = Collections.unmodifiableMap(new TreeMap<>(waivers));
     }
 
-    /** Creates a target whose nodes Convoy orders. */
-    public MigrationTarget(
-            String strategy,
-            List<TargetDatacenter> datacenters,
-            Optional<Cutover> cutover,
-            Optional<ByteSize> throttle,
-            Optional<String> canaryTopic,
-            List<Endpoint> zookeeperServers,
-            Optional<Access> access,
-            ClientConstraints clients,
-            List<KeyspaceOptions> keyspaces,
-            Optional<Integer> mirrorWorkers,
-            Provisioning provisioning,
-            Map<String, String> waivers) {
-        this(
-                strategy,
-                datacenters,
-                cutover,
-                throttle,
-                canaryTopic,
-                zookeeperServers,
-                access,
-                clients,
-                keyspaces,
-                mirrorWorkers,
-                provisioning,
-                waivers,
-                Optional.empty());
-    }
-
     /** Creates a target without keyspace options, MirrorMaker workers, provisioning choices or waivers. */
     public MigrationTarget(
             String strategy,

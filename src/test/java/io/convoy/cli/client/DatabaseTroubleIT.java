@@ -72,8 +72,8 @@ class DatabaseTroubleIT {
     @Test
     @Order(1)
     void aStandbyReplacesAKilledPrimaryWithoutLostOrDuplicateEffects() throws Exception {
-        WebhookOnlyRuns talkers = WebhookOnlyRuns.start(30, convoy.client(), runs, world);
-        awaitThat("under way", talkers::areUnderWay);
+        WebhookOnlyRuns webhookRuns = WebhookOnlyRuns.start(30, convoy.client(), runs, world);
+        awaitThat("under way", webhookRuns::areUnderWay);
         int logged = convoy.readLog().length();
 
         long killed = System.nanoTime();
@@ -81,15 +81,17 @@ class DatabaseTroubleIT {
         standby.promote();
         long promoted = System.nanoTime();
         runs = new KillRuns(standby.connect());
-        Set<String> before = talkers.deliveredIds();
-        awaitThat("it goes on", () -> talkers.deliveredIds().size() > before.size() || talkers.haveSucceeded(runs));
+        Set<String> before = webhookRuns.deliveredIds();
+        awaitThat(
+                "it goes on",
+                () -> webhookRuns.deliveredIds().size() > before.size() || webhookRuns.haveSucceeded(runs));
         LOG.infof(
                 "Promoted %d ms after kill -9 of the primary; the first step went on %d ms after that",
                 (promoted - killed) / 1_000_000, (System.nanoTime() - promoted) / 1_000_000);
 
-        awaitThat("all ended", () -> talkers.haveSucceeded(runs));
-        talkers.assertEachStepHappenedOnce(runs);
-        theAuditIsWhole();
+        awaitThat("all ended", () -> webhookRuns.haveSucceeded(runs));
+        webhookRuns.assertEachStepHappenedOnce(runs);
+        assertAuditIsIntact();
         assertOutageIsNotLoggedPerRun(logLines(logged));
     }
 
@@ -102,22 +104,22 @@ class DatabaseTroubleIT {
         awaitThat("called", () -> world.hasEffectHappened(cell));
         String webhook = cell.webhookId(KillCell.FIRST_STEP);
         try (FullDisk disk = new FullDisk(standby)) {
-            WebhookOnlyRuns talkers = WebhookOnlyRuns.start(15, convoy.client(), runs, world);
-            awaitThat("under way", talkers::areUnderWay);
+            WebhookOnlyRuns webhookRuns = WebhookOnlyRuns.start(15, convoy.client(), runs, world);
+            awaitThat("under way", webhookRuns::areUnderWay);
             int logged = convoy.readLog().length();
 
             disk.fill();
             world.releaseResponse(cell);
             awaitThat("not ready", () -> !convoy.client().isReady());
             awaitThat("told", () -> logLines(logged).stream().anyMatch(line -> line.contains(STANDSTILL)));
-            Set<String> before = talkers.deliveredIds();
+            Set<String> before = webhookRuns.deliveredIds();
             assertThatThrownBy(() -> convoy.client().put("/holds/program", Map.of("reason", "Nobody can note it.")))
                     .isInstanceOfSatisfying(ApiErrorException.class, refusal -> assertThat(refusal.status())
                             .isEqualTo(503));
 
-            assertThat(talkers.deliveredIds()).isEqualTo(before);
+            assertThat(webhookRuns.deliveredIds()).isEqualTo(before);
             // A quick one may have ended before the disk was full; the one that was held cannot have.
-            assertThat(runs.readStates(talkers.runs())).isSubsetOf("PENDING", "RUNNING", "WAITING", "SUCCEEDED");
+            assertThat(runs.readStates(webhookRuns.runs())).isSubsetOf("PENDING", "RUNNING", "WAITING", "SUCCEEDED");
             assertThat(runs.readStates(List.of(cell.run()))).containsExactly("RUNNING");
             assertThat(logLines(logged))
                     .as("log while the disk was full")
@@ -125,8 +127,8 @@ class DatabaseTroubleIT {
                     .hasSizeLessThan(20);
 
             disk.freeSpace();
-            awaitThat("all ended", () -> talkers.haveSucceeded(runs));
-            talkers.assertEachStepHappenedOnce(runs);
+            awaitThat("all ended", () -> webhookRuns.haveSucceeded(runs));
+            webhookRuns.assertEachStepHappenedOnce(runs);
             awaitThat("ended", () -> runs.readStates(List.of(cell.run())).contains("SUCCEEDED"));
             // The effect could not be recorded, so it was repeated with the same id.
             assertThat(world.deliveries())
@@ -135,15 +137,15 @@ class DatabaseTroubleIT {
         assertThat(runs.readAttempts(cell.run()))
                 .containsExactlyInAnyOrder("cell FORWARD 1 DONE", "last FORWARD 1 DONE");
         awaitThat("ready again", () -> convoy.client().isReady());
-        theAuditIsWhole();
+        assertAuditIsIntact();
     }
 
     @Test
     @Order(3)
     void convoyWaitsForADatabaseThatCrashedOnAFullDisk() throws Exception {
         try (FullDisk disk = new FullDisk(standby)) {
-            WebhookOnlyRuns talkers = WebhookOnlyRuns.start(15, convoy.client(), runs, world);
-            awaitThat("under way", talkers::areUnderWay);
+            WebhookOnlyRuns webhookRuns = WebhookOnlyRuns.start(15, convoy.client(), runs, world);
+            awaitThat("under way", webhookRuns::areUnderWay);
             int logged = convoy.readLog().length();
 
             disk.fillIncludingWal();
@@ -152,11 +154,11 @@ class DatabaseTroubleIT {
             standby.restart();
             runs = new KillRuns(standby.connect());
 
-            awaitThat("all ended", () -> talkers.haveSucceeded(runs));
-            talkers.assertEachStepHappenedOnce(runs);
+            awaitThat("all ended", () -> webhookRuns.haveSucceeded(runs));
+            webhookRuns.assertEachStepHappenedOnce(runs);
             assertOutageIsNotLoggedPerRun(logLines(logged));
         }
-        theAuditIsWhole();
+        assertAuditIsIntact();
     }
 
     /** Only the scheduler's supervisor and the notification listener keep a connection while the server is idle. */
@@ -188,7 +190,7 @@ class DatabaseTroubleIT {
                 .toList();
     }
 
-    private static void theAuditIsWhole() {
+    private static void assertAuditIsIntact() {
         assertThat(convoy.client().get("/audit/verification").path("intact").asBoolean())
                 .isTrue();
     }

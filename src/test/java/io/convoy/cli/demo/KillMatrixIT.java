@@ -157,15 +157,15 @@ class KillMatrixIT {
     @Test
     @Order(3)
     void aDatabaseThatIsKilledAtItsCommitsLosesNothingAndDoublesNothing() throws Exception {
-        WebhookOnlyRuns talkers = WebhookOnlyRuns.start(30, one.client(), runs, world);
-        awaitThat("under way", talkers::areUnderWay);
+        WebhookOnlyRuns webhookRuns = WebhookOnlyRuns.start(30, one.client(), runs, world);
+        awaitThat("under way", webhookRuns::areUnderWay);
 
         postgres.kill();
         postgres.restart();
         connect();
 
-        awaitThat("all ended", () -> talkers.haveSucceeded(runs));
-        talkers.assertEachStepHappenedOnce(runs);
+        awaitThat("all ended", () -> webhookRuns.haveSucceeded(runs));
+        webhookRuns.assertEachStepHappenedOnce(runs);
     }
 
     @Test

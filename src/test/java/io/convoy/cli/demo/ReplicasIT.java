@@ -114,9 +114,9 @@ class ReplicasIT {
             try (TestInstance newer = new TestInstance(directory, environment(postgres, world))) {
                 await().atMost(LONGEST).until(() -> newer.readLog().contains("older release drives the runs"));
                 // These runs have triggers, and the older instance needs some seconds to find them.
-                WebhookOnlyRuns talkers = WebhookOnlyRuns.start(3, newer.client(), runs, world);
-                await().atMost(LONGEST).until(() -> talkers.haveSucceeded(runs));
-                talkers.assertEachStepHappenedOnce(runs);
+                WebhookOnlyRuns webhookRuns = WebhookOnlyRuns.start(3, newer.client(), runs, world);
+                await().atMost(LONGEST).until(() -> webhookRuns.haveSucceeded(runs));
+                webhookRuns.assertEachStepHappenedOnce(runs);
                 assertThat(newer.readLog()).doesNotContain(" done: ");
                 assertThat(world.deliveries()).containsEntry(webhook, 1);
 

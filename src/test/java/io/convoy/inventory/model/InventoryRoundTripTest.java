@@ -240,7 +240,8 @@ class InventoryRoundTripTest {
                                         "${env:KEY}",
                                         "zoo.cfg/dataDir",
                                         "/data/${node.name}")),
-                random.nextBoolean() ? Map.of() : Map.of("group:nightly: 1", "no: it's #gone"));
+                random.nextBoolean() ? Map.of() : Map.of("group:nightly: 1", "no: it's #gone"),
+                Optional.empty());
     }
 
     private static Cutover webhook(Random random) {

@@ -216,8 +216,13 @@ class ControlsTest {
                 now,
                 now,
                 ANN);
-        UpcomingStep upcoming =
-                new UpcomingStep(RunRig.step("next", step, Undo.none("Final.")), direction, true, Duration.ZERO);
+        UpcomingStep upcoming = new UpcomingStep(
+                RunRig.step("next", step, Undo.none("Final.")),
+                direction,
+                true,
+                Duration.ZERO,
+                Optional.empty(),
+                false);
         return inTransaction(() -> enforcer.findWithholdReason(run, upcoming, now));
     }
 

@@ -45,9 +45,9 @@ class ProgramApiTest {
 
     @Test
     void aSelectorWithoutMatchesIsRefusedUnlessExplicitlyAllowed() {
-        String nobody = "windows: [{name: n, select: 'tier=platinum', from: '01:00', to: '02:00'}]";
+        String emptyWindow = "windows: [{name: n, select: 'tier=platinum', from: '01:00', to: '02:00'}]";
 
-        ProgramCalls.putProgram(nobody)
+        ProgramCalls.putProgram(emptyWindow)
                 .then()
                 .statusCode(422)
                 .body("problems[0].pointer", equalTo("/windows/0/select"))
@@ -60,7 +60,7 @@ class ProgramApiTest {
                 .statusCode(422)
                 .body("problems[0].message", containsString("did you mean '" + first + "'?"));
 
-        ProgramCalls.putProgram(nobody, "?allowEmpty=true").then().statusCode(200);
+        ProgramCalls.putProgram(emptyWindow, "?allowEmpty=true").then().statusCode(200);
         get("/api/v1/program/selections").then().body("items[0].clusters", equalTo(0));
     }
 

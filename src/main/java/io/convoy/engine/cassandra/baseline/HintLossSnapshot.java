@@ -67,10 +67,6 @@ public record HintLossSnapshot(
         undelivered = undelivered.map(Map::copyOf);
     }
 
-    public HintLossSnapshot(Instant at, Map<String, Long> startTimes, Map<String, Long> lostHints, boolean keepsHints) {
-        this(at, startTimes, lostHints, keepsHints, Optional.empty(), Optional.empty(), Optional.empty());
-    }
-
     /**
      * Combines the counters of the nodes.
      *

@@ -49,10 +49,6 @@ public final class ExpectedKeyspaces {
 
     private final boolean haveClientsMoved;
 
-    ExpectedKeyspaces(Position position) {
-        this(position, Map.of());
-    }
-
     /**
      * Computes the allowed replications.
      *

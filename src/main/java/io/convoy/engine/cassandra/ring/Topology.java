@@ -41,32 +41,6 @@ public record Topology(
         boolean streamsEntireSstables,
         ClusterConfiguration configuration) {
 
-    public Topology(
-            String clusterName,
-            String partitioner,
-            String snitch,
-            List<RingMember> members,
-            List<Keyspace> keyspaces,
-            Map<String, List<String>> schemaVersions,
-            List<String> superusers,
-            List<ClientConnection> clients,
-            ClientConsistencyUsage clientUsage) {
-        this(
-                clusterName,
-                partitioner,
-                snitch,
-                members,
-                keyspaces,
-                schemaVersions,
-                superusers,
-                clients,
-                clientUsage,
-                Map.of(),
-                Optional.empty(),
-                false,
-                ClusterConfiguration.UNKNOWN);
-    }
-
     public Topology {
         sizeByKeyspace = Map.copyOf(sizeByKeyspace);
         members = List.copyOf(members);
@@ -92,11 +66,5 @@ public record Topology(
                 streamLimit,
                 streamsEntireSstables,
                 configuration);
-    }
-
-    public List<RingMember> membersIn(String datacenter) {
-        return members.stream()
-                .filter(member -> member.datacenter().equals(datacenter))
-                .toList();
     }
 }

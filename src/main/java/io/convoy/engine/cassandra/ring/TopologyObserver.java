@@ -36,10 +36,6 @@ public final class TopologyObserver implements TopologySource {
 
     private final KnownTools tools;
 
-    public TopologyObserver(CassandraConnections connections) {
-        this(connections, KnownTools.NONE);
-    }
-
     @Inject
     public TopologyObserver(CassandraConnections connections, KnownTools tools) {
         this.connections = connections;

@@ -19,11 +19,6 @@ public record GroupState(String name, int members, Set<PartitionId> assigned, Ma
         committed = java.util.Collections.unmodifiableMap(new TreeMap<>(committed));
     }
 
-    /** Returns the group's committed offset for the partition, or 0 if it has none. */
-    public long committedOffset(PartitionId partition) {
-        return committed.getOrDefault(partition, 0L);
-    }
-
     public boolean hasMembers() {
         return members > 0;
     }

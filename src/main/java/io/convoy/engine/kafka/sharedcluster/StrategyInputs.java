@@ -28,16 +28,6 @@ public record StrategyInputs(
         statefulTopics = List.copyOf(statefulTopics);
     }
 
-    /** Creates the inputs for a cluster that is not run by a managed Kafka service. */
-    public StrategyInputs(
-            ClientConstraints clients,
-            MetadataMode metadata,
-            KafkaVersion version,
-            ReplicaCapacity capacity,
-            List<String> statefulTopics) {
-        this(clients, metadata, version, capacity, statefulTopics, Optional.empty());
-    }
-
     /**
      * The ways in which a cluster can keep its metadata: in a dynamic KRaft quorum, in a KRaft quorum whose voters are
      * fixed in the configuration, in a ZooKeeper ensemble of its own, or in one that others use too.

@@ -125,9 +125,5 @@ public final class InventoryReader {
         public boolean hasExplicitEnvironment(ClusterName cluster) {
             return clustersWithEnvironment.contains(cluster.value());
         }
-
-        public List<String> ignoredItems() {
-            return report.ignored();
-        }
     }
 }

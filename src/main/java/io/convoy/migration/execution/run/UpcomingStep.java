@@ -23,11 +23,6 @@ public record UpcomingStep(
         Optional<ClientDowntime> downtime,
         boolean areClientsDown) {
 
-    /** Describes a step outside every client downtime. */
-    public UpcomingStep(PlannedStep planned, RunState.Direction direction, boolean begun, Duration longest) {
-        this(planned, direction, begun, longest, Optional.empty(), false);
-    }
-
     /** Returns whether the run is rolling back, so that the step is being undone. */
     public boolean isWayBack() {
         return direction == RunState.Direction.BACK;

@@ -142,17 +142,4 @@ public record Timeline(
     public Stream<Bar> clusters() {
         return waves.stream().flatMap(wave -> wave.clusters().stream());
     }
-
-    /** Returns the range from the first start to the latest end. It always includes the next 24 hours. */
-    public Span fullRange() {
-        Instant from = Stream.concat(Stream.of(now), waves.stream().flatMap(wave -> wave.start().stream()))
-                .min(Instant::compareTo)
-                .orElse(now);
-        Instant to = Stream.concat(
-                        Stream.of(now.plusSeconds(86_400)),
-                        clusters().flatMap(bar -> bar.end().latest().or(bar.end()::likely).stream()))
-                .max(Instant::compareTo)
-                .orElse(now);
-        return new Span(from, to);
-    }
 }

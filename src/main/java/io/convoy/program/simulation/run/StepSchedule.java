@@ -69,10 +69,6 @@ public record StepSchedule(List<SimulatedStep> steps, int currentIndex, Duration
                 && steps.equals(other.steps);
     }
 
-    public Duration expectedDuration() {
-        return steps.stream().map(SimulatedStep::expected).reduce(Duration.ZERO, Duration::plus);
-    }
-
     private static StepSchedule defaultForCassandra(SchedulingSubject subject, DurationModel durationModel) {
         return of(defaultSteps("extend-replication", "rebuild", "cutover", subject, durationModel));
     }

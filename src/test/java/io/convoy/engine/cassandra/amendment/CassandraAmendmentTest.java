@@ -179,7 +179,7 @@ class CassandraAmendmentTest {
     }
 
     @Test
-    void whatCannotBeAmendedChangesNothing() {
+    void anImpossibleAmendmentChangesNothing() {
         AmendedRing ring = runTo("cutover");
         ring.keyspaces.put("simple", new Replication(Replication.SIMPLE, Map.of("replication_factor", 1)));
         ring.alter("orders", Map.of("dc_new", 3));

@@ -11,6 +11,7 @@ import jakarta.inject.Inject;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,14 @@ class ComparisonBaselinesTest {
 
     @Test
     void theOldestBaselineOfAllKeyspacesIsUsed() {
-        HintLossSnapshot early = new HintLossSnapshot(NOON, Map.of("a", 1L), Map.of("10.0.0.1", 2L), true);
+        HintLossSnapshot early = new HintLossSnapshot(
+                NOON,
+                Map.of("a", 1L),
+                Map.of("10.0.0.1", 2L),
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
         HintLossSnapshot late = HintLossSnapshot.of(
                 NOON.plusSeconds(60),
                 Map.of("a", new HintLossSnapshot.NodeCounters("10.0.0.2", "old", 1, Map.of("10.0.0.1", 2L), true, 2)),

@@ -45,7 +45,8 @@ public final class RequestCountScenario {
                     .executeSchemaChange("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY)");
         }
 
-        assertThat(listUsedLevels(measureUsage(() -> new TopologyObserver(rig.connections()).observe(rig.cluster()))))
+        assertThat(listUsedLevels(measureUsage(
+                        () -> new TopologyObserver(rig.connections(), KnownTools.NONE).observe(rig.cluster()))))
                 .as("Convoy's own reads")
                 .isEmpty();
 

@@ -6,6 +6,7 @@ import io.convoy.common.base.SecretReference;
 import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.preflight.WorkRates;
+import io.convoy.engine.cassandra.ring.ClusterConfiguration;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.CassandraCluster;
@@ -168,7 +169,11 @@ public final class TestClusters {
                 Map.of("v1", members.stream().map(RingMember::address).toList()),
                 List.of("cassandra", "convoy"),
                 List.of(),
-                NO_CLIENT_USAGE);
+                NO_CLIENT_USAGE,
+                Map.of(),
+                Optional.empty(),
+                false,
+                ClusterConfiguration.UNKNOWN);
     }
 
     static List<RingMember> replaceMember(List<RingMember> members, RingMember replacement) {

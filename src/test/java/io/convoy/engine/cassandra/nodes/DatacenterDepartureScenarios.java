@@ -94,7 +94,7 @@ final class DatacenterDepartureScenarios {
         move.replicate("system_auth", Map.of(OLD, 3));
         rig.completeStep(new DropSuperuserHandler(rig.connections()), new DropSuperuser(CassandraRig.CONVOY_ROLE));
 
-        Topology topology = new TopologyObserver(rig.connections()).observe(rig.cluster());
+        Topology topology = new TopologyObserver(rig.connections(), KnownTools.NONE).observe(rig.cluster());
         assertThat(topology.members()).extracting(RingMember::datacenter).containsOnly(OLD);
         assertThat(topology.superusers()).doesNotContain(CassandraRig.CONVOY_ROLE);
         assertDecommissionedAndDeadNodesAreDeleted(move.newAddresses().get(0), stopped.address());

@@ -6,6 +6,7 @@ import static io.convoy.engine.cassandra.nodes.DatacenterMoveRig.RACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.engine.cassandra.connection.RebuildTableFixture;
+import io.convoy.engine.cassandra.model.KnownTools;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
 import io.convoy.engine.cassandra.probe.CassandraStatusProbe;
 import io.convoy.engine.cassandra.ring.Topology;
@@ -58,8 +59,9 @@ final class DatacenterJoinScenarios {
                 .contains("Other difference: " + move.newAddresses().get(0) + ": max_hint_window is 4h, expected 3h"));
         RebuildTableFixture.KEYSPACES.forEach(keyspace -> move.replicate(keyspace, Map.of(OLD, 3, NEW, 3)));
 
-        Topology topology = new TopologyObserver(rig.connections()).observe(rig.cluster());
-        assertThat(topology.membersIn(NEW))
+        Topology topology = new TopologyObserver(rig.connections(), KnownTools.NONE).observe(rig.cluster());
+        assertThat(topology.members())
+                .filteredOn(member -> member.datacenter().equals(NEW))
                 .hasSize(3)
                 .allMatch(member -> member.isUp() && member.mode().equals("NORMAL"));
         assertThat(topology.schemaVersions()).hasSize(1);

@@ -11,6 +11,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import io.convoy.cli.demo.SeedEditor;
 import io.convoy.common.base.StepId;
 import io.convoy.engine.cassandra.connection.StorageService;
+import io.convoy.engine.cassandra.model.KnownTools;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
 import io.convoy.engine.cassandra.preflight.PreflightChecks;
@@ -87,7 +88,8 @@ final class NewDatacenterScenarios {
                 .hasStackTraceContaining("do not have access to this datacenter");
         assertThat(new PreflightChecks(TestClusters.POLICY)
                         .collectFindings(
-                                new TopologyObserver(rig.connections()).observe(rig.cluster()), TestClusters.orders()))
+                                new TopologyObserver(rig.connections(), KnownTools.NONE).observe(rig.cluster()),
+                                TestClusters.orders()))
                 .anyMatch(finding -> finding.subject().equals("role billing"));
 
         rig.completeStep(new ExtendRolesHandler(rig.connections()), new ExtendRoles(OLD, NEW));

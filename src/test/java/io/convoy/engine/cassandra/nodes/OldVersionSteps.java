@@ -17,6 +17,7 @@ import io.convoy.engine.cassandra.connection.StreamPlan;
 import io.convoy.engine.cassandra.leases.InMemoryLeases;
 import io.convoy.engine.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.engine.cassandra.leases.WithdrawnReplicas;
+import io.convoy.engine.cassandra.model.KnownTools;
 import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
 import io.convoy.engine.cassandra.rebuild.CheckFilesHandler;
@@ -127,7 +128,7 @@ abstract class OldVersionSteps {
     @Test
     @Order(0)
     void theRingAndItsSettingsAreRead() {
-        Topology topology = new TopologyObserver(rig.connections()).observe(rig.cluster());
+        Topology topology = new TopologyObserver(rig.connections(), KnownTools.NONE).observe(rig.cluster());
         EffectiveSettings settings = topology.configuration().commonSettings(topology.members());
 
         assertThat(topology.configuration().cqlFailures()).isEmpty();

@@ -12,6 +12,7 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.ReadFaults;
 import io.convoy.engine.cassandra.guards.FastClock;
 import io.convoy.engine.cassandra.model.CrossDatacenterLevel;
+import io.convoy.engine.cassandra.model.KnownTools;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
 import io.convoy.engine.cassandra.preflight.PreflightChecks;
@@ -46,7 +47,7 @@ final class SourceClusterScenarios {
         move.changeSchema(
                 "CREATE KEYSPACE shop WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}");
         move.changeSchema("CREATE TABLE shop.t (id int PRIMARY KEY)");
-        TopologyObserver observer = new TopologyObserver(rig.connections());
+        TopologyObserver observer = new TopologyObserver(rig.connections(), KnownTools.NONE);
         assertThat(observer.observe(rig.cluster()).clientUsage().isKnown()).isFalse();
 
         try (CqlSession client = TestCql.openSession(TestLab.operatorClientConfig())) {

@@ -110,7 +110,8 @@ class ClientsInPlansTest {
                 List.of(),
                 Optional.empty(),
                 Provisioning.DEFAULT,
-                waivers);
+                waivers,
+                Optional.empty());
         Cluster cluster =
                 new CassandraCluster(orders.profile(), orders.datacenters(), orders.access(), Optional.of(target));
         return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", cluster, Optional.of(ring.build()));

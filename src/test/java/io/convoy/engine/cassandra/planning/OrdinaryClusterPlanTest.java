@@ -383,7 +383,8 @@ class OrdinaryClusterPlanTest {
                                 target.keyspaces(),
                                 target.mirrorWorkers(),
                                 choices,
-                                target.waivers())));
+                                target.waivers(),
+                                Optional.empty())));
         return new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", cluster, Optional.of(ring.build()));
     }
 

@@ -6,6 +6,7 @@ import io.convoy.common.base.ByteSize;
 import io.convoy.engine.cassandra.model.CassandraVersion;
 import io.convoy.engine.cassandra.model.RingMember;
 import io.convoy.engine.cassandra.model.TestClusters;
+import io.convoy.engine.cassandra.ring.ClusterConfiguration;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.inventory.importer.binding.InventoryReader;
 import io.convoy.inventory.importer.syntax.ImportFormat;
@@ -98,6 +99,10 @@ class SampleFleetPlanTest {
                 Map.of("v1", members.stream().map(RingMember::address).toList()),
                 List.of("cassandra", "operator"),
                 List.of(),
-                TestClusters.NO_CLIENT_USAGE);
+                TestClusters.NO_CLIENT_USAGE,
+                Map.of(),
+                Optional.empty(),
+                false,
+                ClusterConfiguration.UNKNOWN);
     }
 }

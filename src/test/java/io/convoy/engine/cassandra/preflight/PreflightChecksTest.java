@@ -125,7 +125,7 @@ class PreflightChecksTest {
                         "PropertyFileSnitch places every node that its file does not list in a default datacenter, whatever that node says.",
                         "Change every node to GossipingPropertyFileSnitch"),
                 spoiled(
-                        "the snitch is nobody's",
+                        "the snitch is unknown",
                         SampleTopologyBuilder.healthy().withSnitch("MySnitch"),
                         Severity.WARNING,
                         "snitch",
@@ -365,7 +365,7 @@ class PreflightChecksTest {
                         "It has 149MiB free, and needs 150MiB for its share of 100MiB and for compaction.",
                         "Give it a larger disk, or plan more nodes."),
                 spoiled(
-                        "the new datacenter has nodes that nobody named",
+                        "the new datacenter has nodes that the inventory lacks",
                         SampleTopologyBuilder.healthy().addMembers(TestClusters.members("dc_new", 2, 4)),
                         Severity.BLOCKER,
                         "datacenter dc_new",

@@ -282,7 +282,7 @@ class CassandraDriftTest {
     private static List<Difference> seen(ModelCluster cluster, Position position) {
         return Stream.concat(
                         new ExpectedRing(position).findDifferences(cluster.peers()).stream(),
-                        new ExpectedKeyspaces(position).findDifferences(cluster.keyspaces).stream())
+                        new ExpectedKeyspaces(position, Map.of()).findDifferences(cluster.keyspaces).stream())
                 .toList();
     }
 

@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.probe;
 import io.convoy.common.base.StepId;
 import io.convoy.engine.cassandra.leases.InMemoryLeases;
 import io.convoy.engine.cassandra.leases.WithdrawnReplicas;
+import io.convoy.engine.cassandra.model.KnownTools;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
 import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.ring.Topology;
@@ -24,7 +25,7 @@ import java.util.List;
 public record ExpectedChangesPlan(CassandraRig rig, ChangePlan plan) {
 
     public static ExpectedChangesPlan of(CassandraRig rig, List<Step> steps) {
-        Topology topology = new TopologyObserver(rig.connections()).observe(rig.cluster());
+        Topology topology = new TopologyObserver(rig.connections(), KnownTools.NONE).observe(rig.cluster());
         List<Fact> facts = new ArrayList<>();
         topology.members()
                 .forEach(member ->

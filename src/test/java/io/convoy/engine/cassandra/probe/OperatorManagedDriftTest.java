@@ -89,7 +89,7 @@ class OperatorManagedDriftTest {
                 .toList();
         ChangePlan two = new ChangePlan(
                 "fleet", plan.cluster(), plan.strategy(), "", List.of(), List.of(), StepDraft.assignIds(steps));
-        ExpectedKeyspaces expected = new ExpectedKeyspaces(new Position(two, 0, Direction.FORWARD));
+        ExpectedKeyspaces expected = new ExpectedKeyspaces(new Position(two, 0, Direction.FORWARD), Map.of());
 
         assertThat(expected.findDifferences(Map.of("system_auth", whole.withoutDatacenter("b"))))
                 .isEmpty();
@@ -148,7 +148,7 @@ class OperatorManagedDriftTest {
     private List<Difference> seen(Position position) {
         return Stream.concat(
                         new ExpectedRing(position).findDifferences(cluster.peers()).stream(),
-                        new ExpectedKeyspaces(position).findDifferences(cluster.keyspaces).stream())
+                        new ExpectedKeyspaces(position, Map.of()).findDifferences(cluster.keyspaces).stream())
                 .toList();
     }
 }

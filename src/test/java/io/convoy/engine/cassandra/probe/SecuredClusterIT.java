@@ -154,7 +154,7 @@ class SecuredClusterIT {
         assertThat(found.profile().dataSize()).as("told by JMX").isPresent();
         Cluster moving = moving(found);
         try (CassandraRig rig = new CassandraRig(moving, SECRETS, Map.of())) {
-            Topology topology = new TopologyObserver(rig.connections()).observe(moving);
+            Topology topology = new TopologyObserver(rig.connections(), KnownTools.NONE).observe(moving);
             assertThat(topology.members()).extracting(RingMember::mode).containsOnly("NORMAL");
             ChangePlan plan =
                     new AddDatacenterPlanBuilder(TestClusters.POLICY).buildPlan("lab", moving, Optional.of(topology));
@@ -207,7 +207,7 @@ class SecuredClusterIT {
                 .forEach((keys, layer) -> {
                     Cluster moving = moving(discover(DOOR, keys));
                     try (CassandraRig rig = new CassandraRig(moving, SECRETS, Map.of())) {
-                        Topology topology = new TopologyObserver(rig.connections()).observe(moving);
+                        Topology topology = new TopologyObserver(rig.connections(), KnownTools.NONE).observe(moving);
 
                         assertThat(new PreflightChecks(TestClusters.POLICY).collectFindings(topology, moving))
                                 .filteredOn(finding -> finding.severity() == Finding.Severity.BLOCKER)

@@ -139,8 +139,8 @@ class ReaperPauseLeasesTest {
             server.fixSeed(seed);
         }
         Cluster cluster = cluster("env:REAPER");
-        KubernetesAccess newSide =
-                new KubernetesAccess(Optional.empty(), Optional.empty(), "orders", "orders", Optional.empty(), false);
+        KubernetesAccess newSide = new KubernetesAccess(
+                Optional.empty(), Optional.empty(), "orders", "orders", Optional.empty(), false, Map.of(), Map.of());
         try (CassandraRig rig = rig(cluster)) {
             ReaperClient reaper = new ReaperPauseLeases(leases, rig.connections())
                     .connectToSourceReaper(cluster)

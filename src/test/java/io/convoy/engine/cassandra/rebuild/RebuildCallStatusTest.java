@@ -104,7 +104,7 @@ class RebuildCallStatusTest {
         assertThat(state(FROM_TWO, List.of(stream("s1", Status.SUCCESS, 1)), Set.of(ONE, TWO)))
                 .isEqualTo(State.LOST);
         assertThat(state(FROM_TWO, List.of(both, stream("s1", Status.SUCCESS, 9)), Set.of(ONE, TWO)))
-                .as("somebody else has made the node rebuild meanwhile")
+                .as("another caller has started a rebuild")
                 .isEqualTo(State.LOST);
     }
 

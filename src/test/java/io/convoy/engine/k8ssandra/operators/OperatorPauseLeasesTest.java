@@ -86,7 +86,7 @@ class OperatorPauseLeasesTest {
 
         pauseManager.resumeOperator(kubernetes, OPERATOR, first);
         assertThat(pauseManager.enforcePause(kubernetes, pause))
-                .as("nobody needs it any more")
+                .as("no run needs the pause any more")
                 .isEmpty();
         assertThat(replicas()).isEqualTo(2);
     }

@@ -139,7 +139,8 @@ class StrategyChoiceTest {
                 MetadataMode.QUORUM,
                 KafkaVersion.parse("4.3.1"),
                 new ReplicaCapacity(3, 3, false, 3, 3, List.of("INTERNAL", "PUBLIC")),
-                List.of());
+                List.of(),
+                Optional.empty());
     }
 
     private static Optional<Boolean> fact(String said, int index) {
@@ -152,12 +153,17 @@ class StrategyChoiceTest {
 
     private static UnaryOperator<StrategyInputs> stateful(String topic) {
         return usual -> new StrategyInputs(
-                usual.clients(), usual.metadata(), usual.version(), usual.capacity(), List.of(topic));
+                usual.clients(), usual.metadata(), usual.version(), usual.capacity(), List.of(topic), Optional.empty());
     }
 
     private static UnaryOperator<StrategyInputs> metadata(MetadataMode metadata, String version) {
         return usual -> new StrategyInputs(
-                usual.clients(), metadata, KafkaVersion.parse(version), usual.capacity(), usual.statefulTopics());
+                usual.clients(),
+                metadata,
+                KafkaVersion.parse(version),
+                usual.capacity(),
+                usual.statefulTopics(),
+                Optional.empty());
     }
 
     private static UnaryOperator<StrategyInputs> room(int replicas, int racks, int newBrokers, int newRacks) {
@@ -169,7 +175,7 @@ class StrategyChoiceTest {
     }
 
     private static UnaryOperator<StrategyInputs> in(ReplicaCapacity room) {
-        return usual ->
-                new StrategyInputs(usual.clients(), usual.metadata(), usual.version(), room, usual.statefulTopics());
+        return usual -> new StrategyInputs(
+                usual.clients(), usual.metadata(), usual.version(), room, usual.statefulTopics(), Optional.empty());
     }
 }

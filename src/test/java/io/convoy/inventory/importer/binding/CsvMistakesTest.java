@@ -174,7 +174,7 @@ class CsvMistakesTest {
 
         assertThat(reading.fleet().clusters()).hasSize(1);
         assertThat(reading.fleet().clusters().get(0).dataSize()).contains(ByteSize.parse("1.5TiB"));
-        assertThat(reading.ignoredItems()).containsExactly("line 3: this row is a total");
+        assertThat(reading.report().ignored()).containsExactly("line 3: this row is a total");
     }
 
     @Test

@@ -255,7 +255,7 @@ class EveryHostAccountedForTest {
                     case BROKER, CASSANDRA -> assertThat(nodes).as(text).anyMatch(name -> name.contains(number));
                     case CONTROLLER -> assertThat(controllers).as(text).anyMatch(name -> name.contains(number));
                     default ->
-                        assertThat(result.ignoredItems())
+                        assertThat(result.report().ignored())
                                 .as(text)
                                 .anyMatch(note -> note.contains(number)
                                         || note.startsWith("line " + findLine(text, number) + ":"));

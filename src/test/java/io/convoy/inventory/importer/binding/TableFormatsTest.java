@@ -156,7 +156,7 @@ class TableFormatsTest {
 
         ReadResult reading = read(workbook, Optional.of("versions: {orders: 4.1.10}"));
 
-        assertThat(reading.ignoredItems())
+        assertThat(reading.report().ignored())
                 .as("a number is read as it is displayed")
                 .anyMatch(note -> note.contains("version '4.10'"));
         assertThat(reading.fleet().clusters())

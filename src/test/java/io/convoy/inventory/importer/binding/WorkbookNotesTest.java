@@ -29,7 +29,7 @@ class WorkbookNotesTest {
         assertThat(result.fleet().clusters())
                 .extracting(SampleSourcesTest::sketch)
                 .containsExactly("bus kafka 3.6.0 aws/r 4");
-        assertThat(result.ignoredItems())
+        assertThat(result.report().ignored())
                 .containsExactly("line 1: sheet 'Old' is hidden", "line 1: sheet 'Hosts' has no columns of clusters");
         assertThat(result.report().guessed()).anyMatch(note -> note.contains("merged cells G2:G3"));
     }

@@ -173,7 +173,8 @@ class ClaimDecisionTest {
             int step, Direction direction, boolean begun, List<Difference> changes, Optional<String> withheld) {
         PlannedStep planned = PLAN.steps().get(step);
         List<Attempt> earlier = begun ? List.of(Attempt.begin(planned.id(), direction, 1, 3, NOON)) : List.of();
-        UpcomingStep upcomingStep = new UpcomingStep(planned, direction, begun, Duration.ofMinutes(1));
+        UpcomingStep upcomingStep =
+                new UpcomingStep(planned, direction, begun, Duration.ofMinutes(1), Optional.empty(), false);
         return new ClaimContext(PLAN, upcomingStep, earlier, direction == Direction.BACK, changes, withheld);
     }
 

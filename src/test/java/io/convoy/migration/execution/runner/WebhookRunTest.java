@@ -231,7 +231,7 @@ class WebhookRunTest {
     void aHookIsCalledAgainWithTheSameIdAfterACrash() {
         diesBeforeSettling = true;
         assertThatThrownBy(() -> runner.poll(new FiredTrigger(run, "test"))).isInstanceOf(ProcessDied.class);
-        assertThat(state()).as("nobody knows of the answer").isEqualTo(new RunState.Running(0));
+        assertThat(state()).as("the answer was not recorded").isEqualTo(new RunState.Running(0));
 
         runner.poll(new FiredTrigger(run, "test"));
 

@@ -195,7 +195,7 @@ class SubscriberDeliveryTest {
         assertThat(received()).hasSize(2);
         assertThat(id(1)).isEqualTo(id(0));
         assertThat(book.settleClaim(claim, new WebhookAnswer.Failed(Optional.empty(), "woke up late")))
-                .as("whoever was taken for dead changes nothing any more")
+                .as("an instance that lost its claim changes nothing")
                 .isFalse();
         assertThat(report().backlog()).isZero();
     }

@@ -387,7 +387,7 @@ class CalendarFileTest {
                 .extracting(calendar -> calendar.name() + " " + calendar.as() + " " + calendar.events())
                 .containsExactly("shop freeze 3");
         assertThat(program.withoutCalendar("shop"))
-                .as("the window of that name was written by somebody")
+                .as("the window of that name was not imported")
                 .isEqualTo(other);
     }
 

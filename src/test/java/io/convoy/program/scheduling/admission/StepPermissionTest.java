@@ -250,7 +250,12 @@ class StepPermissionTest {
 
     private static UpcomingStep step(Step step, Direction direction, boolean begun) {
         return new UpcomingStep(
-                RunRig.step("ahead", step, Undo.by(GATE, "Asks.")), direction, begun, Duration.ofMinutes(1));
+                RunRig.step("ahead", step, Undo.by(GATE, "Asks.")),
+                direction,
+                begun,
+                Duration.ofMinutes(1),
+                Optional.empty(),
+                false);
     }
 
     private Run run(ClusterName moving, RunState state) {

@@ -123,7 +123,8 @@ class TimelineTest {
             assertThat(bar.end().latest().orElseThrow())
                     .isAfterOrEqualTo(dates.end().orElseThrow());
         });
-        assertThat(CalendarEntry.listInRange(timeline, timeline.fullRange()))
+        assertThat(CalendarEntry.listInRange(
+                        timeline, new Span(NOW.minus(Duration.ofDays(365)), NOW.plus(Duration.ofDays(730)))))
                 .filteredOn(entry -> entry.kind() == Kind.CUTOVER)
                 .hasSizeGreaterThan(50)
                 .allSatisfy(entry -> assertThat(Objects.requireNonNull(

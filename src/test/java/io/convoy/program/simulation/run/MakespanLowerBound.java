@@ -26,8 +26,10 @@ final class MakespanLowerBound {
             if (bounds.stream().anyMatch(bound -> usageOf(bound, member) > bound.max())) {
                 continue;
             }
-            double seconds =
-                    scenario.schedules().get(member.place()).expectedDuration().toSeconds();
+            double seconds = scenario.schedules().get(member.place()).steps().stream()
+                            .mapToLong(step -> step.expected().toMillis())
+                            .sum()
+                    / 1000;
             longestMigration = Math.max(longestMigration, seconds);
             for (LimitBound bound : bounds) {
                 for (String value : member.subject().traits().valuesIn(bound.dimension())) {
