@@ -3,6 +3,7 @@ package io.convoy.program.simulation.run;
 import io.convoy.program.rules.model.LimitBound;
 import io.convoy.program.rules.model.LimitMeasure;
 import io.convoy.program.rules.model.ProgramMember;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +28,9 @@ final class MakespanLowerBound {
                 continue;
             }
             double seconds = scenario.schedules().get(member.place()).steps().stream()
-                            .mapToLong(step -> step.expected().toMillis())
-                            .sum()
-                    / 1000;
+                    .map(step -> step.expected())
+                    .reduce(Duration.ZERO, Duration::plus)
+                    .toSeconds();
             longestMigration = Math.max(longestMigration, seconds);
             for (LimitBound bound : bounds) {
                 for (String value : member.subject().traits().valuesIn(bound.dimension())) {
