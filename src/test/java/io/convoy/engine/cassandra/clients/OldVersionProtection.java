@@ -144,7 +144,7 @@ abstract class OldVersionProtection {
         writeRows("orders", 0, 10);
         execute(
                 "ALTER KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1, 'dc_new': 1}");
-        rig.awaitSchemaAgreement();
+        rig.awaitSchemaAgreement(Duration.ofMinutes(1));
         startSlowRebuild();
 
         execute("DROP TABLE shop.staging");

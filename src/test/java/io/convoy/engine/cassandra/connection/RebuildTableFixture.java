@@ -13,6 +13,7 @@ import io.convoy.lab.nodes.LabCluster;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.TestLab;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -59,7 +60,7 @@ public record RebuildTableFixture(CassandraRig rig, LabCluster source) {
                 .connectToAnyNode()
                 .executeSchemaChange("CREATE TABLE " + keyspace + ".t (id int PRIMARY KEY, v blob)"
                         + " WITH read_repair = 'NONE' AND compression = {'enabled': false}");
-        rig.awaitSchemaAgreement();
+        rig.awaitSchemaAgreement(Duration.ofMinutes(1));
     }
 
     public void dropKeyspaces() {

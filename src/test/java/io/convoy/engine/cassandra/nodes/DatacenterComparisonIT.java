@@ -78,7 +78,7 @@ class DatacenterComparisonIT {
         assertThat(session.getMetadata().getKeyspace(BusyTables.KEYSPACE))
                 .as("the driver waits for schema agreement only in a keyspace that it follows")
                 .isPresent();
-        rig.awaitSchemaAgreement();
+        rig.awaitSchemaAgreement(Duration.ofMinutes(1));
         BusyTables.fillTables(session);
     }
 

@@ -328,7 +328,7 @@ abstract class OldVersionSteps {
 
     private void changeSchema(String statement) {
         rig.clusterConnections().cqlNode(oldNode).executeSchemaChange(statement);
-        rig.awaitSchemaAgreement();
+        rig.awaitSchemaAgreement(TIMEOUT);
     }
 
     private void write(String statement, Object... values) {

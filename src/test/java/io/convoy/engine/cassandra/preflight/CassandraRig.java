@@ -136,8 +136,8 @@ public final class CassandraRig implements AutoCloseable {
     }
 
     /** Waits until every node has applied all schema changes. */
-    public void awaitSchemaAgreement() {
-        await().atMost(POLL_LIMITS.timeout()).until(() -> new SchemaAgreement(connections)
+    public void awaitSchemaAgreement(Duration timeout) {
+        await().atMost(timeout).until(() -> new SchemaAgreement(connections)
                 .findDisagreement(clusterConnections(), Ring.of(clusterConnections()))
                 .isEmpty());
     }
