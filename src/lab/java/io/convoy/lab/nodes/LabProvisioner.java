@@ -141,7 +141,7 @@ public final class LabProvisioner implements Provisioner {
 
     /** Deletes a node. A running node is first stopped gracefully, so that its peers notice at once. */
     @Override
-    public ProvisionState retire(NodeOrder order) {
+    public ProvisionState retireUnchecked(NodeOrder order) {
         Optional<LabNode> node = directory.findNode(order.cluster().value(), order.node());
         if (node.filter(LabNode::isRunning).isPresent()) {
             stopGracefully(node.get());

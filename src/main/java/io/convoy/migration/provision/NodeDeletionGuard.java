@@ -1,5 +1,7 @@
 package io.convoy.migration.provision;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.DriftChecker;
 import io.convoy.migration.execution.run.Outcome;
@@ -27,6 +29,9 @@ public class NodeDeletionGuard {
 
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
+    /** MirrorMaker keeps its state in Kafka, so its workers need no membership check. */
+    private static final String STATELESS_SOFTWARE = "mirror-maker";
+
     private final List<NodeMembershipCheck> membershipChecks;
     private final DriftChecker driftChecker;
 
@@ -45,6 +50,17 @@ public class NodeDeletionGuard {
         return findFirstObstacle(step, check -> check.findDeletionObstacle(context, step, step.nodes()))
                 .or(() -> checkDrift(context))
                 .or(() -> findFirstObstacle(step, check -> check.withdrawNodes(context, step, step.nodes())));
+    }
+
+    /** Runs the action with a proof for the step's machines, unless {@link #checkStep} holds the step back. */
+    Outcome runIfUnused(RetireNodes step, StepContext context, Function<DeletionProof, Outcome> action) {
+        boolean isProvable = step.software().equals(STATELESS_SOFTWARE)
+                || membershipChecks.stream().anyMatch(check -> check.supportsSoftware(step.software()));
+        List<Deletable> machines = step.nodes().stream()
+                .<Deletable>map(node -> new Deletable.Machine(context.cluster().name(), node.name()))
+                .toList();
+        return checkStep(step, context)
+                .orElseGet(() -> DeletionProof.issue(subject -> isProvable && machines.contains(subject), action));
     }
 
     /**

@@ -1,5 +1,7 @@
 package io.convoy.migration.provision;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
 import java.util.Optional;
 
 /**
@@ -23,7 +25,13 @@ public interface Provisioner {
     ProvisionState stop(NodeOrder order);
 
     /** Stops the node and deletes it with its data. */
-    ProvisionState retire(NodeOrder order);
+    default ProvisionState retire(NodeOrder order, DeletionProof proof) {
+        proof.require(new Deletable.Machine(order.cluster(), order.node()));
+        return retireUnchecked(order);
+    }
+
+    /** Carries out {@link #retire} once the proof is checked. Only provisioners may call it. */
+    ProvisionState retireUnchecked(NodeOrder order);
 
     /** Returns the part that tests connections, if this provisioner has one. */
     default Optional<LinkProber> findLinkProber() {

@@ -1,5 +1,6 @@
 package io.convoy.migration.provision;
 
+import io.convoy.common.base.DeletionProof;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -50,11 +51,11 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
         Provisioner provisioner = provisioners.provisionerFor(context.cluster());
         return identityCheck
                 .checkStep(step, context, provisioner)
-                .or(() -> guard.checkStep(step, context))
-                .orElseGet(() -> retireNodes(step, context, provisioner));
+                .orElseGet(() ->
+                        guard.runIfUnused(step, context, proof -> retireNodes(step, context, provisioner, proof)));
     }
 
-    private Outcome retireNodes(RetireNodes step, StepContext context, Provisioner provisioner) {
+    private Outcome retireNodes(RetireNodes step, StepContext context, Provisioner provisioner, DeletionProof proof) {
         NodeTally tally = new NodeTally();
         boolean reliesOnConfirmation = false;
         List<String> remarks = new ArrayList<>();
@@ -79,7 +80,7 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
             if (obstacle.isPresent()) {
                 return obstacle.get();
             }
-            ProvisionState stateAfter = provisioner.retire(order);
+            ProvisionState stateAfter = provisioner.retire(order, proof);
             boolean isConfirmed = context.confirmation().isPresent()
                     && stateBefore instanceof ProvisionState.Stopped
                     && stateAfter instanceof ProvisionState.ActionRequired action

@@ -44,7 +44,7 @@ class LabKafkaTrial {
         }
         for (NodeOrder order : TestKafka.destinationOrders()) {
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> provisioner.retire(order), ProvisionState.Absent.class::isInstance);
+                    .until(() -> provisioner.retireUnchecked(order), ProvisionState.Absent.class::isInstance);
         }
     }
 

@@ -23,7 +23,7 @@ class LabProvisionerTest {
     void aNodeThatWasNeverOrderedIsAbsent() {
         assertThat(provisioner().readState(order("cassandra"))).isEqualTo(new ProvisionState.Absent());
         assertThat(provisioner().stop(order("cassandra"))).isEqualTo(new ProvisionState.Absent());
-        assertThat(provisioner().retire(order("cassandra"))).isEqualTo(new ProvisionState.Absent());
+        assertThat(provisioner().retireUnchecked(order("cassandra"))).isEqualTo(new ProvisionState.Absent());
     }
 
     @Test

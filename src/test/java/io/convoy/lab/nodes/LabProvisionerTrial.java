@@ -42,7 +42,7 @@ class LabProvisionerTrial {
         assertThat(new LabCassandraProbe(node().address()).readStorageServiceAttribute("LocalHostId"))
                 .hasValue(host);
 
-        assertThat(until(ProvisionState.Absent.class, first::retire)).isEqualTo(new ProvisionState.Absent());
+        assertThat(until(ProvisionState.Absent.class, first::retireUnchecked)).isEqualTo(new ProvisionState.Absent());
         assertThat(second.readState(ORDER)).isEqualTo(new ProvisionState.Absent());
     }
 

@@ -232,7 +232,7 @@ class RetireNodesHandlerTest {
         }
 
         @Override
-        public ProvisionState retire(NodeOrder order) {
+        public ProvisionState retireUnchecked(NodeOrder order) {
             if (byHand) {
                 return new ProvisionState.ActionRequired("Delete " + order.node(), true);
             }

@@ -136,7 +136,7 @@ public final class RetirementScenario implements Provisioner {
     }
 
     @Override
-    public ProvisionState retire(NodeOrder order) {
+    public ProvisionState retireUnchecked(NodeOrder order) {
         orders.add("retire " + order.node());
         return new ProvisionState.Absent();
     }

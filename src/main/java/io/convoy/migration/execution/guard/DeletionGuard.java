@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.guard;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -33,4 +34,13 @@ public interface DeletionGuard {
      *     outcome while the verification is in progress
      */
     Optional<Outcome> check(Step step, Position position, StepContext context);
+
+    /**
+     * Returns whether this guard's check, or the acceptance of its loss, allows the step to destroy the subject. It is
+     * asked only if it applies to the step and all guards have passed. A guard that only adds a condition to another
+     * guard's proof covers nothing.
+     */
+    default boolean covers(Deletable subject, Step step, Position position) {
+        return false;
+    }
 }

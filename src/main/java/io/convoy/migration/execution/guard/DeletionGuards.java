@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.guard;
 
+import io.convoy.common.base.DeletionProof;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
@@ -12,6 +13,7 @@ import jakarta.inject.Singleton;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Runs the checks against data loss ({@link DeletionGuard}) that apply to a migration step. Their result, the
@@ -30,6 +32,20 @@ public class DeletionGuards {
         this.guards = guards.stream()
                 .sorted(Comparator.comparing(guard -> guard.getClass().getName()))
                 .toList();
+    }
+
+    /**
+     * Runs the action unless a guard blocks the step. The action's context has a proof of what the applicable guards
+     * cover, which is nothing if none applies.
+     */
+    public Outcome runIfSafe(Step step, Position position, StepContext context, Function<StepContext, Outcome> action) {
+        return check(step, position, context)
+                .orElseGet(() -> DeletionProof.issue(
+                        subject -> guards.stream()
+                                .anyMatch(
+                                        guard -> guard.findRisk(step, position).isPresent()
+                                                && guard.covers(subject, step, position)),
+                        proof -> action.apply(context.withProof(proof))));
     }
 
     /** Returns the outcome of the first guard that blocks the step, or empty if the step may proceed. */

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.run;
 
+import io.convoy.common.base.DeletionProof;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.inventory.model.Cluster;
@@ -17,6 +18,7 @@ import java.util.Optional;
  * @param attemptStarted when this attempt started
  * @param confirmation the operator's comment, if an operator has confirmed the step
  * @param notes the data that the run stores across its steps
+ * @param proof what the deletion guards have proven in this poll
  */
 public record StepContext(
         RunId run,
@@ -27,11 +29,32 @@ public record StepContext(
         Instant now,
         Instant attemptStarted,
         Optional<String> confirmation,
-        RunNotes notes) {
+        RunNotes notes,
+        DeletionProof proof) {
+
+    /** Creates a context in which nothing may be deleted. */
+    public StepContext(
+            RunId run,
+            StepId step,
+            RunState.Direction direction,
+            Cluster cluster,
+            int attempt,
+            Instant now,
+            Instant attemptStarted,
+            Optional<String> confirmation,
+            RunNotes notes) {
+        this(run, step, direction, cluster, attempt, now, attemptStarted, confirmation, notes, DeletionProof.NONE);
+    }
+
+    public StepContext withProof(DeletionProof newProof) {
+        return new StepContext(
+                run, step, direction, cluster, attempt, now, attemptStarted, confirmation, notes, newProof);
+    }
 
     /** Returns the context for work within a step to which the operator's confirmation does not refer. */
     public StepContext withoutConfirmation() {
-        return new StepContext(run, step, direction, cluster, attempt, now, attemptStarted, Optional.empty(), notes);
+        return new StepContext(
+                run, step, direction, cluster, attempt, now, attemptStarted, Optional.empty(), notes, proof);
     }
 
     /** Reports what the step has left to copy, for the plot of the copy rate. */

@@ -124,13 +124,11 @@ public class Runner {
                     .filter(precondition -> claimedStep.override().isEmpty() || precondition.isMandatory(position))
                     .flatMap(precondition -> precondition.check(position, context).stream())
                     .findFirst()
-                    .or(() -> guards.check(claimedStep.step(), position, context))
-                    .or(() -> claimedStep.override().map(override -> applyOverride(override, claimedStep)))
-                    .or(() -> gates.check(position, context, claimedStep.attempt()))
-                    .orElseGet(() -> decorator.advance(
+                    .orElseGet(() -> guards.runIfSafe(
+                            claimedStep.step(),
                             position,
                             context,
-                            () -> handlers.advance(claimedStep.step(), context, claimedStep.memory())));
+                            provenContext -> advanceStep(claimedStep, position, provenContext)));
             return watchers.addWarnings(outcome, position, context);
         } catch (RuntimeException e) {
             if (DatabaseFailure.findIn(e).isPresent()) {
@@ -148,6 +146,15 @@ public class Runner {
                     ? new Outcome.Blocked(String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL)
                     : new Outcome.PollFailed(describeException(e));
         }
+    }
+
+    private Outcome advanceStep(ClaimedStep claimedStep, Position position, StepContext context) {
+        return claimedStep
+                .override()
+                .map(override -> applyOverride(override, claimedStep))
+                .or(() -> gates.check(position, context, claimedStep.attempt()))
+                .orElseGet(() -> decorator.advance(
+                        position, context, () -> handlers.advance(claimedStep.step(), context, claimedStep.memory())));
     }
 
     /**

@@ -34,8 +34,8 @@ record AddressCheckingProvisioner(Provisioner provisioner, Cluster cluster, Addr
     }
 
     @Override
-    public ProvisionState retire(NodeOrder order) {
-        return sendUnless(findStopConflict(order), order, provisioner::retire);
+    public ProvisionState retireUnchecked(NodeOrder order) {
+        return sendUnless(findStopConflict(order), order, provisioner::retireUnchecked);
     }
 
     @Override

@@ -68,7 +68,7 @@ final class ManualProvisioner implements Provisioner {
     }
 
     @Override
-    public ProvisionState retire(NodeOrder order) {
+    public ProvisionState retireUnchecked(NodeOrder order) {
         ProvisionState state = readState(order);
         if (state instanceof ProvisionState.Failed) {
             return state;

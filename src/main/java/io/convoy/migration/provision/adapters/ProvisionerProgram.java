@@ -52,7 +52,7 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
     }
 
     @Override
-    public ProvisionState retire(NodeOrder order) {
+    public ProvisionState retireUnchecked(NodeOrder order) {
         return call("retire", OrderDocument.of(order));
     }
 

@@ -70,7 +70,7 @@ final class SimulatedProvisioner implements Provisioner {
     }
 
     @Override
-    public ProvisionState retire(NodeOrder order) {
+    public ProvisionState retireUnchecked(NodeOrder order) {
         stop(order);
         assertThat(cluster.ring.machines.remove(findAddress(order)))
                 .as("a deleted machine")

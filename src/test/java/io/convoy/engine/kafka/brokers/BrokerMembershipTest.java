@@ -91,7 +91,7 @@ class BrokerMembershipTest {
         }
 
         @Override
-        public ProvisionState retire(NodeOrder order) {
+        public ProvisionState retireUnchecked(NodeOrder order) {
             throw new AssertionError("No broker is deleted");
         }
     }

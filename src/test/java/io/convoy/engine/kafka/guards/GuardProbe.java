@@ -82,7 +82,7 @@ public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, Delet
         await().atMost(Duration.ofMinutes(3))
                 .until(() -> checkGuard(stepName, Direction.FORWARD).isEmpty()
                         && step.nodes().stream()
-                                .map(node -> provisioner.retire(NodeOrder.of(cluster, step, node)))
+                                .map(node -> provisioner.retireUnchecked(NodeOrder.of(cluster, step, node)))
                                 .toList()
                                 .stream()
                                 .allMatch(ProvisionState.Absent.class::isInstance));

@@ -24,7 +24,7 @@ record ObservingProvisioner(Function<NodeOrder, ProvisionState> states) implemen
     }
 
     @Override
-    public ProvisionState retire(NodeOrder order) {
+    public ProvisionState retireUnchecked(NodeOrder order) {
         throw new AssertionError("A guard deletes " + order.node());
     }
 }

@@ -89,9 +89,9 @@ final class TopicCreatingProvisioner implements Provisioner, AutoCloseable {
     }
 
     @Override
-    public ProvisionState retire(NodeOrder order) {
+    public ProvisionState retireUnchecked(NodeOrder order) {
         createTopicOnce("after-" + order.node());
-        return labProvisioner.retire(order);
+        return labProvisioner.retireUnchecked(order);
     }
 
     @Override

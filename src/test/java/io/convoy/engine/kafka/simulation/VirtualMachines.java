@@ -61,7 +61,7 @@ final class VirtualMachines implements Provisioner {
     }
 
     @Override
-    public ProvisionState retire(NodeOrder order) {
+    public ProvisionState retireUnchecked(NodeOrder order) {
         int id = toId(order);
         stop(order);
         enqueue(id, () -> {

@@ -73,7 +73,7 @@ public record LabSteps(ChangePlan plan, Cluster cluster) {
     private static void deleteNode(NodeOrder order) {
         LabProvisioner provisioner = TestLab.provisioner();
         await().atMost(Duration.ofMinutes(3))
-                .until(() -> provisioner.retire(order), ProvisionState.Absent.class::isInstance);
+                .until(() -> provisioner.retireUnchecked(order), ProvisionState.Absent.class::isInstance);
     }
 
     /** Executes a {@link RetireNodes} step. */

@@ -196,7 +196,7 @@ class MirrorMakerReconcilerTest {
         }
 
         @Override
-        public ProvisionState retire(NodeOrder order) {
+        public ProvisionState retireUnchecked(NodeOrder order) {
             throw new AssertionError("The reconciler must not retire a worker");
         }
     }

@@ -171,7 +171,7 @@ class ManualForkTest {
         }
 
         @Override
-        public ProvisionState retire(NodeOrder order) {
+        public ProvisionState retireUnchecked(NodeOrder order) {
             return ask("Delete", order);
         }
 

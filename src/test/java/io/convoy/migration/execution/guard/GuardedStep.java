@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.guard;
 
+import io.convoy.common.base.TestProofs;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
@@ -76,6 +77,7 @@ public final class GuardedStep {
     public <S extends Step, M extends Record> boolean isDoneWithin(int polls, StepHandler<S, M> handler, S step) {
         StepMemory<M> memory = new StepMemory<>(Optional.empty());
         return IntStream.range(0, polls)
-                .anyMatch(poll -> handler.advance(step, nextContext(), memory) instanceof Outcome.Done);
+                .anyMatch(poll -> handler.advance(step, nextContext().withProof(TestProofs.EVERYTHING), memory)
+                        instanceof Outcome.Done);
     }
 }

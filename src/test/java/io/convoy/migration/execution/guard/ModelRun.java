@@ -182,7 +182,8 @@ public final class ModelRun {
                 notes);
         JsonStepMemory jsonMemory = new JsonStepMemory(memory);
         try {
-            return guards.check(step, position, context).orElseGet(() -> world.pollStep(step, context, jsonMemory));
+            return guards.runIfSafe(
+                    step, position, context, provenContext -> world.pollStep(step, provenContext, jsonMemory));
         } catch (RuntimeException e) {
             return new Outcome.PollFailed(e.toString());
         } finally {

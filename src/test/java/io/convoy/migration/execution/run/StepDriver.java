@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
+import io.convoy.common.base.TestProofs;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.DeletionGuards;
@@ -136,9 +137,8 @@ public final class StepDriver {
 
             @Override
             public Outcome advance(S step, StepContext context, StepMemory<M> memory) {
-                return deletionGuards
-                        .check(step, position, context)
-                        .orElseGet(() -> handler.advance(step, context, memory));
+                return deletionGuards.runIfSafe(
+                        step, position, context, provenContext -> handler.advance(step, provenContext, memory));
             }
         };
     }
@@ -149,7 +149,8 @@ public final class StepDriver {
 
     private <S extends Step, M extends Record> Outcome callHandler(StepHandler<S, M> handler, S step) {
         Instant now = Instant.now();
-        StepContext context = new StepContext(RUN, STEP, direction, cluster, 1, now, now, Optional.empty(), notes);
+        StepContext context = new StepContext(
+                RUN, STEP, direction, cluster, 1, now, now, Optional.empty(), notes, TestProofs.EVERYTHING);
         JsonStepMemory jsonMemory = new JsonStepMemory(memory);
         try {
             lastOutcome = handler.advance(

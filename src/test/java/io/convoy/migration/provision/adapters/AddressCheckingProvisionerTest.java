@@ -32,11 +32,11 @@ class AddressCheckingProvisionerTest {
                         provisioner.provide(order),
                         provisioner.reconfigure(order),
                         provisioner.stop(order),
-                        provisioner.retire(order)))
+                        provisioner.retireUnchecked(order)))
                 .hasOnlyElementsOfType(ProvisionState.Failed.class);
         assertThat(machines.orders()).isEmpty();
 
         machines.point("zk-1.test", "127.0.4.1", PortState.OPEN);
-        assertThat(provisioner.retire(order)).isInstanceOf(ProvisionState.Absent.class);
+        assertThat(provisioner.retireUnchecked(order)).isInstanceOf(ProvisionState.Absent.class);
     }
 }

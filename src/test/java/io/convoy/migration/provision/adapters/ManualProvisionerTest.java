@@ -80,7 +80,7 @@ class ManualProvisionerTest {
         NodeOrder order = old(EVENTS, "kafka");
 
         assertThat(manual.readState(order)).isEqualTo(new ProvisionState.Stopped(ADDRESS));
-        assertThat(manual.retire(order))
+        assertThat(manual.retireUnchecked(order))
                 .isInstanceOfSatisfying(ActionRequired.class, action -> assertThat(action.confirmable())
                         .isTrue());
     }
