@@ -6,4 +6,13 @@ public final class TestProofs {
     public static final DeletionProof EVERYTHING = new DeletionProof(subject -> true);
 
     private TestProofs() {}
+
+    public static boolean covers(DeletionProof proof, Deletable subject) {
+        try {
+            proof.require(subject);
+            return true;
+        } catch (IllegalStateException e) {
+            return false;
+        }
+    }
 }

@@ -4,6 +4,7 @@ import io.convoy.ReadFaults;
 import io.convoy.common.base.FakeHosts;
 import io.convoy.common.base.HostResolver;
 import io.convoy.common.base.StepId;
+import io.convoy.common.base.TestProofs;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -99,7 +100,8 @@ public final class RetirementScenario implements Provisioner {
                 Instant.EPOCH.plus(Duration.ofHours(1)),
                 Instant.EPOCH,
                 Optional.empty(),
-                notes);
+                notes,
+                TestProofs.EVERYTHING);
         try {
             return RetireHandlerFactory.create(this, check, run -> List.of(), resolver(), portProbe())
                     .advance(step, context);

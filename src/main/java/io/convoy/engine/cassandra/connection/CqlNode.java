@@ -10,10 +10,13 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.CoordinatorException;
 import com.datastax.oss.protocol.internal.util.Bytes;
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.cassandra.model.Cql;
 import io.convoy.engine.cassandra.model.Login;
 import io.convoy.engine.cassandra.model.Timeouts;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.migration.plan.model.Replication;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -139,6 +142,18 @@ public final class CqlNode {
      */
     public void executeSchemaChange(String statement) {
         executeStatement(SimpleStatement.newInstance(statement), timeouts.schemaChange());
+    }
+
+    /** Changes a keyspace's replication. The proof must cover each datacenter in which a node stops being a replica. */
+    public void alterReplication(String keyspace, Replication current, Replication target, DeletionProof proof) {
+        current.factors().forEach((datacenter, replicas) -> {
+            if (!current.strategy().equals(target.strategy())
+                    || target.factors().getOrDefault(datacenter, 0) < replicas) {
+                proof.require(new Deletable.Replicas(keyspace, datacenter));
+            }
+        });
+        executeSchemaChange("ALTER KEYSPACE " + Cql.quoteIdentifier(keyspace) + " WITH replication = "
+                + Cql.formatReplication(target));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.guards;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.engine.cassandra.ring.DatacenterDependencies;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.DeletionGuard;
@@ -16,6 +17,7 @@ import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.KubernetesStep.ClearCluster;
+import io.convoy.migration.plan.model.KubernetesStep.DatacenterLocation;
 import io.convoy.migration.plan.model.KubernetesStep.DeleteCluster;
 import io.convoy.migration.plan.model.KubernetesStep.RetireCluster;
 import io.convoy.migration.plan.model.Replication;
@@ -52,6 +54,38 @@ final class DatacenterUseGuard implements DeletionGuard {
         return leavingDatacenters.isEmpty()
                 ? Optional.empty()
                 : Optional.of(DatacenterDependencies.datacenterLoss(String.join("+", leavingDatacenters)));
+    }
+
+    @Override
+    public boolean covers(Deletable subject, Step step, Position position) {
+        if (subject instanceof Deletable.RingMember member) {
+            boolean removesMembers =
+                    !(step instanceof PointOfNoReturn || step instanceof DeleteCluster || step instanceof ClearCluster);
+            return removesMembers
+                    && listLeavingDatacenters(step, position.plan()).contains(member.datacenter());
+        }
+        return listDeletedResources(step).anyMatch(subject::equals);
+    }
+
+    private static Stream<Deletable> listDeletedResources(Step step) {
+        if (step instanceof DeleteCluster delete) {
+            return listResources(Deletable.Side.TARGET, delete.name(), delete.locations());
+        }
+        if (step instanceof RetireCluster retire) {
+            return listResources(Deletable.Side.SOURCE, retire.name(), retire.locations());
+        }
+        return step instanceof ClearCluster clear
+                ? clear.datacenters().stream()
+                        .map(name -> new Deletable.KubernetesDatacenter(Deletable.Side.SOURCE, name))
+                : Stream.empty();
+    }
+
+    private static Stream<Deletable> listResources(
+            Deletable.Side side, String cluster, Optional<List<DatacenterLocation>> locations) {
+        return Stream.concat(
+                Stream.of(new Deletable.KubernetesCluster(side, cluster)),
+                locations.orElse(List.of()).stream()
+                        .map(location -> new Deletable.KubernetesDatacenter(side, location.name())));
     }
 
     /**

@@ -4,6 +4,7 @@ import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.migration.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.KubernetesStep.RetireCluster;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import java.util.List;
@@ -43,10 +44,12 @@ final class PlanQueries {
                 .toList();
     }
 
-    /** Returns the old datacenters whose nodes the plan decommissions. */
+    /** Returns the old datacenters whose nodes the plan decommissions, or deletes from Kubernetes. */
     static List<String> listRetiredDatacenters(ChangePlan plan) {
-        return findSteps(plan, DecommissionNode.class)
-                .map(DecommissionNode::datacenter)
+        // An amendment removes the decommission of a node that has left by other means.
+        return Stream.concat(
+                        findSteps(plan, DecommissionNode.class).map(DecommissionNode::datacenter),
+                        findSteps(plan, RetireCluster.class).flatMap(retire -> retire.nodes().keySet().stream()))
                 .distinct()
                 .toList();
     }

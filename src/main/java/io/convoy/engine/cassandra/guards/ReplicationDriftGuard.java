@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.guards;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.engine.cassandra.planning.PlanFacts;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
@@ -35,6 +36,12 @@ final class ReplicationDriftGuard implements DeletionGuard {
     @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
         return step instanceof SetReplication change ? Optional.of(describeLoss(change)) : Optional.empty();
+    }
+
+    @Override
+    public boolean covers(Deletable subject, Step step, Position position) {
+        return subject instanceof Deletable.Replicas replicas
+                && replicas.keyspace().equals(((SetReplication) step).keyspace());
     }
 
     private static StepObjection describeLoss(SetReplication change) {

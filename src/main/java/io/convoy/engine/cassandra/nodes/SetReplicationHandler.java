@@ -1,11 +1,11 @@
 package io.convoy.engine.cassandra.nodes;
 
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.NodeRefusedException;
 import io.convoy.engine.cassandra.connection.UnreachableException;
-import io.convoy.engine.cassandra.model.Cql;
 import io.convoy.engine.cassandra.ring.GossipView;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
@@ -73,7 +73,8 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
                 new SetReplication(step.keyspace(), targetReplication),
                 currentReplication.get(),
                 node,
-                () -> listDownNodes(clusterConnections, ring));
+                () -> listDownNodes(clusterConnections, ring),
+                context.proof());
     }
 
     /**
@@ -117,12 +118,15 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
     }
 
     private static Outcome alterKeyspace(
-            SetReplication step, Replication currentReplication, CqlNode node, Supplier<List<Peer>> downNodes) {
+            SetReplication step,
+            Replication currentReplication,
+            CqlNode node,
+            Supplier<List<Peer>> downNodes,
+            DeletionProof proof) {
         String description =
                 "ALTER KEYSPACE " + step.keyspace() + " from " + currentReplication + " to " + step.replication();
         try {
-            node.executeSchemaChange("ALTER KEYSPACE " + Cql.quoteIdentifier(step.keyspace()) + " WITH replication = "
-                    + Cql.formatReplication(step.replication()));
+            node.alterReplication(step.keyspace(), currentReplication, step.replication(), proof);
         } catch (NodeRefusedException e) {
             String refusal = description + " was refused: " + e.nodeMessage();
             if (!e.nodeMessage().contains("not in normal state")) {

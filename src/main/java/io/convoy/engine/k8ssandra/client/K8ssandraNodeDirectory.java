@@ -1,10 +1,12 @@
 package io.convoy.engine.k8ssandra.client;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.engine.k8ssandra.model.CassandraDatacenter.PodNode;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
+import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.migration.plan.model.KubernetesStep.DatacenterLocation;
@@ -115,11 +117,18 @@ final class K8ssandraNodeDirectory implements PlatformNodeDirectory {
      * is complete.
      */
     private Stream<FoundCluster> readClusters(Cluster cluster) {
-        return Stream.concat(cluster.access().stream(), cluster.target().flatMap(target -> target.access()).stream())
-                .flatMap(access -> access.kubernetes().stream())
-                .map(access -> new KubernetesSide(access, kubernetesClients))
+        return Stream.concat(
+                        findSide(Deletable.Side.SOURCE, cluster.access()),
+                        findSide(Deletable.Side.TARGET, cluster.target().flatMap(target -> target.access())))
                 .flatMap(side -> tryRead(() -> side.findClusterOrPlainDatacenters().stream())
                         .map(found -> new FoundCluster(side, found)));
+    }
+
+    private Stream<KubernetesSide> findSide(Deletable.Side side, Optional<Access> access) {
+        return access
+                .flatMap(Access::kubernetes)
+                .map(location -> new KubernetesSide(side, location, kubernetesClients))
+                .stream();
     }
 
     /**

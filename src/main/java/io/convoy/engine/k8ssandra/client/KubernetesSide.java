@@ -1,5 +1,7 @@
 package io.convoy.engine.k8ssandra.client;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.k8ssandra.model.CassandraDatacenter;
 import io.convoy.engine.k8ssandra.model.CassandraDatacenter.PodNode;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
@@ -24,7 +26,7 @@ import java.util.TreeSet;
  * control plane, which holds the K8ssandraCluster, and data planes, in which its datacenters run. One Kubernetes
  * cluster can be both.
  */
-public record KubernetesSide(KubernetesAccess location, KubernetesClients clients) {
+public record KubernetesSide(Deletable.Side side, KubernetesAccess location, KubernetesClients clients) {
 
     /** Returns the client of the control plane. */
     public KubernetesApi api() {
@@ -218,8 +220,21 @@ public record KubernetesSide(KubernetesAccess location, KubernetesClients client
                 datacenter);
     }
 
+    /** Requests the deletion of a K8ssandraCluster. Its operators then delete its nodes and their volumes. */
+    public void deleteCluster(String name, DeletionProof proof) {
+        proof.require(new Deletable.KubernetesCluster(side, name));
+        api().delete(ResourceKind.K8SSANDRA_CLUSTER, location.namespace(), name);
+    }
+
+    public void deleteDatacenter(DatacenterLocation datacenter, DeletionProof proof) {
+        proof.require(new Deletable.KubernetesDatacenter(side, datacenter.name()));
+        apiAt(datacenter.place())
+                .delete(ResourceKind.CASSANDRA_DATACENTER, datacenter.place().namespace(), datacenter.name());
+    }
+
     /** Requests the deletion of the datacenter's volume claims, and returns how many still exist. */
-    public int deleteVolumeClaims(DatacenterLocation datacenter) {
+    public int deleteVolumeClaims(DatacenterLocation datacenter, DeletionProof proof) {
+        proof.require(new Deletable.KubernetesDatacenter(side, datacenter.name()));
         List<Resource> claims = listVolumeClaims(datacenter);
         claims.stream().filter(claim -> !claim.isBeingDeleted()).forEach(claim -> apiAt(datacenter.place())
                 .delete(ResourceKind.VOLUME_CLAIM, datacenter.place().namespace(), claim.name()));

@@ -1,5 +1,6 @@
 package io.convoy.engine.k8ssandra.client;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.common.base.Problem;
 import io.convoy.common.base.Refusal;
 import io.convoy.inventory.model.Access;
@@ -20,8 +21,8 @@ public record KubernetesSides(KubernetesSide source, KubernetesSide target) {
         KubernetesAccess targetAccess = requireKubernetesAccess(
                 cluster, cluster.target().flatMap(target -> target.access()), "/target/access/kubernetes");
         return new KubernetesSides(
-                new KubernetesSide(sourceAccess, kubernetesClients),
-                new KubernetesSide(targetAccess, kubernetesClients));
+                new KubernetesSide(Deletable.Side.SOURCE, sourceAccess, kubernetesClients),
+                new KubernetesSide(Deletable.Side.TARGET, targetAccess, kubernetesClients));
     }
 
     /** Rejects a cluster whose inventory entry lacks Kubernetes access settings for the source or the target. */

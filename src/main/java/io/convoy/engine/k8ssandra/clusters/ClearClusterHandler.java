@@ -69,7 +69,7 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
             }
             int remainingClaims = step.locations().orElseGet(() -> guessLocations(step, side)).stream()
                     .filter(location -> step.datacenters().contains(location.name()))
-                    .mapToInt(side::deleteVolumeClaims)
+                    .mapToInt(location -> side.deleteVolumeClaims(location, context.proof()))
                     .sum();
             if (remainingClaims > 0) {
                 return Outcome.waiting(

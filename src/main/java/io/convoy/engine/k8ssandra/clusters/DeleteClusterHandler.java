@@ -1,5 +1,6 @@
 package io.convoy.engine.k8ssandra.clusters;
 
+import io.convoy.common.base.DeletionProof;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
@@ -46,7 +47,7 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
                     KubernetesSides.of(context.cluster(), kubernetesClients).target();
             List<Resource> remaining = listRemainingResources(step, side);
             if (remaining.isEmpty()) {
-                return removeLeftovers(step, side);
+                return removeLeftovers(step, side, context.proof());
             }
             Optional<K8ssandraCluster> unmarkedCluster = remaining.stream()
                     .filter(resource -> resource.textAt("kind").equals(Optional.of("K8ssandraCluster")))
@@ -61,8 +62,7 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
                         POLL_INTERVAL.multipliedBy(5));
             }
             if (unmarkedCluster.isPresent()) {
-                side.api()
-                        .delete(ResourceKind.K8SSANDRA_CLUSTER, side.location().namespace(), step.name());
+                side.deleteCluster(step.name(), context.proof());
             }
             BegunDeletion.save(context.notes(), context.step(), context.now());
             return Outcome.waiting(
@@ -83,7 +83,7 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
      * start with their data. Pods and claims outlive a CassandraDatacenter that is deleted without its finalizer, which
      * an update by k8ssandra-operator can briefly remove.
      */
-    private static Outcome removeLeftovers(DeleteCluster step, KubernetesSide side) {
+    private static Outcome removeLeftovers(DeleteCluster step, KubernetesSide side, DeletionProof proof) {
         // The deleted cluster's CassandraDatacenters are gone by now. If one with the same name exists, it belongs to
         // another cluster, so its volume claims must be kept.
         List<DatacenterLocation> locations = step.locations().orElse(List.of()).stream()
@@ -96,7 +96,9 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
             return Outcome.waiting(
                     "Deleting " + step.name() + ": " + Plurals.format(pods, "pod") + " still there", POLL_INTERVAL);
         }
-        int claims = locations.stream().mapToInt(side::deleteVolumeClaims).sum();
+        int claims = locations.stream()
+                .mapToInt(location -> side.deleteVolumeClaims(location, proof))
+                .sum();
         return claims > 0
                 ? Outcome.waiting("Deleting " + Plurals.format(claims, "volume") + " of " + step.name(), POLL_INTERVAL)
                 : Outcome.done("Nothing is left of the K8ssandraCluster " + step.name());

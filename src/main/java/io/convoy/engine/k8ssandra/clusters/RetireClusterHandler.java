@@ -62,17 +62,9 @@ final class RetireClusterHandler implements StatelessHandler<RetireCluster> {
                     .findFirst()
                     .orElseGet(() -> {
                         if (isClusterUnmarked) {
-                            side.api()
-                                    .delete(
-                                            ResourceKind.K8SSANDRA_CLUSTER,
-                                            side.location().namespace(),
-                                            step.name());
+                            side.deleteCluster(step.name(), context.proof());
                         }
-                        unmarkedDatacenters.forEach(location -> side.apiAt(location.place())
-                                .delete(
-                                        ResourceKind.CASSANDRA_DATACENTER,
-                                        location.place().namespace(),
-                                        location.name()));
+                        unmarkedDatacenters.forEach(location -> side.deleteDatacenter(location, context.proof()));
                         return Outcome.waiting("Asked for the deletion of " + step.name(), POLL_INTERVAL);
                     });
         });

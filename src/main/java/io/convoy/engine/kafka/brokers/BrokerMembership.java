@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.brokers;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.common.base.HostResolver;
 import io.convoy.common.base.RunId;
 import io.convoy.engine.kafka.connection.KafkaConnector;
@@ -118,6 +119,8 @@ public final class BrokerMembership implements NodeMembershipCheck {
     @Override
     public Optional<Outcome> findDeletionObstacle(StepContext context, RetireNodes step, List<PlannedNode> nodes) {
         if (isWholeClusterRetired(context, step)) {
+            // These brokers still hold their topics, so only a guard can show that they are not needed.
+            context.proof().require(new Deletable.Topics(step.datacenter()));
             return Optional.empty();
         }
         LiveCluster liveCluster = connections.getCluster(context.cluster());

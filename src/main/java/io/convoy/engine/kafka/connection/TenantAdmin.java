@@ -26,7 +26,6 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TransactionListing;
 import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.TopicCollection;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -132,15 +131,6 @@ public record TenantAdmin(Admin admin, ClusterStateReader.FutureAwaiter awaiter)
                 .allMatch(end -> end.offset() == 0);
     }
 
-    public void deleteTopics(List<Uuid> ids) {
-        admin.deleteTopics(TopicCollection.ofTopicIds(ids)).topicIdValues().forEach((id, result) -> {
-            String action = "deleting the topic with the id " + id;
-            if (!(findRefusal(result, action).orElse(null) instanceof UnknownTopicIdException)) {
-                awaiter.await(result, action);
-            }
-        });
-    }
-
     /** Lists the groups of all kinds, each with whether it has members. */
     public Map<String, Boolean> listGroups() {
         Map<String, Boolean> groups = new TreeMap<>();
@@ -212,7 +202,7 @@ public record TenantAdmin(Admin admin, ClusterStateReader.FutureAwaiter awaiter)
     }
 
     /** Returns the cluster's definite refusal of a request. Other failures, such as a timeout or a failed login, are thrown. */
-    private Optional<ApiException> findRefusal(KafkaFuture<?> result, String action) {
+    Optional<ApiException> findRefusal(KafkaFuture<?> result, String action) {
         try {
             awaiter.await(result, action);
             return Optional.empty();

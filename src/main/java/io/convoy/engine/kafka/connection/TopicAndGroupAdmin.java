@@ -173,10 +173,6 @@ public final class TopicAndGroupAdmin implements LogReader {
         awaiter.await(admin.incrementalAlterConfigs(changes).all(), "configuring " + settings.keySet());
     }
 
-    public void deleteTopics(Collection<String> topics) {
-        awaiter.await(admin.deleteTopics(topics).all(), "deleting " + topics);
-    }
-
     public ConsumptionSnapshot readConsumption() {
         return new ConsumptionSnapshot(readLogSpans(), listConsumerGroups());
     }

@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.OwnedTopics;
 import io.convoy.engine.kafka.connection.TenantAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
+import io.convoy.engine.kafka.connection.TopicDeleter;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.engine.kafka.twoclusters.OwnedAcls;
@@ -40,16 +41,19 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
     public Outcome advance(ClearDestination step, StepContext context) {
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, step.datacenter());
         OwnedTopics owned = OwnedTopics.load(context.notes());
-        return deleteOwnedTopics(destination, InternalTopics::isUserTopic, owned)
-                .or(() -> deleteOwnedTopics(destination, topic -> !InternalTopics.isUserTopic(topic), owned))
+        return deleteOwnedTopics(connections, context, step.datacenter(), InternalTopics::isUserTopic)
+                .or(() -> deleteOwnedTopics(
+                        connections, context, step.datacenter(), topic -> !InternalTopics.isUserTopic(topic)))
                 .or(() -> deleteAcls(destination, OwnedAcls.load(context.notes())))
                 .orElseGet(() -> buildEvidence(step, destination, owned));
     }
 
     static Optional<Outcome> deleteOwnedTopics(
-            TopicAndGroupAdmin destination, Predicate<String> isSelected, OwnedTopics owned) {
-        TenantAdmin admin = destination.withAdmin(TenantAdmin::new);
-        List<Uuid> ids = admin
+            KafkaConnections connections, StepContext context, String datacenter, Predicate<String> isSelected) {
+        OwnedTopics owned = OwnedTopics.load(context.notes());
+        TenantAdmin admin =
+                connections.getTopicAdminForSide(context, datacenter).withAdmin(TenantAdmin::new);
+        List<TopicDescription> topics = admin
                 .describeTopics(owned.ids().keySet().stream()
                         .filter(isSelected)
                         .filter(name -> !owned.borrowed().contains(name))
@@ -57,14 +61,15 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
                 .values()
                 .stream()
                 .filter(owned::contains)
-                .map(TopicDescription::topicId)
-                .filter(id -> !id.equals(Uuid.ZERO_UUID))
+                .filter(topic -> !topic.topicId().equals(Uuid.ZERO_UUID))
                 .toList();
-        if (ids.isEmpty()) {
+        if (topics.isEmpty()) {
             return Optional.empty();
         }
-        admin.deleteTopics(ids.stream().limit(TenantAdmin.TOPICS_PER_REQUEST).toList());
-        return Optional.of(Outcome.waiting("Deleting " + Plurals.format(ids.size(), "topic"), POLL_INTERVAL));
+        new TopicDeleter(connections, context.cluster(), datacenter)
+                .deleteById(
+                        topics.stream().limit(TenantAdmin.TOPICS_PER_REQUEST).toList(), context.proof());
+        return Optional.of(Outcome.waiting("Deleting " + Plurals.format(topics.size(), "topic"), POLL_INTERVAL));
     }
 
     private static Optional<Outcome> deleteAcls(TopicAndGroupAdmin destination, OwnedAcls owned) {

@@ -1,7 +1,6 @@
 package io.convoy.engine.kafka.existing;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
-import io.convoy.engine.kafka.connection.OwnedTopics;
 import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -22,9 +21,7 @@ public final class DropMirrorTopicsHandler implements StatelessHandler<DropMirro
     @Override
     public Outcome advance(DropMirrorTopics step, StepContext context) {
         return ClearDestinationHandler.deleteOwnedTopics(
-                        connections.getTopicAdminForSide(context, step.datacenter()),
-                        topic -> !InternalTopics.isUserTopic(topic),
-                        OwnedTopics.load(context.notes()))
+                        connections, context, step.datacenter(), InternalTopics::isMirrorTopic)
                 .orElseGet(() -> Outcome.done("MirrorMaker's own topics are deleted from " + step.datacenter()));
     }
 }

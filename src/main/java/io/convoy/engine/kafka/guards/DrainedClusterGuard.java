@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.guards;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.engine.kafka.connection.DestinationInUse;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
@@ -62,6 +63,14 @@ public final class DrainedClusterGuard implements DeletionGuard {
                 .filter(run -> !run.isMirrored())
                 .flatMap(run -> findDatacenter(step, run))
                 .map(datacenter -> TopicLosses.ofWholeCluster(datacenter, "Every record there that has not been read"));
+    }
+
+    @Override
+    public boolean covers(Deletable subject, Step step, Position position) {
+        return subject instanceof Deletable.Topics topics
+                && TwoClusterRun.of(position.plan())
+                        .flatMap(run -> findDatacenter(step, run))
+                        .equals(Optional.of(topics.datacenter()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.guards;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.engine.kafka.zookeeper.ExternalZnodes;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.DeletionGuard;
@@ -58,6 +59,17 @@ public final class ExternalZnodesGuard implements DeletionGuard {
                         "Every znode of the new ensemble that does not belong to the Kafka cluster at "
                                 + clean.chroot()))
                 : Optional.empty();
+    }
+
+    @Override
+    public boolean covers(Deletable subject, Step step, Position position) {
+        CleanMetadata clean = (CleanMetadata) step;
+        return subject instanceof Deletable.Znode znode
+                && znode.servers()
+                        .equals(clean.servers().stream()
+                                .map(server -> server.parsedEndpoint().toString())
+                                .toList())
+                && ExternalZnodes.isExternal(znode.path(), clean.chroot());
     }
 
     /**

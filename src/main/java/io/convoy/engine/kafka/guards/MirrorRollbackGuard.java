@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.guards;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.engine.kafka.connection.DestinationInUse;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.LogSpan;
@@ -69,6 +70,12 @@ public final class MirrorRollbackGuard implements DeletionGuard {
                         && (step instanceof ClearDestination || TwoClusterRun.deletesBrokers(step, run.destination())))
                 .map(run -> TopicLosses.ofWholeCluster(
                         run.destination(), "Every record there that " + run.source() + " does not have"));
+    }
+
+    @Override
+    public boolean covers(Deletable subject, Step step, Position position) {
+        return subject.equals(new Deletable.Topics(
+                TwoClusterRun.of(position.plan()).orElseThrow().destination()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.guards;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
@@ -75,6 +76,11 @@ public final class MirroredSourceGuard implements DeletionGuard {
                                         .noneMatch(done -> TwoClusterRun.deletesBrokers(done, source))))
                 .map(source ->
                         TopicLosses.ofWholeCluster(source, "Every record there that MirrorMaker has not copied"));
+    }
+
+    @Override
+    public boolean covers(Deletable subject, Step step, Position position) {
+        return subject instanceof Deletable.Topics topics && TwoClusterRun.deletesBrokers(step, topics.datacenter());
     }
 
     @Override

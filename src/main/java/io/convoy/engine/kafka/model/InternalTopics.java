@@ -6,6 +6,8 @@ import java.util.regex.Pattern;
 /** Recognises the topics that belong to Kafka itself or to its tools. They are never migrated to another cluster. */
 public final class InternalTopics {
 
+    private static final String MIRROR_PATTERN = "heartbeats|mm2.*\\.internal|.*\\.checkpoints\\.internal";
+
     /**
      * Matches the Cruise Control topics of a Strimzi cluster. They must count as internal because the brokers write
      * metrics to them continuously, so a step that waits for all writes to stop would never end.
@@ -16,8 +18,7 @@ public final class InternalTopics {
      * The regular expression for the names of internal topics, which Convoy also gives to MirrorMaker as the topics to
      * exclude. MirrorMaker cannot copy most of these topics under their original names anyway.
      */
-    public static final String PATTERN =
-            "__.*|\\..*|heartbeats|mm2.*\\.internal|.*\\.checkpoints\\.internal|" + CRUISE_CONTROL_PATTERN;
+    public static final String PATTERN = "__.*|\\..*|" + MIRROR_PATTERN + "|" + CRUISE_CONTROL_PATTERN;
 
     private static final Predicate<String> INTERNAL = Pattern.compile(PATTERN).asMatchPredicate();
 
@@ -36,5 +37,10 @@ public final class InternalTopics {
     /** Returns whether the topic has an internal-looking name but may still belong to an application. */
     public static boolean isPossiblyUserTopic(String topic) {
         return INTERNAL.test(topic) && !KNOWN_SYSTEM_TOPIC.test(topic);
+    }
+
+    /** Returns whether MirrorMaker keeps its own state in this topic. */
+    public static boolean isMirrorTopic(String topic) {
+        return topic.matches(MIRROR_PATTERN);
     }
 }

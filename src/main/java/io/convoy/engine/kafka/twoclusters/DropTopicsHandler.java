@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.twoclusters;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
+import io.convoy.engine.kafka.connection.TopicDeleter;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -44,7 +45,8 @@ class DropTopicsHandler implements StatelessHandler<DropTopics> {
         if (topicsToDelete.isEmpty()) {
             return Outcome.done("None of the " + sourceTopics.size() + " topics is in " + step.destination());
         }
-        destination.deleteTopics(topicsToDelete);
+        new TopicDeleter(connections, context.cluster(), step.destination())
+                .deleteByName(topicsToDelete, context.proof());
         return Outcome.waiting(
                 Plurals.format(topicsToDelete.size(), "topic is", "topics are") + " being deleted", POLL_INTERVAL);
     }

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.zookeeper;
 
+import io.convoy.common.base.DeletionProof;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -39,15 +40,16 @@ class CleanMetadataHandler implements StatelessHandler<CleanMetadata> {
                     false);
         }
         try (ZnodeClient znodes = ZnodeClient.connect(access, newServers)) {
-            return deleteExternalZnodes(znodes, step.chroot(), separation);
+            return deleteExternalZnodes(znodes, step.chroot(), separation, context.proof());
         }
     }
 
-    private static Outcome deleteExternalZnodes(ZnodeClient znodes, String chroot, SeparationEvidence separation) {
+    private static Outcome deleteExternalZnodes(
+            ZnodeClient znodes, String chroot, SeparationEvidence separation, DeletionProof proof) {
         List<String> externalPaths = ExternalZnodes.findPaths(znodes, chroot);
         int znodeCount = externalPaths.stream().mapToInt(znodes::countZnodes).sum();
         List<String> remainingPaths = externalPaths.stream()
-                .filter(path -> !znodes.deleteRecursively(path))
+                .filter(path -> !znodes.deleteRecursively(path, proof))
                 .toList();
         return remainingPaths.isEmpty()
                 ? Outcome.done(

@@ -87,6 +87,17 @@ public final class ExternalZnodes {
         return externalPaths;
     }
 
+    /** Returns whether deleting the path with its descendants leaves the znodes of the cluster and of ZooKeeper alone. */
+    public static boolean isExternal(String path, String chroot) {
+        String root = path.split("/", -1)[1];
+        if (root.isEmpty() || root.equals(SYSTEM_ZNODE)) {
+            return false;
+        }
+        return chroot.equals("/")
+                ? !KAFKA_ROOT_ZNODES.contains(root)
+                : !(path + "/").startsWith(chroot + "/") && !chroot.startsWith(path + "/");
+    }
+
     private static boolean belongsToClusterOrZooKeeper(String child, String segment, String parent) {
         boolean isSystemZnode = parent.equals("/") && child.equals(SYSTEM_ZNODE);
         return isSystemZnode || (segment.isEmpty() ? KAFKA_ROOT_ZNODES.contains(child) : child.equals(segment));

@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.zookeeper;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.kafka.connection.KafkaAccessException;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.EnsembleConfig;
@@ -152,7 +154,9 @@ final class ZnodeClient implements AutoCloseable {
      * @return whether the znode is gone; if ephemeral descendants expire during the deletion it remains, and a retry
      *     deletes it
      */
-    boolean deleteRecursively(String path) {
+    boolean deleteRecursively(String path, DeletionProof proof) {
+        proof.require(
+                new Deletable.Znode(servers.stream().map(Endpoint::toString).toList(), path));
         return execute("deleting " + path, () -> {
             try {
                 if (!ZKUtil.deleteRecursive(client, path, DELETE_BATCH_SIZE)) {

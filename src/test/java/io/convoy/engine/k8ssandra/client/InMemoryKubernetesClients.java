@@ -3,6 +3,7 @@ package io.convoy.engine.k8ssandra.client;
 import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
+import io.convoy.common.base.TestProofs;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.inventory.importer.binding.InventoryReader;
@@ -75,7 +76,8 @@ public final class InMemoryKubernetesClients implements KubernetesClients {
                 Instant.EPOCH,
                 Instant.EPOCH,
                 Optional.empty(),
-                JsonNotes.empty());
+                JsonNotes.empty(),
+                TestProofs.EVERYTHING);
     }
 
     /** Returns the cluster {@code orders} of {@code inventory/k8ssandra.yaml}. */

@@ -3,6 +3,7 @@ package io.convoy.engine.k8ssandra.client;
 import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
+import io.convoy.common.base.TestProofs;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.inventory.importer.binding.InventoryReader;
 import io.convoy.inventory.importer.syntax.ImportFormat;
@@ -96,7 +97,8 @@ public final class ReferenceTopology implements KubernetesClients {
                 Instant.EPOCH,
                 Instant.EPOCH,
                 Optional.empty(),
-                JsonNotes.empty());
+                JsonNotes.empty(),
+                TestProofs.EVERYTHING);
     }
 
     private void addOperators(String context, boolean isControlPlane) {

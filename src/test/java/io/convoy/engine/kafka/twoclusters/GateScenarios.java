@@ -97,7 +97,9 @@ record GateScenarios(KafkaRig rig, ChangePlan plan) {
         MirrorProof proof = new MirrorProof(rig.connections(), reconciler);
         awaitOpen("switch-producers", proof);
 
-        side("dc_from").deleteTopics(List.of(recreatedTopic));
+        side("dc_from")
+                .withAdmin((admin, awaiter) -> awaiter.await(
+                        admin.deleteTopics(List.of(recreatedTopic)).all(), "deleting a topic"));
         KafkaClusterPair.createTopic(recreatedTopic, 1, Map.of());
         for (int count = 0; count < 3; count++) {
             DeletionScenarios.produceRecord(recreatedTopic);

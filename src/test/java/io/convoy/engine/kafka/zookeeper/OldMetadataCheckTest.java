@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.common.base.TestProofs;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.migration.aftercare.CheckResult;
 import java.net.InetAddress;
@@ -31,7 +32,7 @@ class OldMetadataCheckTest {
                     .isEqualTo(new CheckResult.Open(
                             "The old ensemble still has /clicks", List.of(), Optional.of(Duration.ofHours(6))));
 
-            znodes.deleteRecursively("/clicks");
+            znodes.deleteRecursively("/clicks", TestProofs.EVERYTHING);
             assertThat(OldMetadataCheck.check(old, ZooKeeperAccess.ANONYMOUS)).isInstanceOf(CheckResult.Done.class);
         } finally {
             listener.shutdown();

@@ -59,7 +59,8 @@ public final class GuardedStep {
                 now,
                 now,
                 Optional.empty(),
-                notes);
+                notes,
+                TestProofs.EVERYTHING);
     }
 
     /** Checks the guards as the engine does, and returns empty if it would call the step's handler. */
@@ -77,7 +78,6 @@ public final class GuardedStep {
     public <S extends Step, M extends Record> boolean isDoneWithin(int polls, StepHandler<S, M> handler, S step) {
         StepMemory<M> memory = new StepMemory<>(Optional.empty());
         return IntStream.range(0, polls)
-                .anyMatch(poll -> handler.advance(step, nextContext().withProof(TestProofs.EVERYTHING), memory)
-                        instanceof Outcome.Done);
+                .anyMatch(poll -> handler.advance(step, nextContext(), memory) instanceof Outcome.Done);
     }
 }
