@@ -39,6 +39,14 @@ public sealed interface Deletable {
         }
     }
 
+    /** The replicas that a running reassignment adds to a partition. */
+    record AddedReplicas(String topic, int partition) implements Deletable {
+        @Override
+        public String describe() {
+            return "the new replicas of " + topic + "-" + partition;
+        }
+    }
+
     /** A znode and its descendants, in the ensemble of these client endpoints. */
     record Znode(List<String> servers, String path) implements Deletable {
         @Override

@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.connection;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.common.base.DurationText;
 import io.convoy.engine.kafka.model.Assignment;
 import io.convoy.engine.kafka.model.BrokerConfiguration;
@@ -144,7 +146,9 @@ public final class LiveCluster {
      * Cancels the reassignments of these partitions, which keep their previous replicas. A reassignment that has just
      * ended is ignored.
      */
-    public void cancelReassignments(Collection<PartitionId> partitions) {
+    public void cancelReassignments(Collection<PartitionId> partitions, DeletionProof proof) {
+        // With unclean leader election, the controller drops the added replicas even if only they are in sync.
+        partitions.forEach(id -> proof.require(new Deletable.AddedReplicas(id.topic(), id.partition())));
         Map<TopicPartition, Optional<NewPartitionReassignment>> cancellations = partitions.stream()
                 .collect(Collectors.toMap(LiveCluster::toTopicPartition, partition -> Optional.empty()));
         admin.alterPartitionReassignments(cancellations).values().forEach((partition, future) -> {

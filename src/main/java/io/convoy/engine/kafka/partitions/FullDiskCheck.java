@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.partitions;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.kafka.connection.LiveCluster;
 import io.convoy.engine.kafka.model.Assignment;
 import io.convoy.engine.kafka.model.BrokerId;
@@ -19,7 +21,7 @@ record FullDiskCheck(MovePartitions step, KafkaView view) {
 
     /**
      * Cancels the reassignments that copy to brokers with a full disk, and returns a blocker that names the disks.
-     * Cancelling removes no existing replica.
+     * Cancelling deletes the added replicas, so a partition without another in-sync replica is left alone.
      */
     List<MigrationBlocker> cancelCopiesToFullDisks(LiveCluster liveCluster) {
         List<Disk> fullDisks = listFullDisks();
@@ -27,9 +29,15 @@ record FullDiskCheck(MovePartitions step, KafkaView view) {
             return List.of();
         }
         List<PartitionId> copyingPartitions =
-                listPartitionsCopyingTo(fullDisks.stream().map(Disk::broker).collect(Collectors.toSet()));
+                listRedundantCopiesTo(fullDisks.stream().map(Disk::broker).collect(Collectors.toSet()));
         if (!copyingPartitions.isEmpty()) {
-            liveCluster.cancelReassignments(copyingPartitions);
+            Set<Deletable> redundant = copyingPartitions.stream()
+                    .map(id -> new Deletable.AddedReplicas(id.topic(), id.partition()))
+                    .collect(Collectors.toSet());
+            DeletionProof.issue(redundant::contains, proof -> {
+                liveCluster.cancelReassignments(copyingPartitions, proof);
+                return copyingPartitions;
+            });
         }
         return List.of(new MigrationBlocker(
                 "Almost no space is left in " + MigrationBlocker.abbreviateList(fullDisks)
@@ -62,9 +70,11 @@ record FullDiskCheck(MovePartitions step, KafkaView view) {
                 .toList();
     }
 
-    private List<PartitionId> listPartitionsCopyingTo(Set<BrokerId> brokers) {
+    private List<PartitionId> listRedundantCopiesTo(Set<BrokerId> brokers) {
         return view.partitions().stream()
                 .filter(partition -> partition.replicas().adding().stream().anyMatch(brokers::contains))
+                .filter(partition -> partition.replicas().existing().stream()
+                        .anyMatch(partition.replicas().inSync()::contains))
                 .map(PartitionState::id)
                 .toList();
     }

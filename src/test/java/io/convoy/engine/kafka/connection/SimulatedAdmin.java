@@ -7,6 +7,7 @@ import io.convoy.engine.kafka.model.Replicas;
 import io.convoy.engine.kafka.placement.SourceAndDestination;
 import io.convoy.engine.kafka.reassignment.SimulatedCluster;
 import io.convoy.inventory.model.KafkaSecurity;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -51,9 +52,21 @@ public final class SimulatedAdmin {
                 .collect(Collectors.groupingBy(PartitionId::topic));
     }
 
+    /** Returns a cluster that only collects the partitions whose reassignments it is asked to change. */
+    public static LiveCluster recordReassignments(List<String> partitions) {
+        return connect((admin, method, arguments) -> {
+            ((Map<?, ?>) arguments[0]).keySet().forEach(partition -> partitions.add(partition.toString()));
+            return AdminResults.ofMethod("alterPartitionReassignments", List.of(Map.of()));
+        });
+    }
+
     public LiveCluster liveCluster() {
-        Admin admin = (Admin) Proxy.newProxyInstance(
-                Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, this::handleAdminCall);
+        return connect(this::handleAdminCall);
+    }
+
+    private static LiveCluster connect(InvocationHandler handler) {
+        Admin admin =
+                (Admin) Proxy.newProxyInstance(Admin.class.getClassLoader(), new Class<?>[] {Admin.class}, handler);
         KafkaConnection connection = new KafkaConnection("access", "host:9092", Optional.empty(), KafkaSecurity.NONE);
         return new LiveCluster(admin, Duration.ofMinutes(1), new KafkaErrorTranslator(connection, () -> {}));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.convoy.common.base.TestProofs;
 import io.convoy.engine.kafka.connection.ExistingTopics;
 import io.convoy.engine.kafka.connection.KafkaConnection;
 import io.convoy.engine.kafka.connection.KafkaConnections;
@@ -106,10 +107,10 @@ public final class KafkaContract {
         assertThatThrownBy(() -> live.electPreferredLeaders(List.of(PARTITION)))
                 .hasCauseInstanceOf(PreferredLeaderNotAvailableException.class);
 
-        live.cancelReassignments(List.of(PARTITION));
+        live.cancelReassignments(List.of(PARTITION), TestProofs.EVERYTHING);
 
         awaitReplicas(List.of(1), 1, List.of(1), List.of());
-        live.cancelReassignments(List.of(PARTITION));
+        live.cancelReassignments(List.of(PARTITION), TestProofs.EVERYTHING);
     }
 
     /** A new replica that is in sync can take over while the reassignment still waits for another replica. */
