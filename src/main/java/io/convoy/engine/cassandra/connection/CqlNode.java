@@ -12,6 +12,7 @@ import com.datastax.oss.driver.api.core.servererrors.CoordinatorException;
 import com.datastax.oss.protocol.internal.util.Bytes;
 import io.convoy.common.base.Deletable;
 import io.convoy.common.base.DeletionProof;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.cassandra.model.Cql;
 import io.convoy.engine.cassandra.model.Login;
 import io.convoy.engine.cassandra.model.Timeouts;
@@ -181,6 +182,7 @@ public final class CqlNode {
         return executeStatement(statement, timeout, ResultSet::all);
     }
 
+    @NeedsNoProof("Its callers are queries, and executeSchemaChange, whose callers are checked.")
     private <T> T executeStatement(SimpleStatement statement, Duration timeout, Function<ResultSet, T> reader) {
         try {
             return reader.apply(session.execute(statement.setTimeout(timeout).setIdempotent(false)));

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.leases;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.JmxNode;
 import io.convoy.engine.cassandra.connection.StorageService;
@@ -59,6 +60,7 @@ final class NodeStreamLimits {
         });
     }
 
+    @NeedsNoProof("It changes only the speed of copies.")
     void writeLimits(Map<String, Double> limits) {
         boolean unused = node.call(beans -> {
             for (Map.Entry<String, Double> limit : limits.entrySet()) {
@@ -78,6 +80,7 @@ final class NodeStreamLimits {
      * written to the Mbit/s attribute instead, where one exists. An example is Cassandra's old default of 200 Mbit/s,
      * which is 23.84 MiB/s.
      */
+    @NeedsNoProof("It changes only the speed of copies.")
     private static void writeLimit(MBeanServerConnection beans, String name, double mebibytes)
             throws IOException, JMException {
         long rounded = Math.round(mebibytes);

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.nodes;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
@@ -24,6 +25,7 @@ final class DropSuperuserHandler implements StatelessHandler<DropSuperuser> {
     }
 
     @Override
+    @NeedsNoProof("It changes only the role that the plan names.")
     public Outcome advance(DropSuperuser step, StepContext context) {
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
         CqlNode node = clusterConnections.connectToAnyNode();

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.nodes;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
@@ -33,6 +34,7 @@ final class EnsureSuperuserHandler implements StepHandler<EnsureSuperuser, Ensur
     }
 
     @Override
+    @NeedsNoProof("It changes only the role that the plan names.")
     public Outcome advance(EnsureSuperuser step, StepContext context, StepMemory<PasswordSet> memory) {
         Optional<String> password = connections.logins().credentials().findSecret(step.password());
         if (password.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.nodes;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.NodeRefusedException;
@@ -29,6 +30,7 @@ final class RoleAccess {
      * Grants or revokes access to {@code datacenter} for every role whose {@code ACCESS TO DATACENTERS} list includes
      * {@code source}. Returns {@code Done} only when a poll finds nothing left to change.
      */
+    @NeedsNoProof("It affects only permissions.")
     static Outcome updateAccess(
             ClusterConnections clusterConnections, String source, String datacenter, boolean shouldGrant) {
         CqlNode node = clusterConnections.connectToAnyNode();

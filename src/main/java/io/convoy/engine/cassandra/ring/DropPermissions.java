@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.ring;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.JmxNode;
 import io.convoy.engine.cassandra.connection.NodeRefusedException;
@@ -29,6 +30,7 @@ public final class DropPermissions {
     }
 
     /** Makes a node read all permissions again. It would otherwise use cached ones for {@code permissions_validity_in_ms}. */
+    @NeedsNoProof("It affects only permissions.")
     public static boolean clearCache(JmxNode node) {
         return node.call(beans -> {
             beans.invoke(PERMISSIONS_CACHE, "invalidate", new Object[0], new String[0]);
@@ -41,6 +43,7 @@ public final class DropPermissions {
         return retainExistingResources(DataPermissions.read(node).listDropGrants(Roles.readAtLocalQuorum(node)));
     }
 
+    @NeedsNoProof("It affects only permissions.")
     public void revoke(List<DropGrant> grants) {
         for (DropGrant grant : grants) {
             node.executeSchemaChange("REVOKE DROP ON " + DataPermissions.toCql(grant.resource()) + " FROM "
@@ -59,6 +62,7 @@ public final class DropPermissions {
      *
      * @throws NodeRefusedException if a permission is still missing
      */
+    @NeedsNoProof("It affects only permissions.")
     public List<DropGrant> grantAgain(List<DropGrant> grants) {
         DataPermissions current = DataPermissions.read(node);
         Roles roles = Roles.readAtLocalQuorum(node);

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.ring;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.cassandra.connection.JmxNode;
 import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.migration.schema.freeze.NodeGuardrails;
@@ -76,6 +77,7 @@ public final class Guardrails {
         return new NodeGuardrails(node.address(), enforced, settings, Optional.empty());
     }
 
+    @NeedsNoProof("A guardrail only allows or refuses statements.")
     private static void setGuardrail(MBeanServerConnection beans, String name, boolean value)
             throws IOException, JMException {
         beans.setAttribute(GUARDRAILS, new Attribute(name, value));

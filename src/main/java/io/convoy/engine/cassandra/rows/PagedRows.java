@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -45,6 +46,7 @@ final class PagedRows implements Iterator<RowValues> {
         this.pendingPage = requestNextPage();
     }
 
+    @NeedsNoProof("It only reads.")
     private Optional<CompletableFuture<AsyncResultSet>> requestNextPage() {
         return Optional.ofNullable(queries.peek())
                 .map(query -> session.executeAsync(query.setPageSize(pageSize)).toCompletableFuture());

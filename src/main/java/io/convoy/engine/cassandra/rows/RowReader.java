@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -73,6 +74,7 @@ final class RowReader implements RowSource {
         return queries;
     }
 
+    @NeedsNoProof("It only reads.")
     private List<PartitionKey> readPartitionKeys(long token) {
         BoundStatement query =
                 prepareStatement(statements.selectPartitionsOfToken()).setLong(0, token);
@@ -87,6 +89,7 @@ final class RowReader implements RowSource {
     }
 
     @Override
+    @NeedsNoProof("It only reads.")
     public CompletionStage<Optional<RowValues>> readRow(RowKey key) {
         List<String> values = new ArrayList<>(key.partition().hexValues());
         values.addAll(key.clustering());

@@ -1,6 +1,7 @@
 package io.convoy.engine.k8ssandra.aftercare;
 
 import io.convoy.common.base.Digest;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesApi;
@@ -56,6 +57,7 @@ final class BackUpDatacenterHandler implements StepHandler<BackUpDatacenter, Bac
         });
     }
 
+    @NeedsNoProof("It only creates a backup job.")
     private static Outcome startOrCheckBackup(KubernetesApi api, K8ssandraDatacenter datacenter, String name) {
         Optional<Resource> job = api.find(ResourceKind.MEDUSA_BACKUP_JOB, datacenter.namespace(), name);
         if (job.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.convoy.engine.k8ssandra.aftercare;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesApi;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
@@ -33,6 +34,7 @@ final class ScheduleBackupsHandler implements StatelessHandler<ScheduleBackups> 
     }
 
     @Override
+    @NeedsNoProof("It only creates schedules that are missing.")
     public Outcome advance(ScheduleBackups step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
             KubernetesSide side =

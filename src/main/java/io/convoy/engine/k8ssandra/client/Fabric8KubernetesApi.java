@@ -3,6 +3,7 @@ package io.convoy.engine.k8ssandra.client;
 import com.fasterxml.jackson.core.type.TypeReference;
 import io.convoy.common.base.Failures;
 import io.convoy.common.base.Json;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -102,6 +103,7 @@ final class Fabric8KubernetesApi implements KubernetesApi, AutoCloseable {
     }
 
     @Override
+    @NeedsNoProof("A dry run stores nothing.")
     public void dryRunApply(ResourceKind kind, Resource manifest) {
         execute(kind.kindName() + " " + manifest.namespace() + "/" + manifest.name(), () -> resourcesIn(
                         kind, manifest.namespace())

@@ -1,5 +1,6 @@
 package io.convoy.engine.k8ssandra.clusters;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesSide;
@@ -45,6 +46,7 @@ final class ApplyClusterHandler implements StepHandler<ApplyCluster, ApplyCluste
     }
 
     @Override
+    @NeedsNoProof("It creates the new cluster from the approved manifest, before any data is copied.")
     public Outcome advance(ApplyCluster step, StepContext context, StepMemory<AppliedManifest> memory) {
         return ApiErrorPolicy.runPoll(() -> {
             Resource manifest = new Resource(step.manifest());

@@ -1,5 +1,6 @@
 package io.convoy.engine.k8ssandra.clusters;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesSide;
@@ -37,6 +38,7 @@ final class AwaitClusterHandler implements StatelessHandler<AwaitCluster> {
     }
 
     @Override
+    @NeedsNoProof("It sets only an annotation of Convoy's own.")
     public Outcome advance(AwaitCluster step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
             KubernetesSide side =

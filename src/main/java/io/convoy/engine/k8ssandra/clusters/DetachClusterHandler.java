@@ -1,5 +1,6 @@
 package io.convoy.engine.k8ssandra.clusters;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesSide;
@@ -41,6 +42,7 @@ final class DetachClusterHandler implements StatelessHandler<DetachCluster> {
     }
 
     @Override
+    @NeedsNoProof("The operator then withdraws only its own keyspaces. Their files stay until the nodes are deleted.")
     public Outcome advance(DetachCluster step, StepContext context) {
         return ApiErrorPolicy.runPoll(() -> {
             KubernetesSide side =

@@ -2,6 +2,7 @@ package io.convoy.engine.k8ssandra.clusters;
 
 import static java.util.Collections.singletonMap;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesSide;
@@ -37,6 +38,7 @@ final class KeepVolumesHandler implements StatelessHandler<KeepVolumes> {
                 step, KubernetesSides.of(context.cluster(), kubernetesClients).source()));
     }
 
+    @NeedsNoProof("The annotation takes effect only when the datacenter is deleted, which needs a proof.")
     private static Outcome annotateDatacenters(KeepVolumes step, KubernetesSide side) {
         for (int i = 0; i < step.datacenters().size(); i++) {
             String name = step.datacenters().get(i);

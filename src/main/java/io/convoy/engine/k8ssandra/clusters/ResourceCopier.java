@@ -1,5 +1,6 @@
 package io.convoy.engine.k8ssandra.clusters;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.k8ssandra.client.KubernetesApi;
 import io.convoy.engine.k8ssandra.client.KubernetesException;
 import io.convoy.engine.k8ssandra.client.KubernetesSide;
@@ -38,6 +39,7 @@ record ResourceCopier(KubernetesSides sides) {
     private static final List<String> CONTENT_KEYS = List.of("data", "binaryData", "spec");
 
     /** Makes one copy, and returns a line for the run's report. */
+    @NeedsNoProof("It changes only Convoy's own copies of secrets and configuration.")
     String copy(ResourceCopy copy) {
         ResourceKind kind = ResourceKind.named(copy.kind());
         Optional<Resource> existing = sides.target().find(kind, copy.to(), copy.name());
@@ -78,6 +80,7 @@ record ResourceCopier(KubernetesSides sides) {
      * Deletes a copy, or only removes this cluster's label from it if other clusters use it. Returns a line for the
      * run's report.
      */
+    @NeedsNoProof("It changes only Convoy's own copies of secrets and configuration.")
     String release(ResourceCopy copy) {
         ResourceKind kind = ResourceKind.named(copy.kind());
         Optional<Resource> existing =

@@ -1,6 +1,7 @@
 package io.convoy.engine.k8ssandra.operators;
 
 import io.convoy.common.base.ClusterName;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.common.base.RunId;
 import io.convoy.engine.k8ssandra.client.KubernetesApi;
 import io.convoy.engine.k8ssandra.client.RbacPermission;
@@ -185,6 +186,7 @@ public class OperatorPauseManager {
         return api.find(ResourceKind.DEPLOYMENT, operator.namespace(), operator.deployment());
     }
 
+    @NeedsNoProof("An operator's pods hold no data.")
     private static void patchDeployment(KubernetesApi api, Operator operator, Map<String, Object> patch) {
         api.patch(ResourceKind.DEPLOYMENT, operator.namespace(), operator.deployment(), patch);
     }

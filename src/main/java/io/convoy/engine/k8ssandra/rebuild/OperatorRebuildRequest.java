@@ -1,6 +1,7 @@
 package io.convoy.engine.k8ssandra.rebuild;
 
 import io.convoy.common.base.Json;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.k8ssandra.client.KubernetesSide;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
@@ -75,6 +76,7 @@ record OperatorRebuildRequest(KubernetesSide side, K8ssandraDatacenter datacente
                 .map(RebuildTask::new);
     }
 
+    @NeedsNoProof("A task holds no data.")
     void deleteTask() {
         side.apiOf(datacenter).delete(ResourceKind.CASSANDRA_TASK, datacenter.namespace(), taskName());
     }
@@ -83,6 +85,7 @@ record OperatorRebuildRequest(KubernetesSide side, K8ssandraDatacenter datacente
         return datacenter.resourceName() + "-rebuild";
     }
 
+    @NeedsNoProof("The request concerns only a new datacenter that is yet to be filled.")
     private void patchCluster(Map<String, ?> change) {
         side.api()
                 .patch(

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.clients;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.connection.ClusterStateReader;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import java.util.List;
@@ -59,6 +60,7 @@ public final class ClientMetricsQuota {
         return Optional.ofNullable(quotas.getOrDefault(CONVOY_ENTITY, Map.of()).get(QUOTA_KEY));
     }
 
+    @NeedsNoProof("ACLs and quotas do not affect stored records.")
     private void alterQuota(@Nullable Double limit) {
         ClientQuotaAlteration change =
                 new ClientQuotaAlteration(CONVOY_ENTITY, List.of(new ClientQuotaAlteration.Op(QUOTA_KEY, limit)));

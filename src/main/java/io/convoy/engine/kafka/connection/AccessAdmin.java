@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.connection;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.model.Batches;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -79,11 +80,13 @@ public final class AccessAdmin {
                 .forEach(batch -> awaiter.await(admin.createAcls(batch).all(), "adding " + batch.size() + " ACLs"));
     }
 
+    @NeedsNoProof("ACLs and quotas do not affect stored records.")
     public void removeAcls(Collection<AclBinding> acls) {
         Batches.split(acls.stream().map(AclBinding::toFilter).toList(), ACLS_PER_REQUEST)
                 .forEach(batch -> awaiter.await(admin.deleteAcls(batch).all(), "removing " + batch.size() + " ACLs"));
     }
 
+    @NeedsNoProof("ACLs and quotas do not affect stored records.")
     public void removeQuota(ClientQuotaEntity entity, String key) {
         ClientQuotaAlteration removal =
                 new ClientQuotaAlteration(entity, List.of(new ClientQuotaAlteration.Op(key, null)));
@@ -91,6 +94,7 @@ public final class AccessAdmin {
     }
 
     /** Sets the given quota values. Quota keys that are not given stay unchanged. */
+    @NeedsNoProof("ACLs and quotas do not affect stored records.")
     public void setQuotas(Map<ClientQuotaEntity, Map<String, Double>> quotas) {
         awaiter.await(
                 admin.alterClientQuotas(quotas.entrySet().stream()

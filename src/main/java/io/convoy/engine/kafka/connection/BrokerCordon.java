@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.connection;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.model.BrokerId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -79,6 +80,7 @@ public final class BrokerCordon {
     }
 
     /** Changes a broker's cordon setting. Returns false if the cluster's {@code metadata.version} is too old for it. */
+    @NeedsNoProof("A cordon keeps new replicas away, and leaves the existing ones.")
     private boolean tryAlterSetting(BrokerId broker, AlterConfigOp operation) {
         try {
             awaiter.await(

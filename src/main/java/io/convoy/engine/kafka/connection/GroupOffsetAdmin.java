@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.connection;
 
 import static java.util.Objects.requireNonNull;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.engine.kafka.model.PartitionId;
 import java.util.HashMap;
@@ -84,6 +85,7 @@ public record GroupOffsetAdmin(Admin admin, ClusterStateReader.FutureAwaiter awa
     }
 
     /** Commits offsets, and returns the reason for each group that has members or that Convoy may not change. */
+    @NeedsNoProof("It deletes no record, and the other cluster keeps the offsets from which these were translated.")
     public Map<String, String> commit(Map<String, Map<PartitionId, OffsetAndMetadata>> offsetsByGroup) {
         Map<String, KafkaFuture<Void>> results = new TreeMap<>();
         offsetsByGroup.forEach((name, offsets) -> {

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.connection;
 import io.convoy.common.base.Deletable;
 import io.convoy.common.base.DeletionProof;
 import io.convoy.common.base.DurationText;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.model.Assignment;
 import io.convoy.engine.kafka.model.BrokerConfiguration;
 import io.convoy.engine.kafka.model.BrokerId;
@@ -129,6 +130,7 @@ public final class LiveCluster {
     }
 
     /** Starts a reassignment to the given replicas. The controller carries it out asynchronously. */
+    @NeedsNoProof("The controller drops the old replicas only when the added ones are in sync.")
     public void reassignPartitions(Assignment assignment) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> reassignments =
                 assignment.replicas().entrySet().stream()
@@ -163,6 +165,7 @@ public final class LiveCluster {
     }
 
     /** Runs a preferred-leader election; partitions that need none or have been deleted are ignored. */
+    @NeedsNoProof("A preferred election chooses only an in-sync replica.")
     public void electPreferredLeaders(Collection<PartitionId> partitions) {
         Set<TopicPartition> topicPartitions =
                 partitions.stream().map(LiveCluster::toTopicPartition).collect(Collectors.toSet());
@@ -177,6 +180,7 @@ public final class LiveCluster {
     }
 
     /** Requests the upgrade to a dynamic quorum, whose voters can be changed at runtime. */
+    @NeedsNoProof("Only a downgrade can lose metadata.")
     public void upgradeQuorum() {
         await(
                 admin.updateFeatures(
@@ -195,6 +199,7 @@ public final class LiveCluster {
                 "adding voter " + observer.id());
     }
 
+    @NeedsNoProof("The remaining voters must commit the change, and the removed one keeps its log.")
     public void removeVoter(Quorum.QuorumReplica voter) {
         await(admin.removeRaftVoter(voter.id(), voter.directoryId()).all(), "removing voter " + voter.id());
     }
@@ -211,6 +216,7 @@ public final class LiveCluster {
      * Unregisters a broker that has stopped permanently. Does nothing if the cluster uses ZooKeeper, where a stopped
      * broker's registration expires by itself.
      */
+    @NeedsNoProof("The broker keeps its logs, and registers again when it starts.")
     public void unregisterBroker(BrokerId broker) {
         try {
             await(admin.unregisterBroker(broker.value()).all(), "unregistering broker " + broker);

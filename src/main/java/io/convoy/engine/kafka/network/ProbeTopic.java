@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.network;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.common.base.RunId;
 import io.convoy.engine.kafka.connection.ClusterStateReader;
 import io.convoy.engine.kafka.connection.LiveCluster;
@@ -47,6 +48,7 @@ record ProbeTopic(String name, Admin admin, ClusterStateReader.FutureAwaiter awa
         return awaiter.await(admin.listTopics().names(), "listing topics").contains(name);
     }
 
+    @NeedsNoProof("The topic is named after the run, and holds only its test records.")
     void delete() {
         awaitUnless(
                 UnknownTopicOrPartitionException.class,

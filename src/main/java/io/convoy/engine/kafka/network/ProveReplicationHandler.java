@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.network;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.connection.KafkaAccessException;
 import io.convoy.engine.kafka.connection.KafkaConnection;
 import io.convoy.engine.kafka.connection.KafkaConnections;
@@ -117,6 +118,7 @@ final class ProveReplicationHandler implements StatelessHandler<ProveReplication
     }
 
     /** Writes the records that are still missing, and describes why the copies cannot be judged yet. */
+    @NeedsNoProof("The topic is named after the run, and holds only its test records.")
     private Optional<String> writeRecords(ProbeTopic topic, ProbeCopies copies, StepContext context) {
         List<Integer> misled = copies.listPartitionsWithWrongLeader(topic.readLeaders());
         if (!misled.isEmpty()) {

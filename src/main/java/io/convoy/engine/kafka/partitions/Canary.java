@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.partitions;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.common.base.DaemonThreads;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.connection.KafkaConnection;
 import java.time.Duration;
 import java.util.Map;
@@ -126,6 +127,7 @@ final class Canary implements AutoCloseable {
         }
     }
 
+    @NeedsNoProof("A record without a key replaces no other.")
     private void sendRecord(int partition) {
         try {
             var unused = producer.send(

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.throttle;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.connection.ClusterStateReader.FutureAwaiter;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.BrokerId;
@@ -79,6 +80,7 @@ final class ThrottleConfigAdmin {
     }
 
     /** Sets each setting that has a value and deletes the others. Deleted topics are ignored. */
+    @NeedsNoProof("It changes only the speed of copies.")
     void writeSettings(Map<ThrottleSetting, Optional<String>> changes) {
         Map<ConfigResource, Collection<AlterConfigOp>> operations = new HashMap<>();
         changes.forEach((setting, value) -> operations

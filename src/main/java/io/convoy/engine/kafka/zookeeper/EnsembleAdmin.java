@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.zookeeper;
 
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.connection.KafkaAccessException;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.MigrationBlocker;
@@ -62,6 +63,7 @@ final class EnsembleAdmin implements AutoCloseable {
      * @throws UnreachableKafkaException if the change was not confirmed; it may have been applied anyway, so the caller
      *     must read the state
      */
+    @NeedsNoProof("ZooKeeper requires an up-to-date quorum of the new members, and a removed server keeps its data.")
     void reconfigure(Change change) {
         try {
             client.reconfigure(
@@ -86,6 +88,7 @@ final class EnsembleAdmin implements AutoCloseable {
      * Returns the reason why ZooKeeper would reject a reconfiguration by this user, if any. The test requests change
      * nothing: they name configuration and znode versions that never exist, so they fail even if they are permitted.
      */
+    @NeedsNoProof("ZooKeeper rejects the impossible version, so nothing changes.")
     Optional<MigrationBlocker> checkReconfigurationAllowed() {
         return runProbe(() -> client.reconfigure(
                         (String) null, IMPOSSIBLE_SERVER_ID, null, IMPOSSIBLE_CONFIG_VERSION, new Stat()))

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.zookeeper;
 
 import io.convoy.common.base.Deletable;
 import io.convoy.common.base.DeletionProof;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.connection.KafkaAccessException;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.EnsembleConfig;
@@ -120,6 +121,7 @@ final class ZnodeClient implements AutoCloseable {
      *
      * @throws KafkaAccessException if the ACL refuses the change
      */
+    @NeedsNoProof("ZooKeeper rejects the impossible version, so nothing changes.")
     void checkWritable(String path) {
         execute("checking the right to change " + path, () -> {
             try {
@@ -170,6 +172,7 @@ final class ZnodeClient implements AutoCloseable {
         });
     }
 
+    @NeedsNoProof("It finishes deleteRecursively, which has required the proof for this path.")
     private void deleteOneByOne(String path) throws KeeperException, InterruptedException {
         List<String> paths = ZKUtil.listSubTreeBFS(client, path);
         for (int index = paths.size() - 1; index >= 0; index--) {

@@ -3,6 +3,7 @@ package io.convoy.migration.provision.adapters;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Json;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.common.process.ProcessResult;
 import io.convoy.migration.provision.LinkProber;
 import java.io.IOException;
@@ -16,6 +17,7 @@ record ProgramLinkProber(ProvisionerProgram program) implements LinkProber {
     private static final String LARGE_PACKETS = "losesLargePacketsFrom";
 
     @Override
+    @NeedsNoProof("It only tests connections.")
     public LinkProber.Result probe(LinkProber.Request request) {
         try {
             ProcessResult result = program.run("probe", request);

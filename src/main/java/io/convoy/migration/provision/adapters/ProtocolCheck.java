@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.DurationText;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.ProvisionState.Absent;
@@ -85,6 +86,7 @@ public final class ProtocolCheck {
      * Checks that the provisioning program's {@code look} subcommand, which queries a node's state, reports a missing
      * node as absent and does not create it. This check changes nothing.
      */
+    @NeedsNoProof("It only reads.")
     public boolean checkReadOnlyCall() {
         return expectState(
                         "look answers absent for a node that does not exist", program.call("look", order), Absent.class)
@@ -97,6 +99,7 @@ public final class ProtocolCheck {
      * @param timeout the time allowed for reaching each state
      * @param pause the action that waits between two calls
      */
+    @NeedsNoProof("It deletes only the node that it found absent and then created.")
     public boolean checkLifecycle(Duration timeout, Clock clock, Runnable pause) {
         if (!checkReadOnlyCall()) {
             return false;

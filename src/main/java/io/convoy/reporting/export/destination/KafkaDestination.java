@@ -2,6 +2,7 @@ package io.convoy.reporting.export.destination;
 
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.Failures;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.reporting.export.format.Segment;
 import io.convoy.reporting.export.format.StoredCopy;
 import java.io.IOException;
@@ -81,6 +82,7 @@ public final class KafkaDestination implements Destination {
     }
 
     @Override
+    @NeedsNoProof("It appends to the topic of Convoy's own export.")
     public void putOnce(String path, byte[] content, Instant notBefore) {
         call(() -> {
             Producer<String, byte[]> writer =
@@ -156,6 +158,7 @@ public final class KafkaDestination implements Destination {
 
     /** The probe's transaction is aborted, so readers never see it. */
     @Override
+    @NeedsNoProof("It appends to the topic of Convoy's own export.")
     public void check(Consumer<String> passed) {
         call(() -> {
             Instant start = Instant.ofEpochMilli(System.currentTimeMillis());
