@@ -40,7 +40,8 @@ public final class FastClock {
                                 now,
                                 now,
                                 realContext.confirmation(),
-                                realContext.notes()),
+                                realContext.notes(),
+                                realContext.proof()),
                         memory);
             }
 
