@@ -3,6 +3,7 @@
 import time
 
 import administration
+import targeting
 from server import wait_until
 
 JSON = {"Accept": "application/json"}
@@ -81,6 +82,8 @@ class Scenario:
         self.server.import_inventory(inventory("simulated", SIMULATED, nodes=2))
         self.server.call("POST", "/clusters/approved/plans", {})
         self.server.import_inventory(inventory("simulated", SIMULATED | {"approved": "PT2S"}))
+        if self.has("/inventory/rules"):
+            targeting.store(self.server)
         self.store_reviews()
         self.store_program()
         self.store_runs()
@@ -189,6 +192,8 @@ class Scenario:
             self.record("GET", "/clusters/succeeded/evidence")
         if self.has("/controls"):
             administration.record_reads(self)
+        if self.has("/inventory/rules"):
+            targeting.record_reads(self.record)
 
     def record_writes(self):
         """Records what a script would send, including requests that are refused."""
