@@ -26,6 +26,7 @@ clusters:
       keyStorePassword: env:BANK_KEYS
     target:
       strategy: cassandra-add-datacenter
+      keepOldData: 7d
       datacenters:
         - name: dc_new
           replaces: dc_old

@@ -25,6 +25,7 @@ clusters:
       credentials: env:ORDERS_CQL # holds user:password
     target:
       strategy: cassandra-add-datacenter
+      keepOldData: 7d
       datacenters:
         - name: dc_new
           replaces: dc_old

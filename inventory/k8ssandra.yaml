@@ -16,6 +16,7 @@ clusters:
       kubernetes: {kubeconfig: file:/etc/convoy/kubeconfig, context: old, namespace: orders, cluster: orders}
     target:
       strategy: k8ssandra-new-cluster
+      keepOldData: 7d
       access:
         kubernetes: {kubeconfig: file:/etc/convoy/kubeconfig, context: new, namespace: orders, cluster: orders}
       datacenters:

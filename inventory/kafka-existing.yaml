@@ -19,6 +19,7 @@ clusters:
     access: {contactPoints: ["kafka-1.shop.invalid:9092"]}
     target:
       strategy: kafka-mirror-maker
+      keepOldData: 7d
       existing: true
       datacenters: [{name: platform, provider: aws, region: eu-west-1}]
       access:

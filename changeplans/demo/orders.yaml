@@ -861,7 +861,18 @@ steps:
     why: Up to here the run can be rolled back. The next step makes the data of dc_old stale. Convoy first checks that the plan moves every keyspace that has replicas there.
     expected: PT15M
     limit: PT168H
-  - id: 340-shrink-system_auth
+  - id: 340-snapshot-dc_old
+    phase: retirement
+    title: Take a snapshot on the nodes of dc_old
+    apply:
+      step: take-snapshot
+      datacenter: dc_old
+    undo:
+      why: This step comes after the point of no return.
+    why: "The old data is kept (target.keepOldData). Without a snapshot, a cleanup or a dropped table could still remove it from the old nodes."
+    expected: PT1M
+    limit: PT15M
+  - id: 350-shrink-system_auth
     phase: retirement
     title: Leave one replica of system_auth in dc_old
     apply:
@@ -877,7 +888,7 @@ steps:
     why: "Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to decommission nodes below its replication factor; one replica satisfies both."
     expected: PT5S
     limit: PT15M
-  - id: 350-withdraw-system_distributed
+  - id: 360-withdraw-system_distributed
     phase: retirement
     title: Remove dc_old from the replication of system_distributed
     apply:
@@ -892,7 +903,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 360-withdraw-system_traces
+  - id: 370-withdraw-system_traces
     phase: retirement
     title: Remove dc_old from the replication of system_traces
     apply:
@@ -907,7 +918,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 370-withdraw-archive
+  - id: 380-withdraw-archive
     phase: retirement
     title: Remove dc_old from the replication of archive
     apply:
@@ -922,7 +933,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 380-withdraw-customers
+  - id: 390-withdraw-customers
     phase: retirement
     title: Remove dc_old from the replication of customers
     apply:
@@ -937,7 +948,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 390-withdraw-orders
+  - id: 400-withdraw-orders
     phase: retirement
     title: Remove dc_old from the replication of orders
     apply:
@@ -952,7 +963,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 400-withdraw-scratch
+  - id: 410-withdraw-scratch
     phase: retirement
     title: Remove dc_old from the replication of scratch
     apply:
@@ -967,7 +978,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 410-withdraw-witness
+  - id: 420-withdraw-witness
     phase: retirement
     title: Remove dc_old from the replication of witness
     apply:
@@ -982,7 +993,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 420-decommission-127.1.1.1
+  - id: 430-decommission-127.1.1.1
     phase: retirement
     title: Decommission 127.1.1.1
     apply:
@@ -995,7 +1006,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 430-decommission-127.1.1.2
+  - id: 440-decommission-127.1.1.2
     phase: retirement
     title: Decommission 127.1.1.2
     apply:
@@ -1008,7 +1019,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 440-decommission-127.1.1.3
+  - id: 450-decommission-127.1.1.3
     phase: retirement
     title: Decommission 127.1.1.3
     apply:
@@ -1021,7 +1032,7 @@ steps:
     why: "The last node leaves with --force: it holds the last replica of system_auth here, whose data also exists in dc_new."
     expected: PT1M
     limit: PT15M
-  - id: 450-withdraw-system_auth
+  - id: 460-withdraw-system_auth
     phase: retirement
     title: Remove dc_old from the replication of system_auth
     apply:
@@ -1036,9 +1047,9 @@ steps:
     why: "Cassandra allows this now that no node of dc_old is active. Without this step the role 'cassandra' could not log in, because its login reads at QUORUM over both datacenters."
     expected: PT5S
     limit: PT15M
-  - id: 460-retire-dc_old
+  - id: 470-retire-dc_old
     phase: retirement
-    title: Stop and delete the 3 nodes of dc_old
+    title: Stop the 3 nodes of dc_old
     apply:
       step: retire-nodes
       datacenter: dc_old
@@ -1056,12 +1067,13 @@ steps:
           address: 127.1.1.3
       ports:
         cql: 9042
+      keepData: PT168H
     undo:
       why: This step comes after the point of no return.
     why: "A decommissioned node's process keeps running and must be stopped. If it were ever started again with its data, it would come back with outdated rows."
     expected: PT2M
     limit: PT15M
-  - id: 470-forget-rebuild-dc_new
+  - id: 480-forget-rebuild-dc_new
     phase: aftercare
     title: Clear the rebuild history of the new nodes
     apply:
@@ -1072,7 +1084,7 @@ steps:
     why: "Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently skip these ranges."
     expected: PT5S
     limit: PT15M
-  - id: 480-check-seeds
+  - id: 490-check-seeds
     phase: aftercare
     title: Check the seeds and auto_bootstrap of all nodes
     apply:

@@ -1047,7 +1047,18 @@ steps:
     why: Up to here the run can be rolled back. The next step makes the data of dc_old stale. Convoy first checks that the plan moves every keyspace that has replicas there.
     expected: PT15M
     limit: PT168H
-  - id: 470-detach-orders
+  - id: 470-snapshot-dc_old
+    phase: retirement
+    title: Take a snapshot on the nodes of dc_old
+    apply:
+      step: take-snapshot
+      datacenter: dc_old
+    undo:
+      why: This step comes after the point of no return.
+    why: "The old data is kept (target.keepOldData). Without a snapshot, a cleanup or a dropped table could still remove it from the old nodes."
+    expected: PT1M
+    limit: PT15M
+  - id: 480-detach-orders
     phase: retirement
     title: Remove the old datacenters from orders
     apply:
@@ -1058,7 +1069,7 @@ steps:
     why: "As long as externalDatacenters names dc_old, the new operator gives it back its replicas of system_auth after every change."
     expected: PT10S
     limit: PT15M
-  - id: 480-shrink-system_auth
+  - id: 490-shrink-system_auth
     phase: retirement
     title: Leave one replica of system_auth in dc_old
     apply:
@@ -1074,7 +1085,7 @@ steps:
     why: "Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to decommission nodes below its replication factor; one replica satisfies both."
     expected: PT5S
     limit: PT15M
-  - id: 490-withdraw-system_distributed
+  - id: 500-withdraw-system_distributed
     phase: retirement
     title: Remove dc_old from the replication of system_distributed
     apply:
@@ -1089,7 +1100,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 500-withdraw-system_traces
+  - id: 510-withdraw-system_traces
     phase: retirement
     title: Remove dc_old from the replication of system_traces
     apply:
@@ -1104,7 +1115,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds."
     expected: PT5S
     limit: PT15M
-  - id: 510-withdraw-archive
+  - id: 520-withdraw-archive
     phase: retirement
     title: Remove dc_old from the replication of archive
     apply:
@@ -1119,7 +1130,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 520-withdraw-customers
+  - id: 530-withdraw-customers
     phase: retirement
     title: Remove dc_old from the replication of customers
     apply:
@@ -1134,7 +1145,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 530-withdraw-orders
+  - id: 540-withdraw-orders
     phase: retirement
     title: Remove dc_old from the replication of orders
     apply:
@@ -1149,7 +1160,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 540-withdraw-scratch
+  - id: 550-withdraw-scratch
     phase: retirement
     title: Remove dc_old from the replication of scratch
     apply:
@@ -1164,7 +1175,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 550-withdraw-witness
+  - id: 560-withdraw-witness
     phase: retirement
     title: Remove dc_old from the replication of witness
     apply:
@@ -1179,7 +1190,7 @@ steps:
     why: "A node that is still a replica must stream its data away before it leaves, to nodes that leave next. Without replicas each node leaves within seconds. Convoy first checks that no hint is left and that the last comparison still holds."
     expected: PT5S
     limit: PT15M
-  - id: 560-pause-cass-operator-dc_old
+  - id: 570-pause-cass-operator-dc_old
     phase: retirement
     title: Pause the cass-operator of dc_old
     apply:
@@ -1192,7 +1203,7 @@ steps:
     why: "It would delete the pod of a node that has left the ring, and try to start the node again."
     expected: PT30S
     limit: PT15M
-  - id: 570-decommission-127.1.1.1
+  - id: 580-decommission-127.1.1.1
     phase: retirement
     title: Decommission 127.1.1.1
     apply:
@@ -1206,7 +1217,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 580-decommission-127.1.1.2
+  - id: 590-decommission-127.1.1.2
     phase: retirement
     title: Decommission 127.1.1.2
     apply:
@@ -1220,7 +1231,7 @@ steps:
     why: "One node at a time, so that the ring agrees on each before the next. A node that is down is removed by its host id instead."
     expected: PT1M
     limit: PT15M
-  - id: 590-decommission-127.1.1.3
+  - id: 600-decommission-127.1.1.3
     phase: retirement
     title: Decommission 127.1.1.3
     apply:
@@ -1234,7 +1245,7 @@ steps:
     why: "The last node leaves with --force: it holds the last replica of system_auth here, whose data also exists in dc_new."
     expected: PT1M
     limit: PT15M
-  - id: 600-withdraw-system_auth
+  - id: 610-withdraw-system_auth
     phase: retirement
     title: Remove dc_old from the replication of system_auth
     apply:
@@ -1249,7 +1260,28 @@ steps:
     why: "Cassandra allows this now that no node of dc_old is active. Without this step the role 'cassandra' could not log in, because its login reads at QUORUM over both datacenters."
     expected: PT5S
     limit: PT15M
-  - id: 610-retire-orders
+  - id: 620-keep-old-volumes
+    phase: retirement
+    title: Protect the volumes of orders again
+    apply:
+      step: keep-volumes
+      datacenters:
+        - dc-old
+      kept: true
+      locations:
+        - place:
+            namespace: orders
+          name: dc-old
+          clusterLabel: orders
+          datacenterLabels:
+            - dc-old
+            - dc_old
+    undo:
+      why: This step comes after the point of no return.
+    why: "If the annotation was removed during the move, the next step would delete the data that is to be kept."
+    expected: PT10S
+    limit: PT15M
+  - id: 630-retire-orders
     phase: retirement
     title: Mark the old cluster orders for deletion
     apply:
@@ -1280,7 +1312,7 @@ steps:
     why: "Its operators are still paused, so the deletion waits for them. When they run again, it is the first thing that they see; otherwise they would start the nodes anew, with outdated rows."
     expected: PT10S
     limit: PT15M
-  - id: 620-resume-operators
+  - id: 640-resume-operators
     phase: retirement
     title: Let the operators of the old side run again
     apply:
@@ -1296,9 +1328,9 @@ steps:
     why: "Only they can remove what they have made: a deletion waits for their finalizers."
     expected: PT30S
     limit: PT15M
-  - id: 630-clear-orders
+  - id: 650-clear-orders
     phase: retirement
-    title: Wait until nothing is left of orders
+    title: Wait until only the volumes are left of orders
     apply:
       step: clear-cluster
       name: orders
@@ -1312,12 +1344,13 @@ steps:
           datacenterLabels:
             - dc-old
             - dc_old
+      keepData: PT168H
     undo:
       why: This step comes after the point of no return.
-    why: "The data of the old volumes is outdated now, and costs money."
+    why: "Without their resources, the old nodes cannot start again."
     expected: PT3M
     limit: PT168H
-  - id: 640-forget-rebuild-dc_new
+  - id: 660-forget-rebuild-dc_new
     phase: aftercare
     title: Clear the rebuild history of the new nodes
     apply:
@@ -1328,7 +1361,7 @@ steps:
     why: "Cassandra keeps the list of copied ranges forever. A later rebuild would abort, or silently skip these ranges."
     expected: PT5S
     limit: PT15M
-  - id: 650-await-cluster
+  - id: 670-await-cluster
     phase: aftercare
     title: Wait until the operator reports no error for orders
     apply:
@@ -1339,7 +1372,7 @@ steps:
     why: "It has failed to change system_auth for as long as the old nodes were in the ring. Only a pass without an error sets up Reaper, Stargate and monitoring."
     expected: PT1M
     limit: PT1H
-  - id: 660-await-reaper
+  - id: 680-await-reaper
     phase: aftercare
     title: Wait until Reaper runs on the new side
     apply:

@@ -7,7 +7,7 @@ rules:
   - name: cassandra
     select: kind=cassandra
     access: {port: 9042, credentials: "env:${cluster.NAME}_CQL"}
-    target: {strategy: cassandra-add-datacenter}
+    target: {strategy: cassandra-add-datacenter, keepOldData: 7d}
   - name: kafka
     select: kind=kafka
     access: {port: 9092, jmx: {port: 7199}}

@@ -38,6 +38,7 @@ class Node:
     def __init__(self, order):
         self.order = order
         self.address = order.get("address")
+        self.mark = order.get("mark")
         self.is_new = bool(order.get("files"))
         self.digest = hashlib.sha256(json.dumps(order.get("files"), sort_keys=True).encode()).hexdigest()
         self.directory = STATE_DIR / quote(f"{order['cluster']}_{order['node']}", safe="")
@@ -107,7 +108,7 @@ def look(node, job):
     if node.is_new and not job:
         return node.answer("absent")
     if service == REFUSED or job.get("verb") == "stop":
-        return node.answer("stopped")
+        return {**node.answer("stopped"), "mark": job.get("mark")}
     return node.answer("failed", f"{node.address} is unreachable, so the node's state is unknown.")
 
 
@@ -120,7 +121,7 @@ def is_fulfilled(node, job, verb):
         # A running server that this provisioner has never touched keeps its configuration.
         has_files = not job or (done == "provide" and job["digest"] == node.digest)
         return has_files and node.probe_service() == OPEN
-    return done == "retire" or (done == verb and not node.has_open_port())
+    return done == "retire" or (done == verb and node.mark in (None, job.get("mark")) and not node.has_open_port())
 
 
 def decide(node, backend, verb):
@@ -143,7 +144,7 @@ def decide(node, backend, verb):
 
 def start_job(node, backend, verb, call_lock):
     """Forks the job. It inherits the job lock and holds it until it ends, however it ends."""
-    job = {"verb": verb, "address": node.address, "digest": node.digest, "succeeded": False}
+    job = {"verb": verb, "address": node.address, "digest": node.digest, "mark": node.mark, "succeeded": False}
     with open(node.log, "w") as log:
         node.save_job(job)
         child = os.fork()

@@ -8,6 +8,7 @@
   vars:
     ansible_pipelining: true
     service: "{{ services[convoy_order.software] }}"
+    has_mark: "{{ 'mark' in convoy_order }}"
   tasks:
     - name: Refuse an unknown verb
       ansible.builtin.fail:
@@ -65,11 +66,18 @@
       ansible.builtin.command:
         argv: [sh, -ec, "{{ service.stop }}"]
       changed_when: true
-      when: verb in ['stop', 'retire']
+      when: verb == 'stop' or (verb == 'retire' and not has_mark)
+
+    - name: Mark the data that is kept, or delete the marked data
+      ansible.builtin.command:
+        argv: "{{ ['sh', '-s', verb, convoy_order.mark] + service.data_dirs }}"
+        stdin: "{{ lookup('ansible.builtin.file', playbook_dir + '/../kept-data.sh') }}"
+      changed_when: true
+      when: verb in ['stop', 'retire'] and has_mark
 
     # The directories themselves may be mount points.
     - name: Delete the data
       ansible.builtin.command:
         argv: "{{ ['find', '-H'] + service.data_dirs + ['-mindepth', '1', '-delete'] }}"
       changed_when: true
-      when: verb == 'retire'
+      when: verb == 'retire' and not has_mark

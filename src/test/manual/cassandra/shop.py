@@ -4,6 +4,7 @@
 shop.py create ADDRESS DATACENTER          creates the schema, the roles and the rows from before the move
 shop.py write ADDRESS DATACENTER LEDGER    writes and reads until SIGTERM, and appends each acknowledged id to LEDGER
 shop.py dump ADDRESS DATACENTER [LEVEL]    prints every row, read through that one node
+shop.py recovered ADDRESS DATACENTER       creates the table shop.orders_old if it is missing, and prints its rows
 shop.py job ADDRESS DATACENTER             connects briefly and sends one write to shop.carts through that one node
 shop.py archive ADDRESS DATACENTER         creates the table shop.archive with the columns of shop.orders
 shop.py fill ADDRESS DATACENTER TABLE MIB  creates a table with that much random data
@@ -115,6 +116,13 @@ def dump(address, _datacenter, level="LOCAL_ONE"):
         print(f"{row.id}={row.item}")
 
 
+def recovered(address, datacenter):
+    session = connect(address, "admin", local_policy(datacenter))
+    session.execute("CREATE TABLE IF NOT EXISTS shop.orders_old (id text PRIMARY KEY, item text)")
+    for row in session.execute("SELECT id, item FROM shop.orders_old"):
+        print(f"{row.id}={row.item}")
+
+
 def job(address, _datacenter):
     session = connect(address, "shop", WhiteListRoundRobinPolicy([address]))
     session.execute("DELETE FROM shop.carts WHERE id = 'expired'")
@@ -170,6 +178,7 @@ if __name__ == "__main__":
         "create": create,
         "write": write,
         "dump": dump,
+        "recovered": recovered,
         "job": job,
         "fill": fill,
         "rotate": rotate,

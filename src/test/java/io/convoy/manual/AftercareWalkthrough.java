@@ -75,8 +75,8 @@ final class AftercareWalkthrough implements AutoCloseable {
         shell.run("convoy controls --set CC6.1=met --evidence 'key policy reviewed'");
     }
 
-    /** Does the repair, the backup check and the monitoring check, and closes the cluster. */
-    void closeCluster(List<String> oldNodes, String datacenter, List<String> nodes, List<String> ids) throws Exception {
+    /** Does the repair, the backup check and the monitoring check. */
+    void passChecks(List<String> oldNodes, String datacenter, List<String> nodes, List<String> ids) throws Exception {
         Walkthrough backups = shell.followPage("docs/guides/aftercare.md", "Backups");
         backups.runUpTo("convoy aftercare");
         shell.run("""
@@ -106,7 +106,6 @@ final class AftercareWalkthrough implements AutoCloseable {
                         .path("evidence")
                         .toString())
                 .contains("scrapes 2 of 2 new nodes", "Compared 1 alert rule");
-        settleTheRestAndReport(nodes.get(0) + " " + datacenter);
     }
 
     private static NodeTables openTables(String node) {
@@ -159,7 +158,7 @@ final class AftercareWalkthrough implements AutoCloseable {
         return count;
     }
 
-    private void settleTheRestAndReport(String nodeAndDatacenter) throws IOException {
+    void settleTheRestAndReport(String nodeAndDatacenter) throws IOException {
         softly.assertThat(awaitItem("seeds", item -> hasState(item, "OPEN") || hasState(item, "DONE"))
                         .path("detail")
                         .asText())

@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +105,28 @@ class ExampleProvisionersIT {
         assertThat(answer.path("state").asText()).isEqualTo("failed");
         assertThat(answer.path("detail").asText())
                 .contains(host().resolve("data").toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shell", "opentofu"})
+    void keptDataIsDeletedOnlyWhileItHasItsMarkAndNothingNewer(String backend) throws IOException {
+        Path rows = Files.writeString(
+                Files.createDirectories(host().resolve("data/shop")).resolve("rows"), "old");
+        saveOrder(oldNode(ADDRESS));
+        assertThat(answerAfter(backend, "stop").hasNonNull("mark")).isFalse();
+        saveOrder(oldNode(ADDRESS).put("mark", "first"));
+        assertThat(answerAfter(backend, "stop").path("mark").asText()).isEqualTo("first");
+
+        saveOrder(oldNode(ADDRESS).put("mark", "second"));
+        assertThat(answerAfter(backend, "retire").path("detail").asText()).contains("does not have the mark");
+        saveOrder(oldNode(ADDRESS).put("mark", "first"));
+        Files.setLastModifiedTime(rows, FileTime.from(Instant.now().plusSeconds(60)));
+        assertThat(answerAfter(backend, "retire").path("detail").asText()).contains(rows.toString());
+        assertThat(rows).exists();
+
+        Files.setLastModifiedTime(rows, FileTime.from(Instant.EPOCH));
+        assertThat(stateAfter(backend, "retire")).isEqualTo("absent");
+        assertThat(host().resolve("data")).isEmptyDirectory();
     }
 
     @Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Follows the Cassandra half of {@code docs/getting-started/first-migration.md} on stock Cassandra 4.1 with a host for each node, host names, TLS and JMX through ssh, while gocql and Python clients work, and then the {@link AftercareWalkthrough}. */
+/** Follows the Cassandra half of {@code docs/getting-started/first-migration.md} on stock Cassandra 4.1 with a host for each node, host names, TLS and JMX through ssh, while gocql and Python clients work, and then the {@link AftercareWalkthrough} and the {@link OldDataWalkthrough}. */
 @ExtendWith(OnLabHosts.class)
 @Tag("manual")
 class FirstCassandraMoveIT {
@@ -121,10 +121,19 @@ class FirstCassandraMoveIT {
             softly.assertThat(clients.readProblems()).isEmpty();
             acknowledged.addAll(clients.acknowledgedIds());
         }
-        assertOldNodesAreGone();
+        assertOldNodesAreStopped();
         assertNewNodesHave(acknowledged);
         assertLoginsAreAsBefore();
-        aftercare.closeCluster(OLD_NODES, NEW_DATACENTER, NEW_NODES, acknowledged);
+        aftercare.passChecks(OLD_NODES, NEW_DATACENTER, NEW_NODES, acknowledged);
+        String newNode = NEW_NODES.get(0) + " " + NEW_DATACENTER;
+        OldDataWalkthrough oldData = new OldDataWalkthrough(shell, softly, OLD_NODES.subList(0, 2));
+        oldData.recoverTable(
+                newNode,
+                acknowledged.subList(
+                        0, acknowledged.size() - newClients.acknowledgedIds().size()));
+        oldData.assertNodeCannotRejoin();
+        oldData.deleteData();
+        aftercare.settleTheRestAndReport(newNode);
         softly.assertThat(shell.execute(
                         "grep -rlE '(admin|jmx|convoy|store)-secret' convoy.log changeplans new-nodes provisioners/state "
                                 + "orders-evidence.html"))
@@ -177,14 +186,13 @@ class FirstCassandraMoveIT {
                 .contains("orders-eu-1.internal", "orders-eu-2.internal", "4 to add");
     }
 
-    private void assertOldNodesAreGone() {
+    private void assertOldNodesAreStopped() {
         softly.assertThat(host(LOST_NODE).resolve("data")).isNotEmptyDirectory();
         softly.assertThat(shell.run("convoy evidence orders"))
                 .contains("lost, not wiped", "A node is down")
                 .doesNotContain("overridden");
         for (String node : OLD_NODES.subList(0, 2)) {
             softly.assertThat(shell.pidDirectory().resolve(node)).doesNotExist();
-            softly.assertThat(host(node).resolve("data")).isEmptyDirectory();
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -88,5 +89,14 @@ public record LabNodeDirectory(Path path) {
         List<String> lines =
                 LabFiles.read(log).map(text -> text.lines().toList()).orElse(List.of());
         return String.join("\n", lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size()));
+    }
+
+    /** Stores the mark of data that a run keeps. */
+    public void writeMark(String mark) {
+        LabFiles.writeAtomically(path.resolve("mark"), mark);
+    }
+
+    public Optional<String> readMark() {
+        return LabFiles.read(path.resolve("mark"));
     }
 }

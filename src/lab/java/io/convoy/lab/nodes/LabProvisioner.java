@@ -121,6 +121,7 @@ public final class LabProvisioner implements Provisioner {
     public ProvisionState stop(NodeOrder order) {
         Optional<LabNode> node = directory.findNode(order.cluster().value(), order.node());
         node.filter(LabNode::isRunning).ifPresent(this::stopGracefully);
+        node.ifPresent(found -> order.mark().ifPresent(found.directory()::writeMark));
         return readState(order);
     }
 
@@ -162,7 +163,7 @@ public final class LabProvisioner implements Provisioner {
             return stateAfterStartupFailure(node, failures.get());
         }
         stopRequestedAtNanos.remove(node.directory().path());
-        return new ProvisionState.Stopped(node.address());
+        return new ProvisionState.Stopped(node.address(), "", node.directory().readMark());
     }
 
     private static ProvisionState stateAfterStartupFailure(LabNode node, int attempts) {

@@ -20,6 +20,7 @@ import io.convoy.inventory.model.Node;
 import io.convoy.inventory.model.NodeLayout;
 import io.convoy.inventory.model.NodeRoute;
 import io.convoy.inventory.model.Owner;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -219,6 +220,11 @@ final class ClusterSerializer {
         target.provisioning().provisioner().ifPresent(name -> tree.put("provisioner", name));
         target.provisioning().version().ifPresent(version -> tree.put("version", version));
         putUnlessEmpty(tree, "settings", target.provisioning().settings());
+        target.provisioning()
+                .keepOldData()
+                .ifPresent(kept -> tree.put(
+                        "keepOldData",
+                        kept.equals(Duration.ofDays(kept.toDays())) ? kept.toDays() + "d" : kept.toSeconds() + "s"));
         target.cutover().ifPresent(cutover -> tree.put("cutover", serializeCutover(cutover)));
         if (!target.zookeeperServers().isEmpty()) {
             tree.put("zookeeperServers", toStrings(target.zookeeperServers()));

@@ -1,5 +1,6 @@
 package io.convoy.inventory.model;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Locale;
 import java.util.Map;
@@ -8,14 +9,19 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The operator's choices for a cluster's new nodes.
+ * The operator's choices for creating a cluster's new nodes and retiring its old ones.
  *
  * @param provisioner the name of a provisioner in the server's configuration; if empty, the server's default is used
  * @param version the software version of the new nodes; if empty, the source's version is used
  * @param settings the Cassandra or Kafka settings that deliberately differ from the source; nested keys are joined by
  *     dots
+ * @param keepOldData how long the old nodes keep their data after the move; if empty, the run deletes it
  */
-public record Provisioning(Optional<String> provisioner, Optional<String> version, Map<String, String> settings) {
+public record Provisioning(
+        Optional<String> provisioner,
+        Optional<String> version,
+        Map<String, String> settings,
+        Optional<Duration> keepOldData) {
 
     public static final Provisioning DEFAULT = new Provisioning(Optional.empty(), Optional.empty(), Map.of());
 
@@ -46,6 +52,10 @@ public record Provisioning(Optional<String> provisioner, Optional<String> versio
         provisioner.ifPresent(ValueSyntax::requireIdentifier);
         version.ifPresent(ValueSyntax::requireVersion);
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
+    }
+
+    public Provisioning(Optional<String> provisioner, Optional<String> version, Map<String, String> settings) {
+        this(provisioner, version, settings, Optional.empty());
     }
 
     /**

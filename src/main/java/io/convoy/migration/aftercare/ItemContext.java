@@ -1,6 +1,7 @@
 package io.convoy.migration.aftercare;
 
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,9 @@ public interface ItemContext {
     MovedCluster cluster();
 
     Instant now();
+
+    /** Returns the item's due date in UTC, which an operator can change. */
+    LocalDate due();
 
     /**
      * Returns why the check must not put load on the cluster now: a hold, a closed window, a change freeze or another

@@ -5,8 +5,12 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +31,15 @@ public record MovedCluster(Run run, ChangePlan plan, Cluster before, Cluster aft
     public boolean isSimulated() {
 
         return plan.strategy().equals(SimulatedClusters.STRATEGY);
+    }
+
+    /** Returns how long the old nodes keep their data after the run, or empty if the run has deleted it. */
+    public Optional<Duration> findKeepOldData() {
+        return Stream.concat(
+                        listSteps(GeneralStep.RetireNodes.class).map(GeneralStep.RetireNodes::keepData),
+                        listSteps(KubernetesStep.ClearCluster.class).map(KubernetesStep.ClearCluster::keepData))
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /** Returns the plan's forward steps of the given type. */

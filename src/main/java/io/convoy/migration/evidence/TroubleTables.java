@@ -63,7 +63,8 @@ final class TroubleTables {
                 : 0;
         return lost == 0
                 ? Optional.empty()
-                : Optional.of(Plurals.format(lost, "node was", "nodes were")
-                        + " lost and not wiped. Any others are deleted, with their data.");
+                : Optional.of(Plurals.format(lost, "node was", "nodes were") + " lost and not wiped. Any others are "
+                        + (((GeneralStep.RetireNodes) step).keepData().isPresent() ? "stopped" : "deleted")
+                        + ", with their data.");
     }
 }

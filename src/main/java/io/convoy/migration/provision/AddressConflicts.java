@@ -81,6 +81,11 @@ public class AddressConflicts implements PlanCheck {
         return findAmong(isNew ? listOldHosts(cluster) : listNewHosts(cluster), node, address);
     }
 
+    /** Lists the addresses of the cluster's present and planned nodes. */
+    static Stream<String> listAddresses(Cluster cluster) {
+        return Stream.concat(listOldHosts(cluster), listNewHosts(cluster)).map(Host::address);
+    }
+
     private Optional<String> findAmong(Stream<Host> hosts, String node, String address) {
         return hosts.filter(host -> resolver.isSameHost(address, host.address()))
                 .findFirst()

@@ -1,6 +1,7 @@
 package io.convoy.migration.provision;
 
 import io.convoy.common.base.ClusterName;
+import io.convoy.common.base.RunId;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.MigrationTarget;
@@ -23,6 +24,8 @@ import java.util.TreeMap;
  * @param settings the software's own configuration keys, such as {@code cluster_name} or {@code seeds}; empty for a
  *     node that is to be stopped or deleted
  * @param ports the ports on which the node listens, by name
+ * @param mark the text that identifies the data of an old node that is kept. The provisioner stores it beside the data when it
+ *     stops the node, and deletes only data that has it.
  */
 public record NodeOrder(
         ClusterName cluster,
@@ -32,7 +35,8 @@ public record NodeOrder(
         String software,
         String version,
         Map<String, String> settings,
-        Map<String, Integer> ports) {
+        Map<String, Integer> ports,
+        Optional<String> mark) {
 
     /** The key in {@code settings} that holds the node's id, if its plan assigns one. */
     public static final String NODE_ID_KEY = "node.id";
@@ -49,6 +53,18 @@ public record NodeOrder(
     public NodeOrder {
         settings = Collections.unmodifiableMap(new TreeMap<>(settings));
         ports = Collections.unmodifiableMap(new TreeMap<>(ports));
+    }
+
+    public NodeOrder(
+            ClusterName cluster,
+            String node,
+            Placement placement,
+            Optional<String> address,
+            String software,
+            String version,
+            Map<String, String> settings,
+            Map<String, Integer> ports) {
+        this(cluster, node, placement, address, software, version, settings, ports, Optional.empty());
     }
 
     /** Creates a node description whose ports are derived from its settings alone. */
@@ -107,6 +123,12 @@ public record NodeOrder(
                 step.version(),
                 settings,
                 NodePorts.mergePorts(NodePorts.fromInventory(cluster, step.software(), node), ports));
+    }
+
+    /** Returns the order for a node whose data this run keeps. */
+    public NodeOrder withMarkOf(RunId run) {
+        return new NodeOrder(
+                cluster, node, placement, address, software, version, settings, ports, Optional.of(run + "." + node));
     }
 
     /** Replaces the placeholders in a setting. An IPv6 address gets brackets where a port follows it. */

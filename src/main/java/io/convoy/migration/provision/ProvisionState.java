@@ -1,5 +1,7 @@
 package io.convoy.migration.provision;
 
+import java.util.Optional;
+
 /** The state of one node, as reported by the provisioner that creates and deletes it. */
 public sealed interface ProvisionState {
 
@@ -29,10 +31,14 @@ public sealed interface ProvisionState {
         }
     }
 
-    /** The node is not running and is not known to be deleted. {@link Provisioner#provide} starts it again. */
-    record Stopped(String address, String diagnostics) implements ProvisionState {
+    /**
+     * The node is not running and is not known to be deleted. {@link Provisioner#provide} starts it again.
+     *
+     * @param mark the {@link NodeOrder#mark()} that the provisioner has stored, after it has disabled the node's start at boot
+     */
+    record Stopped(String address, String diagnostics, Optional<String> mark) implements ProvisionState {
         public Stopped(String address) {
-            this(address, "");
+            this(address, "", Optional.empty());
         }
     }
 

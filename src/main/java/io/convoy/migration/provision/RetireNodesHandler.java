@@ -14,7 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Asks the provisioner to delete every node of the step, and polls until none is left.
+ * Asks the provisioner to delete every node of the step, and polls until none is left. If the step keeps
+ * their data, the nodes pass the same checks but are only stopped; {@link KeptNodeDeleter} deletes them later.
  *
  * <p>{@link NodeIdentityCheck} first ensures that each machine is the one that is meant, because the other checks
  * already act on the nodes.
@@ -57,6 +58,7 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
 
     private Outcome retireNodes(RetireNodes step, StepContext context, Provisioner provisioner, DeletionProof proof) {
         NodeTally tally = new NodeTally();
+        boolean keepsData = step.keepData().isPresent();
         boolean reliesOnConfirmation = false;
         List<String> remarks = new ArrayList<>();
         for (PlannedNode node : step.nodes()) {
@@ -66,6 +68,10 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
             }
             NodeOrder order = NodeOrder.of(context.cluster(), step, node);
             ProvisionState stateBefore = provisioner.readState(order);
+            if (stateBefore instanceof ProvisionState.Absent && keepsData) {
+                remarks.add(node.name() + " was already deleted, so its data is not kept");
+                continue;
+            }
             if (stateBefore instanceof ProvisionState.Absent) {
                 tally.add(node, stateBefore);
                 continue;
@@ -80,15 +86,25 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
             if (obstacle.isPresent()) {
                 return obstacle.get();
             }
-            ProvisionState stateAfter = provisioner.retire(order, proof);
+            ProvisionState stateAfter = keepsData
+                    ? stopForGood(provisioner, order.withMarkOf(context.run()))
+                    : provisioner.retire(order, proof);
             boolean isConfirmed = context.confirmation().isPresent()
                     && stateBefore instanceof ProvisionState.Stopped
                     && stateAfter instanceof ProvisionState.ActionRequired action
                     && action.confirmable();
             reliesOnConfirmation |= isConfirmed;
-            tally.add(node, isConfirmed ? new ProvisionState.Absent() : stateAfter);
+            if (isConfirmed) {
+                stateAfter = keepsData ? stateBefore : new ProvisionState.Absent();
+            }
+            if (keepsData && stateAfter instanceof ProvisionState.Stopped stopped) {
+                KeptNode.save(context, node, stopped);
+            }
+            tally.add(node, stateAfter);
         }
-        Outcome outcome = tally.toOutcome(ProvisionState.Absent.class, "are gone", settings.askAgain());
+        Outcome outcome = keepsData
+                ? tally.toOutcome(ProvisionState.Stopped.class, "are stopped with their data", settings.askAgain())
+                : tally.toOutcome(ProvisionState.Absent.class, "are gone", settings.askAgain());
         if (outcome instanceof Outcome.NeedsOperator needsOperator) {
             // Poll less often, because each poll's safety check reads the whole cluster and the operator may take
             // hours. The operator's confirmation triggers an immediate poll anyway.
@@ -101,7 +117,8 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
             return outcome;
         }
         if (reliesOnConfirmation) {
-            remarks.add("Convoy saw only that their ports are closed. The operator confirmed the deletion: "
+            remarks.add("Convoy saw only that their ports are closed. The operator confirmed "
+                    + (keepsData ? "that they do not start at boot: " : "the deletion: ")
                     + context.confirmation().orElseThrow().strip());
         }
         Outcome finalOutcome = new Outcome.Done(
@@ -109,5 +126,21 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
         // Check once more that the cluster does not need the nodes, because data may have reached a node between its
         // last check and its shutdown.
         return guard.checkNodes(step, context, step.nodes()).orElse(finalOutcome);
+    }
+
+    /** Stops the node. Only a provisioner that reports the order's mark is known to have disabled the start at boot. */
+    private static ProvisionState stopForGood(Provisioner provisioner, NodeOrder order) {
+        ProvisionState state = provisioner.stop(order);
+        boolean needsOperator = state instanceof ProvisionState.ActionRequired
+                || (state instanceof ProvisionState.Stopped stopped
+                        && !stopped.mark().equals(order.mark()));
+        return needsOperator
+                ? new ProvisionState.ActionRequired(
+                        "Stop " + order.software() + " on " + order.node()
+                                + order.address()
+                                        .map(address -> " (" + address + ")")
+                                        .orElse("") + ", disable its start at boot, and keep its data.",
+                        true)
+                : state;
     }
 }

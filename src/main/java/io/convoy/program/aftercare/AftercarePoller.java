@@ -13,6 +13,7 @@ import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -150,6 +151,11 @@ class AftercarePoller {
         @Override
         public MovedCluster cluster() {
             return cluster;
+        }
+
+        @Override
+        public LocalDate due() {
+            return item.due();
         }
 
         @Override

@@ -10,6 +10,7 @@ import io.convoy.migration.aftercare.CheckResult;
 import io.convoy.migration.aftercare.ItemContext;
 import io.convoy.migration.aftercare.ItemDefinition;
 import io.convoy.migration.aftercare.MovedCluster;
+import io.convoy.migration.aftercare.OldDataDeleter;
 import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.migration.plan.model.PlannedNode;
 import jakarta.inject.Singleton;
@@ -50,21 +51,28 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
         MovedNodes nodes = MovedNodes.of(cluster);
         List<ItemDefinition> items = new ArrayList<>();
         if (!nodes.retired().isEmpty()) {
+            // The deletion of kept data needs the machines and their names.
+            String precondition =
+                    cluster.findKeepOldData().isPresent() ? "Finish the item " + OldDataDeleter.ITEM + " first. " : "";
+            Duration dueAfter = DUE_AFTER.plus(cluster.findKeepOldData().orElse(Duration.ZERO));
             items.add(new ItemDefinition(
                     "volumes",
                     "The old machines and volumes are released",
-                    "Check at your provider that no machine, volume or snapshot of these nodes is still billed: "
+                    precondition
+                            + "Check at your provider that no machine, volume or snapshot of these nodes is still billed: "
                             + describe(nodes.retired()) + ".",
-                    DUE_AFTER,
+                    dueAfter,
                     ItemDefinition.Start.MANUAL));
             List<String> names = listOldNames(cluster);
             items.add(new ItemDefinition(
                     "dns-names",
                     "No DNS name leads to an old node",
-                    names.isEmpty()
-                            ? "The inventory has no host name of the old side. Delete or change any DNS record that has an old node's address."
-                            : "Delete these names, or point them at the new nodes: " + String.join(", ", names) + ".",
-                    DUE_AFTER,
+                    precondition
+                            + (names.isEmpty()
+                                    ? "The inventory has no host name of the old side. Delete or change any DNS record that has an old node's address."
+                                    : "Delete these names, or point them at the new nodes: " + String.join(", ", names)
+                                            + "."),
+                    dueAfter,
                     names.isEmpty() ? ItemDefinition.Start.MANUAL : ItemDefinition.Start.AUTOMATIC));
         }
         cluster.listSteps(KubernetesStep.ReportReleases.class)

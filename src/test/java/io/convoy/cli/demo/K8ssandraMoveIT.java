@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.cli.client.ConvoyClient;
 import io.convoy.lab.cassandraclients.ClusterAdministrator;
 import io.convoy.lab.cassandraclients.CqlClientConfig;
 import io.convoy.lab.k8ssandra.K8ssandraLab;
@@ -12,6 +13,7 @@ import io.convoy.lab.kubernetes.KubernetesObject;
 import io.convoy.lab.kubernetes.LabKubernetesClient;
 import io.convoy.lab.kubernetes.LabResourceKind;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -47,6 +49,7 @@ class K8ssandraMoveIT {
         rig = ShopRig.start(
                 new K8ssandraDemoCluster.Layout(List.of("dc-old", "dc-east"), List.of("west", "east"), reaper),
                 ShopRig.inventoryWithTwoDatacenters()
+                        .replace("      strategy:", "      keepOldData: 7d\n      strategy:")
                         .replaceAll("context: (old|new),", "context: $1, contexts: {west: $1-west, east: $1-east},"));
     }
 
@@ -110,11 +113,24 @@ class K8ssandraMoveIT {
         convoy.cutOver(run, rig.workload());
         convoy.killAndRestartAt(run, "decommission-node");
 
-        rig.finishAndAssertMigrated();
+        rig.finishAndAssertMigrated(K8ssandraMoveIT::deleteKeptVolumes);
         assertThat(listDatacenters(kubernetes.newSide().apiOf("west"))).containsExactly("dc-new");
         assertThat(listDatacenters(kubernetes.newSide().apiOf("east"))).containsExactly("dc-east2");
         assertThat(readToolPasswords(kubernetes.newSide())).isEqualTo(toolPasswords);
         assertNewOperatorHasTakenOver(kubernetes, toolPasswords.getOrDefault("shop-reaper", ""));
+    }
+
+    private static void deleteKeptVolumes() {
+        assertThat(rig.shop().kubernetes().listOldSideResources())
+                .hasSize(4)
+                .allMatch(resource -> resource.startsWith("persistentvolumeclaims"));
+        ConvoyClient client = rig.convoy().client();
+        client.put("/clusters/shop/aftercare/old-data/assignment", Map.of("due", "2000-01-01"));
+        client.post("/clusters/shop/aftercare/old-data/start", Map.of());
+        await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> assertThat(
+                        client.get("/clusters/shop/aftercare").path("items").valueStream())
+                .anyMatch(item -> item.path("id").asText().equals("old-data")
+                        && item.path("state").asText().equals("DONE")));
     }
 
     private static Map<String, String> readToolPasswords(KubernetesSide side) {

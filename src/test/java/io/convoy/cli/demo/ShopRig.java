@@ -114,7 +114,12 @@ record ShopRig(K8ssandraDemoCluster shop, TestConvoy convoy, CassandraDemoWorklo
     }
 
     void finishAndAssertMigrated() {
+        finishAndAssertMigrated(() -> {});
+    }
+
+    void finishAndAssertMigrated(Runnable aftercare) {
         driveRunToEnd(false, "SUCCEEDED");
+        aftercare.run();
         assertThat(shop.verifyIndependently(false)).isEmpty();
         assertOldOperatorsRun();
         assertThat(workload.verifyAndReport(false).fault()).isEmpty();

@@ -22,8 +22,12 @@ import io.convoy.migration.aftercare.MovedCluster;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepDraft;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +45,16 @@ public final class InMemoryItemContext implements ItemContext {
     private Optional<String> withholdReason = Optional.empty();
     private Runnable reportListener = () -> {};
 
+    private LocalDate due = LocalDate.EPOCH;
+
     public InMemoryItemContext(Cluster after) {
+        this(RunId.random(), after, after, List.of());
+    }
+
+    /** Creates the context of a run with these steps that has just ended. */
+    public InMemoryItemContext(RunId id, Cluster before, Cluster after, List<Step> steps) {
         Run run = new Run(
-                RunId.random(),
+                id,
                 after.name(),
                 "wave",
                 1,
@@ -53,9 +64,26 @@ public final class InMemoryItemContext implements ItemContext {
                 now(),
                 now(),
                 Actor.CONVOY);
-        ChangePlan plan =
-                new ChangePlan("fleet", after.name(), "cassandra-add-datacenter", "", List.of(), List.of(), List.of());
-        this.cluster = new MovedCluster(run, plan, after, after);
+        ChangePlan plan = new ChangePlan(
+                "fleet",
+                after.name(),
+                "cassandra-add-datacenter",
+                "",
+                List.of(),
+                List.of(),
+                StepDraft.assignIds(steps.stream()
+                        .map(step -> StepDraft.of("retirement", step.tag(), "", step, Duration.ZERO))
+                        .toList()));
+        this.cluster = new MovedCluster(run, plan, before, after);
+    }
+
+    public void setDue(LocalDate date) {
+        due = date;
+    }
+
+    @Override
+    public LocalDate due() {
+        return due;
     }
 
     public void withhold(@Nullable String reason) {

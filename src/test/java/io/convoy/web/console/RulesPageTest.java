@@ -69,4 +69,17 @@ class RulesPageTest {
 
         earlier.press(SAVE).expect(422, "Another user");
     }
+
+    @Test
+    void aNewRuleKeepsTheOldDataForAWeek() {
+        FormPage.open("/ui/rules/edit")
+                .set("name", "google")
+                .set("select", "name=" + cluster)
+                .set("to:aws/us-east-1", "gcp/us-east4")
+                .press(PREVIEW)
+                .press(SAVE)
+                .expect(303);
+
+        FormPage.open("/ui/rules/inventory?resolved=true&fleet=" + cluster).expect(200, "keepOldData", "7d");
+    }
 }

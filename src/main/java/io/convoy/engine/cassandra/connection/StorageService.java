@@ -188,6 +188,16 @@ public final class StorageService {
         });
     }
 
+    /** Starts to flush all keyspaces and to take their snapshot. The future gives the tag once the snapshot is complete. */
+    public Future<String> startSnapshot(String tag) {
+        Object[] arguments = {tag, new TreeMap<String, String>(), new String[0]};
+        String[] signature = {STRING_TYPE, Map.class.getName(), String[].class.getName()};
+        return node.startOperationForResult(beans -> {
+            beans.invoke(STORAGE_SERVICE, "takeSnapshot", arguments, signature);
+            return tag;
+        });
+    }
+
     /** Starts the operation {@code verify} with all its flags off. Their number depends on the Cassandra version. */
     Future<Integer> startVerify(int flagCount, String keyspace) {
         List<Object> arguments = new ArrayList<>(Collections.nCopies(flagCount, false));

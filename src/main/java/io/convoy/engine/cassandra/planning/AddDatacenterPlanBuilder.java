@@ -178,6 +178,8 @@ public final class AddDatacenterPlanBuilder {
         migrations.forEach(migration -> drafts.addAll(new CutoverPhase(migration, policy).createSteps()));
         drafts.add(CutoverPhase.draftPointOfNoReturn(
                 migrations.stream().map(DatacenterMigration::source).toList()));
+        migrations.forEach(migration ->
+                new RetirementPhase(migration, policy).draftSnapshot().ifPresent(drafts::add));
         drafts.addAll(nodeSteps.detachSteps());
         Optional<Topology> topology = fullTopology;
         for (DatacenterMigration plannedMigration : migrations) {

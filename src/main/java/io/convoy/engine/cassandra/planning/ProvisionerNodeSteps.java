@@ -5,6 +5,7 @@ import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.preflight.TargetSettings;
 import io.convoy.engine.cassandra.preflight.WorkRates;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.PlannedNode;
@@ -100,17 +101,20 @@ final class ProvisionerNodeSteps implements NodeLifecycleSteps {
 
     private StepDraft draftRetirement(DatacenterMigration migration) {
         List<PlannedNode> nodes = migration.sourceNodes();
+        Optional<Duration> keepData = Provisioning.of(migration.cluster()).keepOldData();
         TargetSettings settings = new TargetSettings(migration);
         return StepDraft.of(
                         RetirementPhase.PHASE,
                         "retire-" + migration.source(),
-                        "Stop and delete the " + Plurals.format(nodes.size(), "node") + " of " + migration.source(),
+                        (keepData.isPresent() ? "Stop the " : "Stop and delete the ")
+                                + Plurals.format(nodes.size(), "node") + " of " + migration.source(),
                         new RetireNodes(
                                 migration.source(),
                                 SOFTWARE,
                                 settings.sourceVersion(),
                                 nodes,
-                                toPortMap(settings.sourcePort())),
+                                toPortMap(settings.sourcePort()),
+                                keepData),
                         rates.nodeStart())
                 .withReason("A decommissioned node's process keeps running and must be stopped. If it were ever started"
                         + " again with its data, it would come back with outdated rows.")

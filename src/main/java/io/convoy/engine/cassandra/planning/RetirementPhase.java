@@ -7,6 +7,8 @@ import io.convoy.engine.cassandra.preflight.KeyspaceMigration;
 import io.convoy.engine.cassandra.preflight.OperatorReplication;
 import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.preflight.WorkRates;
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import io.convoy.migration.plan.model.GeneralStep;
@@ -66,6 +68,19 @@ final class RetirementPhase {
         systemAuth.map(this::draftSystemAuthWithdrawal).ifPresent(steps::add);
         steps.addAll(retirementSteps);
         return steps;
+    }
+
+    /** Returns the snapshot of the old datacenter, if its data is kept. */
+    Optional<StepDraft> draftSnapshot() {
+        return Provisioning.of(migration.cluster()).keepOldData().map(kept -> StepDraft.of(
+                        PHASE,
+                        "snapshot-" + migration.source(),
+                        "Take a snapshot on the nodes of " + migration.source(),
+                        new CassandraStep.TakeSnapshot(migration.source()),
+                        rates.nodeLeave())
+                .withReason(
+                        "The old data is kept (target.keepOldData). Without a snapshot, a cleanup or a dropped table could still remove it from the old nodes.")
+                .notUndone(NO_UNDO_NOTE));
     }
 
     private StepDraft draftSystemAuthShrink(KeyspaceMigration systemAuth) {

@@ -18,10 +18,11 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Waits until the Kubernetes operators have removed the old cluster's datacenters, and then deletes the volume claims
- * that an earlier step had protected. Only claims with the labels of both the cluster and the datacenter are deleted.
+ * that an earlier step had protected, unless the plan keeps them. Only claims with the labels of both the cluster and the datacenter are deleted.
  */
 @Singleton
 final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
@@ -67,6 +68,9 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
             if (cluster.isPresent() && !isRemovalDeferred) {
                 return waitForOperator(step.name(), pausingClusters);
             }
+            if (step.keepData().isPresent()) {
+                return recordKeptClaims(step, side, context);
+            }
             int remainingClaims = step.locations().orElseGet(() -> guessLocations(step, side)).stream()
                     .filter(location -> step.datacenters().contains(location.name()))
                     .mapToInt(location -> side.deleteVolumeClaims(location, context.proof()))
@@ -88,6 +92,21 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
                             : "Nothing is left of the old cluster " + step.name(),
                     volumes);
         });
+    }
+
+    private static Outcome recordKeptClaims(ClearCluster step, KubernetesSide side, StepContext context) {
+        List<Resource> claims = step.locations().orElseThrow().stream()
+                .flatMap(location -> side.listVolumeClaims(location).stream())
+                .filter(claim -> !claim.isBeingDeleted())
+                .toList();
+        if (claims.isEmpty()) {
+            return Outcome.giveUp(
+                    "No volume claim of " + step.name()
+                            + " is left, although its data was to be kept. Check whether the volumes still exist, and then override this step");
+        }
+        KeptClaims.save(context.notes(), claims);
+        return Outcome.done("The datacenters of " + step.name() + " are gone. These volume claims are kept: "
+                + claims.stream().map(Resource::name).collect(Collectors.joining(", ")));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.DatacenterSnapshot;
 import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.migration.plan.model.Fact;
 import io.convoy.migration.plan.model.Fact.Weight;
 import io.convoy.migration.plan.model.KubernetesStep.ApplyCluster;
@@ -31,6 +32,7 @@ import io.convoy.migration.plan.model.PlatformPhases;
 import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -361,7 +363,21 @@ final class KubernetesPhases {
                 .flatMap(datacenter -> datacenter.version().stream())
                 .findFirst()
                 .orElse(migration.cluster().version());
-        return List.of(
+        Optional<Duration> keepData = Provisioning.of(migration.cluster()).keepOldData();
+        List<StepDraft> steps = new ArrayList<>();
+        if (keepData.isPresent()) {
+            steps.add(StepDraft.of(
+                            RETIREMENT,
+                            "keep-old-volumes",
+                            "Protect the volumes of " + name + " again",
+                            KeepVolumes.of(locations, true),
+                            SHORT_STEP_DURATION)
+                    .withReason(
+                            "If the annotation was removed during the move, the next step would delete the data that is to be kept.")
+                    .notUndone(AFTER_POINT_OF_NO_RETURN));
+        }
+        Collections.addAll(
+                steps,
                 StepDraft.of(
                                 RETIREMENT,
                                 "retire-" + name,
@@ -385,11 +401,18 @@ final class KubernetesPhases {
                 StepDraft.of(
                                 RETIREMENT,
                                 "clear-" + name,
-                                "Wait until nothing is left of " + name,
-                                new ClearCluster(name, datacenters, Optional.of(locations)),
+                                (keepData.isPresent()
+                                                ? "Wait until only the volumes are left of "
+                                                : "Wait until nothing is left of ")
+                                        + name,
+                                new ClearCluster(name, datacenters, Optional.of(locations), keepData),
                                 DURATION_PER_POD)
-                        .withReason("The data of the old volumes is outdated now, and costs money.")
+                        .withReason(
+                                keepData.isPresent()
+                                        ? "Without their resources, the old nodes cannot start again."
+                                        : "The data of the old volumes is outdated now, and costs money.")
                         .notUndone(AFTER_POINT_OF_NO_RETURN)
                         .withTimeLimit(Duration.ofDays(7)));
+        return steps;
     }
 }

@@ -5,6 +5,7 @@ import io.convoy.engine.k8ssandra.model.InstalledOperator;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.DatacenterSnapshot;
 import io.convoy.engine.k8ssandra.planning.KubernetesSnapshot.SideSnapshot;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
 import io.convoy.migration.plan.model.KubernetesStep.Place;
@@ -77,12 +78,15 @@ final class OperatorChecks {
                     "Check its WATCH_NAMESPACE, and " + LIST_DEPLOYMENTS + ".");
         }
         if (!datacenter.canKeepVolumes()) {
+            boolean mustKeep =
+                    Provisioning.of(migration.cluster()).keepOldData().isPresent();
             findings.add(
                     new Finding(
-                            Severity.WARNING,
+                            mustKeep ? Severity.BLOCKER : Severity.WARNING,
                             "datacenter " + datacenter.spec().cassandraName(),
                             "Convoy cannot protect its volumes: cass-operator before 1.25 deletes the claims with the resource, whatever its annotations say.",
-                            "Set persistentVolumeReclaimPolicy: Retain on their PersistentVolumes, and delete these yourself after the move. Or upgrade the operator."));
+                            (mustKeep ? "Remove target.keepOldData. " : "")
+                                    + "Set persistentVolumeReclaimPolicy: Retain on their PersistentVolumes, and delete these yourself after the move. Or upgrade the operator."));
         }
     }
 

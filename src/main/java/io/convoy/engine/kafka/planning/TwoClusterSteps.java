@@ -11,6 +11,7 @@ import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.MigrationTarget.Cutover;
+import io.convoy.inventory.model.Provisioning;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.GeneralStep.Gate;
@@ -272,16 +273,21 @@ record TwoClusterSteps(TwoClusterMigration migration) {
                 .notUndone("This step changes nothing.");
     }
 
+    Optional<Duration> findKeepOldData() {
+        return Provisioning.of(migration.nodes().cluster()).keepOldData();
+    }
+
     StepDraft retireSourceStep() {
         return StepDraft.of(
                         "retirement",
                         "retire-" + source(),
                         "Stop the brokers of " + source(),
                         RetirementSteps.ofOldBrokers(
-                                migration.nodes(),
-                                migration.nodes().sourceNodes(),
-                                migration.sourceBroker(),
-                                migration.sourceState().map(SourceState::view)),
+                                        migration.nodes(),
+                                        migration.nodes().sourceNodes(),
+                                        migration.sourceBroker(),
+                                        migration.sourceState().map(SourceState::view))
+                                .withKeepData(findKeepOldData()),
                         DURATION_PER_NODE)
                 .withReason("Right before they stop, Convoy checks again that no topic is hidden from it,"
                         + " that none has grown for "

@@ -11,6 +11,7 @@ import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.inventory.model.Quoted;
 import io.convoy.inventory.model.ValueSyntax;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,7 +21,7 @@ import java.util.stream.Collectors;
 /**
  * Reads from an inventory file how a migration's new nodes are created: the tool that creates them ({@code
  * target.provisioner}), their software version ({@code target.version}), and the settings in which they differ from the
- * old nodes ({@code target.settings}).
+ * old nodes ({@code target.settings}). It also reads {@code target.keepOldData}.
  */
 final class ProvisioningBinder {
 
@@ -31,6 +32,8 @@ final class ProvisioningBinder {
     /** Matches a literal password, as opposed to a reference, inside a JAAS line or a serialized collection. */
     private static final Pattern EMBEDDED_SECRET = Pattern.compile(
             "(?i)((password|secret)\"?\\s*+[=:]|\\buser_\\S{1,200}?\\s*+=)\\s*+[\"']?+(?!\\$\\{(env|file):)[^\\s\"']");
+
+    private static final int MAX_KEPT_DAYS = 3650;
 
     private final ProblemCollector problems;
 
@@ -50,7 +53,16 @@ final class ProvisioningBinder {
         return new Provisioning(
                 target.readOptional("provisioner", ValueSyntax::requireIdentifier),
                 target.readOptional("version", ValueSyntax::requireVersion),
-                settings);
+                settings,
+                target.readOptional("keepOldData", ProvisioningBinder::parseKeepOldData));
+    }
+
+    private static Duration parseKeepOldData(String text) {
+        Duration duration = ValueSyntax.parseDuration(text, Duration.ofSeconds(1));
+        if (duration.toDays() > MAX_KEPT_DAYS) {
+            throw new IllegalArgumentException(Quoted.of(text) + " is too long: " + MAX_KEPT_DAYS + "d at most");
+        }
+        return duration;
     }
 
     private void flattenSettings(

@@ -56,6 +56,7 @@ final class TargetBinder {
             "provisioner",
             "version",
             "settings",
+            "keepOldData",
             "waivers",
             "existing",
             "workers",

@@ -117,7 +117,8 @@ public final class PlanEditor {
                     ? old.undo().step()
                     : old.undo().step().map(edit);
             String title = apply instanceof RetireNodes retire && !apply.equals(old.apply())
-                    ? "Stop and delete the nodes of " + retire.datacenter()
+                    ? (retire.keepData().isPresent() ? "Stop the nodes of " : "Stop and delete the nodes of ")
+                            + retire.datacenter()
                     : old.title();
             String undoReason = undo.equals(old.undo().step()) || !(undo.orElse(null) instanceof SetReplication back)
                     ? old.undo().why()

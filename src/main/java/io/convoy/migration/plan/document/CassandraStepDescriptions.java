@@ -35,6 +35,7 @@ import io.convoy.migration.plan.model.CassandraStep.RepairViews;
 import io.convoy.migration.plan.model.CassandraStep.RestrictRoles;
 import io.convoy.migration.plan.model.CassandraStep.ResumeRepairs;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
+import io.convoy.migration.plan.model.CassandraStep.TakeSnapshot;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.VerifySettings;
 import io.convoy.migration.plan.model.Replication;
@@ -315,6 +316,12 @@ final class CassandraStepDescriptions {
                             + " -- KEYSPACE",
                     new ClientImpact(
                             "Every node reads its data once to build Merkle trees, as for a repair. Where replicas disagree, reading and repairing single rows can bring deleted ones back."),
+                    ResidualRisk.NONE),
+            new StepDescription<>(
+                    TakeSnapshot.class,
+                    s -> "Every node of " + code(s.datacenter()) + " has a snapshot of all keyspaces.",
+                    s -> "nodetool snapshot, on every node of " + s.datacenter(),
+                    ClientImpact.NONE,
                     ResidualRisk.NONE),
             new StepDescription<>(
                     ForgetRebuild.class,

@@ -91,7 +91,11 @@ final class GeneralStepDescriptions {
                     ResidualRisk.NONE),
             new StepDescription<>(
                     RetireNodes.class,
-                    s -> describeNodes(s.nodes()) + " of " + code(s.datacenter()) + " are deleted, with their data.",
+                    s -> describeNodes(s.nodes()) + " of " + code(s.datacenter())
+                            + s.keepData()
+                                    .map(kept -> " are stopped, and keep their data for at least "
+                                            + DurationText.format(kept) + ".")
+                                    .orElse(" are deleted, with their data."),
                     noCommand(),
                     ClientImpact.NONE,
                     ResidualRisk.NONE));

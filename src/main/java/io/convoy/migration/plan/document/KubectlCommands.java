@@ -75,7 +75,8 @@ final class KubectlCommands {
                         .map(location -> kubectl(OLD, location.place()) + " wait --for=delete cassandradatacenter/"
                                 + location.name()))
                 .orElseGet(() -> Stream.of("kubectl $OLD wait --for=delete k8ssandracluster/" + step.name()));
-        return Stream.concat(waits, deletions).collect(Collectors.joining(" && "));
+        return (step.keepData().isPresent() ? waits : Stream.concat(waits, deletions))
+                .collect(Collectors.joining(" && "));
     }
 
     private static String deleteClaims(String clusterLabel, List<String> datacenterLabels) {

@@ -3,6 +3,7 @@ package io.convoy.migration.plan.document;
 import static io.convoy.migration.plan.document.StepPhrases.code;
 import static io.convoy.migration.plan.document.StepPhrases.codes;
 
+import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
 import io.convoy.migration.plan.document.StepDescription.ClientImpact;
 import io.convoy.migration.plan.document.StepDescription.ResidualRisk;
@@ -166,7 +167,11 @@ final class KubernetesStepDescriptions {
                     s -> "The datacenters of " + code(s.name()) + " are gone from the old side"
                             + (s.datacenters().isEmpty()
                                     ? "."
-                                    : ", and the volumes of " + codes(s.datacenters()) + " are deleted."),
+                                    : ", and the volumes of " + codes(s.datacenters())
+                                            + s.keepData()
+                                                    .map(kept ->
+                                                            " are kept for at least " + DurationText.format(kept) + ".")
+                                                    .orElse(" are deleted.")),
                     KubectlCommands::clearCluster,
                     ClientImpact.NONE,
                     ResidualRisk.NONE),

@@ -333,4 +333,7 @@ public sealed interface CassandraStep extends Step {
      * those ranges.
      */
     record ForgetRebuild(String datacenter) implements CassandraStep {}
+
+    /** Takes a snapshot of all keyspaces on every node of an old datacenter, before it loses its replicas. */
+    record TakeSnapshot(String datacenter) implements CassandraStep {}
 }

@@ -125,16 +125,18 @@ public sealed interface GeneralStep extends Step {
     }
 
     /**
-     * Has the provisioner stop these nodes and delete them with their data.
+     * Has the provisioner stop these nodes and delete them with their data, unless that is kept.
      *
      * @param ports the ports on which the nodes listen, by name, or empty to derive them from the inventory's endpoints
+     * @param keepData if present, the nodes are only stopped, and aftercare deletes them after this time
      */
     record RetireNodes(
             String datacenter,
             String software,
             String version,
             List<PlannedNode> nodes,
-            Optional<Map<String, Integer>> ports)
+            Optional<Map<String, Integer>> ports,
+            Optional<Duration> keepData)
             implements GeneralStep {
         public RetireNodes {
             nodes = List.copyOf(nodes);
@@ -142,7 +144,20 @@ public sealed interface GeneralStep extends Step {
         }
 
         public RetireNodes withNodes(List<PlannedNode> newNodes) {
-            return new RetireNodes(datacenter, software, version, newNodes, ports);
+            return new RetireNodes(datacenter, software, version, newNodes, ports, keepData);
+        }
+
+        public RetireNodes withKeepData(Optional<Duration> duration) {
+            return new RetireNodes(datacenter, software, version, nodes, ports, duration);
+        }
+
+        public RetireNodes(
+                String datacenter,
+                String software,
+                String version,
+                List<PlannedNode> nodes,
+                Optional<Map<String, Integer>> ports) {
+            this(datacenter, software, version, nodes, ports, Optional.empty());
         }
 
         /** Creates a step that derives the nodes' ports from the inventory. */

@@ -1,5 +1,6 @@
 package io.convoy.migration.plan.model;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -225,13 +226,22 @@ public sealed interface KubernetesStep extends Step {
     }
 
     /**
-     * Waits until the old cluster is gone and deletes its volumes.
+     * Waits until the old cluster is gone and deletes its volumes, unless they are kept.
      *
      * @param datacenters the resource names of the datacenters whose volumes are deleted
      * @param locations all datacenters of the cluster; empty in plans made by earlier Convoy releases
+     * @param keepData if present, the volumes stay, and aftercare deletes them after this time
      */
-    record ClearCluster(String name, List<String> datacenters, Optional<List<DatacenterLocation>> locations)
+    record ClearCluster(
+            String name,
+            List<String> datacenters,
+            Optional<List<DatacenterLocation>> locations,
+            Optional<Duration> keepData)
             implements KubernetesStep {
+        public ClearCluster(String name, List<String> datacenters, Optional<List<DatacenterLocation>> locations) {
+            this(name, datacenters, locations, Optional.empty());
+        }
+
         public ClearCluster {
             locations = locations.map(List::copyOf);
             datacenters = List.copyOf(datacenters);

@@ -31,7 +31,7 @@ public final class TargetKeys implements PlanCheck {
 
     private static final String CASSANDRA = "cassandra-add-datacenter";
     private static final String K8SSANDRA = "k8ssandra-new-cluster";
-    private static final String SHARED = "kafka-shared-cluster";
+    static final String SHARED = "kafka-shared-cluster";
     private static final String DRAIN_OUT = "kafka-drain-out";
     private static final String MIRROR_MAKER = "kafka-mirror-maker";
     private static final String PRETEND = SimulatedClusters.STRATEGY;
@@ -48,6 +48,14 @@ public final class TargetKeys implements PlanCheck {
             .used(ALWAYS, K8SSANDRA, SHARED, DRAIN_OUT, MIRROR_MAKER)
             .used(IF_REPLACING, CASSANDRA)
             .otherwise(NO_CUTOVER, SET_REPLACES);
+
+    static final TargetKey KEEP_OLD_DATA = TargetKey.of(
+                    "keepOldData", target -> target.provisioning().keepOldData().isPresent())
+            .used(ALWAYS, K8SSANDRA, DRAIN_OUT, MIRROR_MAKER)
+            .used(IF_REPLACING, CASSANDRA)
+            .otherwise(
+                    "A shared Kafka cluster keeps no old copy, because a broker deletes each replica that has moved. A Cassandra datacenter that stays is not retired.",
+                    "If you need a copy of the old data, take a backup before the move.");
 
     static final List<TargetKey> KEYS = List.of(
             TargetKey.of("strategy", target -> true).used(ALWAYS, STRATEGIES.toArray(String[]::new)),
@@ -108,6 +116,7 @@ public final class TargetKeys implements PlanCheck {
                             "Convoy does not write these settings into the K8ssandraCluster, but its check of the new"
                                     + " nodes expects them. Nor does it configure the brokers of an existing Kafka cluster.",
                             "Repeat them in the template of target.access.kubernetes, or use target.topicSettings."),
+            KEEP_OLD_DATA,
             TargetKey.of("keyspaces", target -> !target.keyspaces().isEmpty()).used(ALWAYS, CASSANDRA, K8SSANDRA),
             TargetKey.of(
                             "orderMatters",

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Json;
+import io.convoy.common.base.Texts;
 import io.convoy.common.process.ProcessResult;
 import io.convoy.common.process.ProcessRunner;
 import io.convoy.migration.provision.LinkProber;
@@ -106,7 +107,11 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
             case "absent" -> new ProvisionState.Absent(diagnostics);
             case "underway" -> new ProvisionState.Underway(detail, diagnostics);
             case "present" -> new ProvisionState.Present(address, diagnostics);
-            case "stopped" -> new ProvisionState.Stopped(address, diagnostics);
+            case "stopped" ->
+                new ProvisionState.Stopped(
+                        address,
+                        diagnostics,
+                        Texts.findNonBlank(response.path("mark").asText("")));
             case "failed" ->
                 toFailure(detail.isEmpty() ? callDescription + " failed without a detail" : detail, diagnostics);
             default ->

@@ -1,5 +1,6 @@
 package io.convoy.migration.provision.files;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.convoy.inventory.model.Provisioning;
 import io.convoy.migration.provision.NodeOrder;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.stream.Stream;
  *
  * @param secrets the secret references in {@code settings} and {@code files}, which must be resolved on the node
  * @param files the content of each configuration file, by name
+ * @param mark see {@link NodeOrder#mark()}
  */
 public record OrderDocument(
         String cluster,
@@ -26,7 +28,8 @@ public record OrderDocument(
         Map<String, String> settings,
         Map<String, Integer> ports,
         List<String> secrets,
-        Map<String, String> files) {
+        Map<String, String> files,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<String> mark) {
 
     public static OrderDocument of(NodeOrder order) {
         Map<String, String> files = NodeFiles.render(order);
@@ -46,7 +49,8 @@ public record OrderDocument(
                 order.settings(),
                 order.ports(),
                 secrets,
-                files);
+                files,
+                order.mark());
     }
 
     /** Returns a copy without configuration, for stopping or deleting the node. */
@@ -54,6 +58,6 @@ public record OrderDocument(
         Map<String, String> idSetting = new TreeMap<>(settings);
         idSetting.keySet().retainAll(Set.of(NodeOrder.NODE_ID_KEY));
         return new OrderDocument(
-                cluster, node, placement, address, software, version, idSetting, ports, List.of(), Map.of());
+                cluster, node, placement, address, software, version, idSetting, ports, List.of(), Map.of(), mark);
     }
 }

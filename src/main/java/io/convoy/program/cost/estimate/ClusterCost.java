@@ -68,6 +68,12 @@ public record ClusterCost(
                         hasEnded || dates.isEmpty() ? Amount.ZERO : delayed.times(MONTHS_PER_WEEK)));
     }
 
+    /** Returns the price of the machines and disks that the migration retires, for a period. */
+    public static Amount priceRetiredNodes(Cluster cluster, Duration period, PriceList prices) {
+        return Amount.sum(cluster.replacedDatacenters().stream().map(old -> priceDatacenter(cluster, old, old, prices)))
+                .times(toMonths(period));
+    }
+
     /**
      * Returns the monthly price of a datacenter's machines and attached disks. Only nodes without a local disk get an
      * attached one, which is sized for today's data without room for growth.
@@ -162,6 +168,10 @@ public record ClusterCost(
     }
 
     private static double monthsBetween(Instant from, Instant until) {
-        return Duration.between(from, until).toSeconds() / 3600.0 / PriceList.HOURS_PER_MONTH;
+        return toMonths(Duration.between(from, until));
+    }
+
+    private static double toMonths(Duration period) {
+        return period.toSeconds() / 3600.0 / PriceList.HOURS_PER_MONTH;
     }
 }

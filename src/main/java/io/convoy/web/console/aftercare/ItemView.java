@@ -1,5 +1,6 @@
 package io.convoy.web.console.aftercare;
 
+import io.convoy.migration.aftercare.OldDataDeleter;
 import io.convoy.program.aftercare.AftercareItem;
 import io.convoy.program.aftercare.AftercareState;
 import io.convoy.web.console.page.StateStyle;
@@ -31,12 +32,20 @@ record ItemView(AftercareItem item) {
         return item.state() == AftercareState.OPEN || item.state() == AftercareState.FAILED;
     }
 
+    /** Returns whether starting the item cannot be undone, so that the page asks first. */
+    public boolean deletesData() {
+        return item.id().equals(OldDataDeleter.ITEM);
+    }
+
     public boolean canPause() {
         return item.state().isInProgress();
     }
 
     /** Returns the label of the button that starts the item's check, or an empty string if there is none. */
     public String startLabel() {
+        if (deletesData()) {
+            return isSettled() || canPause() ? "" : "Delete the old data";
+        }
         return switch (item.state()) {
             case OPEN -> item.manual() ? "" : item.checkedAt().isPresent() ? "Check again" : "Start";
             case PAUSED -> "Resume";

@@ -31,6 +31,8 @@ record RuleForm(RuleDocument document, Map<String, String> sent, List<String> re
     /** The server limits the number of a form's fields. Further regions appear when these have been mapped. */
     private static final int MAX_UNMAPPED_REGIONS = 50;
 
+    private static final JsonNode NEW_RULE = Json.MAPPER.valueToTree(Map.of("target", Map.of("keepOldData", "7d")));
+
     private static final String DESTINATION = "to:";
     private static final String ZONES = "zones:";
     private static final Set<String> LISTS = Set.of("access.contactPoints", "target.zookeeperServers");
@@ -48,6 +50,7 @@ record RuleForm(RuleDocument document, Map<String, String> sent, List<String> re
             New nodes|address|Address|Such as ${cluster.name}-${node.number}.example.com.
             Move|target.strategy|Strategy|Such as kafka-shared-cluster. Convoy chooses by default.
             Move|target.throttle|Throttle|Per second and node, such as 50MiB.
+            Move|target.keepOldData|Keep the old data|Such as 7d. If empty, the run deletes it.
             Move|target.zookeeperServers|New ZooKeeper servers|host:port, separated by commas.
             Access|access.contactPoints|Contact points|Such as ${cluster.name}.example.com:9042. The nodes' addresses by default.
             Access|access.port|Client port|For the nodes' addresses; 9042 or 9092 by default.
@@ -92,7 +95,7 @@ record RuleForm(RuleDocument document, Map<String, String> sent, List<String> re
             return List.of();
         }
         JsonNode rules = document.toTree().path("rules");
-        JsonNode stored = rules.path(rule().isEmpty() ? -1 : requireIndex(rules));
+        JsonNode stored = rule().isEmpty() ? NEW_RULE : rules.path(requireIndex(rules));
         List<FormField.Group> groups = new ArrayList<>();
         INPUTS.stream()
                 .collect(Collectors.groupingBy(

@@ -170,6 +170,7 @@ public final class ReferenceTopology implements KubernetesClients {
         kind: PersistentVolumeClaim
         metadata:
           name: data-NAME-REGION
+          uid: claim-NAME-REGION
           namespace: shop
           labels: {cassandra.datastax.com/cluster: NAME, cassandra.datastax.com/datacenter: REGION}
         ---

@@ -12,6 +12,8 @@ import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.engine.k8ssandra.operators.InMemoryPauseLedger;
 import io.convoy.engine.k8ssandra.operators.OperatorPauseManager;
 import io.convoy.engine.k8ssandra.planning.TestK8ssandraPlans;
+import io.convoy.migration.aftercare.CheckResult;
+import io.convoy.migration.aftercare.ItemContext;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepMemory;
@@ -29,6 +31,8 @@ import io.convoy.migration.plan.model.KubernetesStep.Operator;
 import io.convoy.migration.plan.model.KubernetesStep.RetireCluster;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.provision.NodeDeletionGuard;
+import io.convoy.program.aftercare.InMemoryItemContext;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -272,6 +276,35 @@ class OverlappingMovesTest {
             assertThat(names("old-" + region, ResourceKind.VOLUME_CLAIM))
                     .containsExactly("data-carts-" + region, "data-users-" + region);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{kind: Pod, metadata: {name: reader, namespace: shop}, spec: {volumes: [{persistentVolumeClaim: {claimName: data-orders-west}}]}}",
+                "{kind: CassandraDatacenter, metadata: {name: orders-west, namespace: shop}, spec: {clusterName: orders}}",
+                "{kind: PersistentVolumeClaim, metadata: {name: data-orders-west, namespace: shop, uid: another, labels: {cassandra.datastax.com/cluster: orders, cassandra.datastax.com/datacenter: west}}}"
+            })
+    void keptVolumesAreDeletedLaterUnlessTheyWereReused(String reuse) {
+        ClearCluster planned = step(orders, ClearCluster.class);
+        ClearCluster clear = new ClearCluster(
+                planned.name(), planned.datacenters(), planned.locations(), Optional.of(Duration.ofDays(7)));
+        new RetireClusterHandler(topology, new NodeDeletionGuard(List.of(), run -> List.of()))
+                .advance(step(orders, RetireCluster.class), orders);
+        finishDeletions();
+        topology.plane("old").forceRemove(ResourceKind.K8SSANDRA_CLUSTER, NAMESPACE, "orders");
+        assertThat(new ClearClusterHandler(topology, pauseManager).advance(clear, orders))
+                .isInstanceOf(Outcome.Done.class);
+        assertThat(names("old-east", ResourceKind.VOLUME_CLAIM)).contains("data-orders-east");
+
+        topology.plane("old-west").putYaml(reuse);
+        ItemContext item = new InMemoryItemContext(orders.run(), orders.cluster(), orders.cluster(), List.of(clear));
+        KeptVolumeDeleter deleter = new KeptVolumeDeleter(topology);
+        deleter.delete(item, orders.notes());
+
+        assertThat(deleter.delete(item, orders.notes())).isInstanceOf(CheckResult.Failed.class);
+        assertThat(names("old-west", ResourceKind.VOLUME_CLAIM)).contains("data-orders-west");
+        assertThat(names("old-east", ResourceKind.VOLUME_CLAIM)).containsExactly("data-carts-east", "data-users-east");
     }
 
     @Test

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.engine.cassandra.ring.TopologyYaml;
+import io.convoy.engine.k8ssandra.client.InMemoryKubernetesClients;
 import io.convoy.engine.k8ssandra.model.Resource;
+import io.convoy.inventory.document.ClusterDocument;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.plan.document.PlanMarkdown;
 import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
@@ -160,7 +163,16 @@ class K8ssandraPlanTest {
 
     @Test
     void theManualCommandsDeleteOnlyThisClustersResources() {
+        Cluster withoutKeptData = new ClusterDocument(ClusterDocument.of(InMemoryKubernetesClients.orders())
+                        .json()
+                        .replace("\"keepOldData\":\"7d\",", ""))
+                .toCluster();
+
         assertThat(PlanMarkdown.render(PLAN))
+                .doesNotContain(
+                        "delete pvc -l 'cassandra.datastax.com/cluster=orders,cassandra.datastax.com/datacenter in (dc-old");
+        assertThat(PlanMarkdown.render(
+                        TestK8ssandraPlans.plan(withoutKeptData, TopologyYaml.read("demo-topology.yaml"))))
                 .contains(
                         "delete pvc -l 'cassandra.datastax.com/cluster=orders,cassandra.datastax.com/datacenter in (dc-old,dc_old)'",
                         "delete cassandradatacenter dc-old")

@@ -23,11 +23,11 @@ import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
-import io.convoy.migration.provision.Provisioner;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Checks one guard at a step of a plan, as the engine does before it calls the step's handler. */
 public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, DeletionGuard guard) {
@@ -77,14 +77,23 @@ public record GuardProbe(ChangePlan plan, Cluster cluster, RunNotes notes, Delet
 
     /** Deletes the step's nodes in the lab, and checks the guard before each poll of the provisioner. */
     public void retireNodes(String stepName) {
+        orderUntil(stepName, TestLab.provisioner()::retireUnchecked, ProvisionState.Absent.class);
+    }
+
+    /** Works like {@link #retireNodes}, but keeps the nodes' data. */
+    public void stopNodes(String stepName) {
+        orderUntil(stepName, TestLab.provisioner()::stop, ProvisionState.Stopped.class);
+    }
+
+    private void orderUntil(
+            String stepName, Function<NodeOrder, ProvisionState> call, Class<? extends ProvisionState> state) {
         RetireNodes step = new LabSteps(plan, cluster).findStep(stepName, RetireNodes.class);
-        Provisioner provisioner = TestLab.provisioner();
         await().atMost(Duration.ofMinutes(3))
                 .until(() -> checkGuard(stepName, Direction.FORWARD).isEmpty()
                         && step.nodes().stream()
-                                .map(node -> provisioner.retireUnchecked(NodeOrder.of(cluster, step, node)))
+                                .map(node -> call.apply(NodeOrder.of(cluster, step, node)))
                                 .toList()
                                 .stream()
-                                .allMatch(ProvisionState.Absent.class::isInstance));
+                                .allMatch(state::isInstance));
     }
 }

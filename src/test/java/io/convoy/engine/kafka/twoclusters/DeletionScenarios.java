@@ -84,7 +84,8 @@ record DeletionScenarios(KafkaRig rig, ChangePlan plan) {
                 .untilAsserted(() -> assertThat(guard.listObjections(RETIRE_STEP, Direction.FORWARD))
                         .containsExactly("topic:" + LATE_TOPIC));
         guard.acceptLoss("topic", LATE_TOPIC);
-        guard.retireNodes(RETIRE_STEP);
+        guard.stopNodes(RETIRE_STEP);
+        assertThat(guard.checkGuard(RETIRE_STEP, Direction.FORWARD)).isEmpty();
 
         assertThat(guard.notes().listMeasurements())
                 .flatExtracting(Measurement::rows)

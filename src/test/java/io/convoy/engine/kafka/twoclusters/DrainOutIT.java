@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.twoclusters;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.convoy.engine.kafka.brokers.AwaitNewClusterHandler;
 import io.convoy.engine.kafka.connection.KafkaRig;
@@ -9,6 +10,8 @@ import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.lab.kafkaclients.PairWitness;
 import io.convoy.lab.nodes.KafkaLayout;
+import io.convoy.lab.nodes.LabNode;
+import io.convoy.lab.nodes.TestLab;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -20,12 +23,20 @@ import io.convoy.migration.plan.model.TwoClusterStep.FoundCluster;
 import io.convoy.migration.plan.model.TwoClusterStep.LeaveGroups;
 import io.convoy.migration.plan.model.TwoClusterStep.MakeTopics;
 import io.convoy.migration.plan.model.TwoClusterStep.ReadBoth;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -227,6 +238,50 @@ class DrainOutIT {
         assertThat(report.acknowledged()).isGreaterThan(500);
         assertThat(LEFT.get(0).recordCount()).isPositive().isLessThan(report.acknowledged());
         assertThat(report).isEqualTo(new PairWitness.Report(report.acknowledged(), 0, 0, 0, 0, 0, 0));
+    }
+
+    /** Follows "Recover a topic" of {@code docs/guides/old-data.md}, with the destination as the scratch cluster. */
+    @Test
+    @Order(12)
+    void aTopicIsReadBackFromTheFilesOfAStoppedBroker() throws Exception {
+        try (Admin admin = KafkaClusterPair.createAdmin(DESTINATION)) {
+            admin.createTopics(List.of(new NewTopic("recovered", 1, (short) 1)
+                            .configs(Map.of("cleanup.policy", "delete", "retention.ms", "-1"))))
+                    .all()
+                    .get();
+        }
+        List<LabNode> nodes = TestLab.lab().directory().nodes();
+        LabNode broker = await().atMost(Duration.ofMinutes(1))
+                .ignoreExceptions()
+                .until(
+                        () -> nodes.stream()
+                                .filter(node ->
+                                        !listFiles(node, "recovered-0/*.log").isEmpty())
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+        broker.stop();
+
+        List<Path> ownFiles = listFiles(broker, "recovered-0/[0-9]*");
+        for (Path file : ownFiles) {
+            Files.delete(file);
+        }
+        for (Path segment : listFiles(KafkaClusterPair.sourceNode(), "paid-0/*.log")) {
+            Files.copy(segment, ownFiles.get(0).resolveSibling(segment.getFileName()));
+        }
+        steps.provisionNodes("provision-dc_to");
+
+        assertThat(DeletionScenarios.readTimestamps(DESTINATION, "recovered", 6))
+                .hasSize(6);
+    }
+
+    private static List<Path> listFiles(LabNode node, String glob) {
+        try (Stream<Path> files = Files.walk(node.configurationDirectory().resolveSibling("data"))) {
+            return files.filter(FileSystems.getDefault().getPathMatcher("glob:**/" + glob)::matches)
+                    .toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static DeletionScenarios scenarios() {

@@ -194,6 +194,23 @@ class TargetKeysTest {
         });
     }
 
+    @Test
+    void everyPlanThatKeepsNoOldDataSaysSo() throws IOException {
+        Map<ObjectNode, List<Finding.Severity>> expected = Map.of(
+                readEntry("demo", "orders", ""), List.of(),
+                readEntry("demo", "orders", "keepOldData: null"), List.of(Finding.Severity.WARNING),
+                readEntry("demo", "orders", "keepOldData: null, datacenters: [{replaces: null}]"), List.of(),
+                readEntry("demo-kafka", "payments", "strategy: kafka-drain-out"), List.of(Finding.Severity.WARNING),
+                readEntry("demo-kafka", "payments", ""), List.of(Finding.Severity.NOTE));
+
+        expected.forEach((entry, severities) -> {
+            Cluster cluster = importEntry(entry).orElseThrow();
+            assertThat(new OldDataRisk().checkPlan(cluster, plan(cluster).orElseThrow()))
+                    .extracting(Finding::severity)
+                    .isEqualTo(severities);
+        });
+    }
+
     private static String describeUse(TargetKey key, String strategy) {
         boolean isImported = TRIALS.stream()
                 .anyMatch(trial -> trial.key().equals(key) && trial.strategy().equals(strategy));

@@ -23,6 +23,7 @@
 - {key: 'clientsQuiet', change: {clientsQuiet: 1h}}
 - {key: 'longestFreeze', change: {longestFreeze: 1h}}
 - {key: 'longestDowntime', change: {longestDowntime: 5m}}
+- {key: 'keepOldData', given: {keepOldData: null}, change: {keepOldData: 3d}}
 - {key: 'throttle', change: {throttle: 1MiB}}
 - {key: 'provisioner', change: {provisioner: terraform}}
 - {key: 'version', change: {version: 9.9.9}}
