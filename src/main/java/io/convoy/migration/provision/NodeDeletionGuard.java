@@ -52,7 +52,7 @@ public class NodeDeletionGuard {
                 .or(() -> findFirstObstacle(step, check -> check.withdrawNodes(context, step, step.nodes())));
     }
 
-    /** Runs the action with a proof for the step's machines, unless {@link #checkStep} holds the step back. */
+    /** Runs the action with a proof for the step's machines, unless {@link #checkStep} holds the step back. A step that keeps their data gets an empty proof. */
     Outcome runIfUnused(RetireNodes step, StepContext context, Function<DeletionProof, Outcome> action) {
         boolean isProvable = step.software().equals(STATELESS_SOFTWARE)
                 || membershipChecks.stream().anyMatch(check -> check.supportsSoftware(step.software()));
@@ -60,7 +60,8 @@ public class NodeDeletionGuard {
                 .<Deletable>map(node -> new Deletable.Machine(context.cluster().name(), node.name()))
                 .toList();
         return checkStep(step, context)
-                .orElseGet(() -> DeletionProof.issue(subject -> isProvable && machines.contains(subject), action));
+                .orElseGet(() -> DeletionProof.issue(
+                        subject -> isProvable && step.keepData().isEmpty() && machines.contains(subject), action));
     }
 
     /**

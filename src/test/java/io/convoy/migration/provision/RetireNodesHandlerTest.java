@@ -1,6 +1,7 @@
 package io.convoy.migration.provision;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.RunId;
@@ -53,6 +54,19 @@ class RetireNodesHandlerTest {
             assertThat(advance()).isInstanceOf(Outcome.Blocked.class);
         }
 
+        assertThat(existing).containsExactly("one", "two");
+    }
+
+    @Test
+    void aNodeWhoseSoftwareNoCheckKnowsIsNotDeleted() {
+        NodeMembershipCheck unrelated = new Members() {
+            @Override
+            public boolean supportsSoftware(String software) {
+                return false;
+            }
+        };
+
+        assertThatIllegalStateException().isThrownBy(() -> advance(unrelated)).withMessageContaining("node one");
         assertThat(existing).containsExactly("one", "two");
     }
 

@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.connection;
 
 import io.convoy.common.base.ByteSize;
+import io.convoy.common.base.DeletionProof;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -100,7 +101,7 @@ final class Cassandra311Node extends Cassandra40Node {
     }
 
     @Override
-    public Future<Optional<String>> startDecommission(boolean force) {
-        return storageService.startDecommission(Optional.empty());
+    public Future<Optional<String>> startDecommission(boolean force, String datacenter, DeletionProof proof) {
+        return storageService.startDecommission(Optional.empty(), datacenter, proof);
     }
 }

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.connection;
 
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.convoy.common.base.ByteSize;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.model.TokenRange;
 import java.nio.ByteBuffer;
@@ -263,7 +264,7 @@ class Cassandra41Node implements NodeCapabilities {
     }
 
     @Override
-    public Future<Optional<String>> startDecommission(boolean force) {
-        return storageService.startDecommission(Optional.of(force));
+    public Future<Optional<String>> startDecommission(boolean force, String datacenter, DeletionProof proof) {
+        return storageService.startDecommission(Optional.of(force), datacenter, proof);
     }
 }

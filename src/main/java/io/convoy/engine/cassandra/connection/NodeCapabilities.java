@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.connection;
 
 import io.convoy.common.base.ByteSize;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.model.TokenRange;
 import java.time.Instant;
@@ -114,5 +115,5 @@ public interface NodeCapabilities {
      *
      * @param force whether to leave even if fewer nodes than replicas remain; Cassandra 3.11 always does
      */
-    Future<Optional<String>> startDecommission(boolean force);
+    Future<Optional<String>> startDecommission(boolean force, String datacenter, DeletionProof proof);
 }

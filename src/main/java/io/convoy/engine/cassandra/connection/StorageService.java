@@ -1,5 +1,8 @@
 package io.convoy.engine.cassandra.connection;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.cassandra.model.NodeLoad;
 import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.model.RequestTotals;
@@ -139,6 +142,7 @@ public final class StorageService {
      *
      * @return the addresses of the seeds without the node's own, or empty if the node cannot read its file
      */
+    @NeedsNoProof("It only reloads the seeds.")
     public Optional<List<String>> reloadSeeds() {
         return node.call(beans ->
                         Optional.ofNullable(beans.invoke(GOSSIPER, "reloadSeeds", new Object[0], new String[0])))
@@ -150,6 +154,7 @@ public final class StorageService {
     }
 
     /** Returns every range of the keyspace with its replicas, in an order that depends only on the ring. */
+    @NeedsNoProof("It only reads.")
     public List<OwnedRange> readRanges(String keyspace) {
         Map<?, ?> replicas = (Map<?, ?>) invokeOperation("getRangeToEndpointMap", keyspace);
         // A large ring names each address thousands of times, so the ranges share one copy of it.
@@ -169,6 +174,7 @@ public final class StorageService {
     }
 
     /** Starts streaming the given ranges from one source node. See {@link JmxNode#startOperation} for the result. */
+    @NeedsNoProof("It only copies writes to replicas that lack them.")
     public Future<Optional<String>> startRebuild(
             String datacenter, String keyspace, List<TokenRange> ranges, String source) {
         String tokens =
@@ -189,6 +195,7 @@ public final class StorageService {
     }
 
     /** Starts to flush all keyspaces and to take their snapshot. The future gives the tag once the snapshot is complete. */
+    @NeedsNoProof("It only adds links to the data files.")
     public Future<String> startSnapshot(String tag) {
         Object[] arguments = {tag, new TreeMap<String, String>(), new String[0]};
         String[] signature = {STRING_TYPE, Map.class.getName(), String[].class.getName()};
@@ -199,6 +206,7 @@ public final class StorageService {
     }
 
     /** Starts the operation {@code verify} with all its flags off. Their number depends on the Cassandra version. */
+    @NeedsNoProof("With all flags off, it only reads the files.")
     Future<Integer> startVerify(int flagCount, String keyspace) {
         List<Object> arguments = new ArrayList<>(Collections.nCopies(flagCount, false));
         arguments.add(keyspace);
@@ -210,7 +218,8 @@ public final class StorageService {
     }
 
     /** Starts the node's decommission. Cassandra 3.11 takes no {@code force} argument. */
-    Future<Optional<String>> startDecommission(Optional<Boolean> force) {
+    Future<Optional<String>> startDecommission(Optional<Boolean> force, String datacenter, DeletionProof proof) {
+        proof.require(new Deletable.RingMember(address(), datacenter));
         String[] signature = force.stream().map(flag -> boolean.class.getName()).toArray(String[]::new);
         return node.startOperation(beans ->
                 beans.invoke(STORAGE_SERVICE, "decommission", force.stream().toArray(), signature));
@@ -221,12 +230,14 @@ public final class StorageService {
     }
 
     /** Returns the datacenter of any node, as this node's snitch knows it. */
+    @NeedsNoProof("It only reads.")
     String readDatacenterOf(String address) {
         return (String)
                 node.call(beans -> beans.invoke(SNITCH, "getDatacenter", new Object[] {address}, stringSignature(1)));
     }
 
-    public Future<Optional<String>> startRemoveNode(String hostId) {
+    public Future<Optional<String>> startRemoveNode(Deletable.RingMember member, String hostId, DeletionProof proof) {
+        proof.require(member);
         return node.startOperation(
                 beans -> beans.invoke(STORAGE_SERVICE, "removeNode", new Object[] {hostId}, stringSignature(1)));
     }
@@ -236,6 +247,7 @@ public final class StorageService {
     }
 
     /** Starts a repair and returns its command number, or 0 if there is nothing to repair. */
+    @NeedsNoProof("It only copies writes to replicas that lack them.")
     int startRepair(String keyspace, Map<String, String> options) {
         return node.call(beans -> (Integer) beans.invoke(
                 STORAGE_SERVICE, "repairAsync", new Object[] {keyspace, new TreeMap<>(options)}, new String[] {
@@ -247,6 +259,7 @@ public final class StorageService {
      * Returns IN_PROGRESS, COMPLETED or FAILED, followed by messages. The list is empty if the node does not know the
      * command or has forgotten it.
      */
+    @NeedsNoProof("It only reads.")
     List<String> readRepairStatus(int command) {
         Object status = node.call(beans -> beans.invoke(
                 STORAGE_SERVICE, "getParentRepairStatus", new Object[] {command}, new String[] {int.class.getName()}));

@@ -74,7 +74,7 @@ final class DatacenterUseGuard implements DeletionGuard {
         if (step instanceof RetireCluster retire) {
             return listResources(Deletable.Side.SOURCE, retire.name(), retire.locations());
         }
-        return step instanceof ClearCluster clear
+        return step instanceof ClearCluster clear && clear.keepData().isEmpty()
                 ? clear.datacenters().stream()
                         .map(name -> new Deletable.KubernetesDatacenter(Deletable.Side.SOURCE, name))
                 : Stream.empty();

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.nodes;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
@@ -55,8 +56,12 @@ final class DecommissionNodeHandler implements StepHandler<DecommissionNode, Dep
                 .isEmpty();
         String leavingAddress = isDatacenterNeeded ? step.address() : selectNextToLeave(step, clusterConnections, ring);
         boolean isForced = step.force() || (!isDatacenterNeeded && wouldBeRefused(step.datacenter(), ring, node));
-        NodeDeparture.DepartureState state =
-                departure.pollDeparture(clusterConnections, leavingAddress, isForced, memory);
+        NodeDeparture.DepartureState state = departure.pollDeparture(
+                clusterConnections,
+                new Deletable.RingMember(leavingAddress, step.datacenter()),
+                isForced,
+                memory,
+                context.proof());
         new RemainingNodes(ring.peersIn(step.datacenter()).stream()
                         .map(Peer::address)
                         .filter(address -> !address.equals(step.address()) && !address.equals(leavingAddress))

@@ -1,5 +1,7 @@
 package io.convoy.engine.cassandra.nodes;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
@@ -59,7 +61,7 @@ final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Depar
         if (runningRebuild.isPresent()) {
             return Outcome.waiting(runningRebuild.get(), REBUILD_POLL_INTERVAL);
         }
-        return removeFirstMember(step, clusterConnections, members, memory);
+        return removeFirstMember(step, clusterConnections, members, memory, context.proof());
     }
 
     /**
@@ -70,9 +72,10 @@ final class LeaveDatacenterHandler implements StepHandler<LeaveDatacenter, Depar
             LeaveDatacenter step,
             ClusterConnections clusterConnections,
             List<Peer> members,
-            StepMemory<DepartureAttempt> memory) {
-        String address = members.get(0).address();
-        NodeDeparture.DepartureState state = departure.pollDeparture(clusterConnections, address, true, memory);
+            StepMemory<DepartureAttempt> memory,
+            DeletionProof proof) {
+        Deletable.RingMember member = new Deletable.RingMember(members.get(0).address(), step.datacenter());
+        NodeDeparture.DepartureState state = departure.pollDeparture(clusterConnections, member, true, memory, proof);
         if (state.hasFailed()) {
             return Outcome.retry(state.description());
         }

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.nodes;
 
+import io.convoy.common.base.Deletable;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.StorageService;
@@ -100,8 +101,12 @@ final class LiveRingAccess implements RingAccess {
         // restarting it forever.
         StepMemory<DepartureAttempt> memory =
                 new StepMemory<>(Optional.of(new DepartureAttempt(member.address(), false)));
-        NodeDeparture.DepartureState state =
-                departure.pollDeparture(clusterConnections, member.address(), true, memory);
+        NodeDeparture.DepartureState state = departure.pollDeparture(
+                clusterConnections,
+                new Deletable.RingMember(member.address(), member.datacenter()),
+                true,
+                memory,
+                context.proof());
         return state.hasFailed()
                 ? new Outcome.Blocked(
                         state.description() + ". Convoy deletes it after it has left the ring", BLOCKED_POLL_INTERVAL)

@@ -1,5 +1,7 @@
 package io.convoy.engine.cassandra.nodes;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
@@ -160,7 +162,9 @@ final class LostNodeRemoval implements StepPrecondition {
             return Optional.of(Outcome.waiting(
                     "The lost node " + member.address() + " is about to be removed from the ring", Duration.ZERO));
         }
-        NodeDeparture.DepartureState state = departure.pollRemoval(cluster, member.address(), others.get(0));
+        Deletable.RingMember subject = new Deletable.RingMember(member.address(), member.datacenter());
+        NodeDeparture.DepartureState state = DeletionProof.issue(
+                subject::equals, proof -> departure.pollRemoval(cluster, subject, others.get(0), proof));
         return Optional.of(
                 state.hasFailed()
                         ? Outcome.retry(state.description())

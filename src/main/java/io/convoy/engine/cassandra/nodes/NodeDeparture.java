@@ -1,5 +1,7 @@
 package io.convoy.engine.cassandra.nodes;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.NodeCapabilities;
@@ -68,9 +70,14 @@ final class NodeDeparture {
      * @param memory the last attempt, as stored between polls; if it failed, the operation is started again
      */
     DepartureState pollDeparture(
-            ClusterConnections clusterConnections, String address, boolean force, StepMemory<DepartureAttempt> memory) {
+            ClusterConnections clusterConnections,
+            Deletable.RingMember member,
+            boolean force,
+            StepMemory<DepartureAttempt> memory,
+            DeletionProof proof) {
+        String address = member.address();
         boolean retry = !memory.get().equals(Optional.of(new DepartureAttempt(address, false)));
-        DepartureState state = pollDeparture(clusterConnections, address, force, retry);
+        DepartureState state = pollDeparture(clusterConnections, member, force, retry, proof);
         memory.set(new DepartureAttempt(address, state.hasFailed()));
         return state;
     }
@@ -81,7 +88,13 @@ final class NodeDeparture {
      *
      * @param retry whether an operation that has failed is started again
      */
-    DepartureState pollDeparture(ClusterConnections clusterConnections, String address, boolean force, boolean retry) {
+    private DepartureState pollDeparture(
+            ClusterConnections clusterConnections,
+            Deletable.RingMember member,
+            boolean force,
+            boolean retry,
+            DeletionProof proof) {
+        String address = member.address();
         CqlNode node = clusterConnections.connectToAnyNode();
         Ring ring = Ring.of(clusterConnections, node);
         Optional<String> observerAddress = findObserver(clusterConnections, ring, address);
@@ -96,11 +109,12 @@ final class NodeDeparture {
             return describeRemovedNode(address, mode);
         }
         if (mode.isPresent()) {
+            NodeCapabilities capabilities = clusterConnections.capabilities(address);
             return advanceDecommission(
                     clusterConnections.storageService(address),
-                    clusterConnections.capabilities(address),
+                    capabilities,
                     mode.get(),
-                    force,
+                    () -> capabilities.startDecommission(force, member.datacenter(), proof),
                     retry);
         }
         List<String> liveNodes = observer.liveNodes();
@@ -112,14 +126,19 @@ final class NodeDeparture {
             return DepartureState.inProgress(
                     address + " is up for " + observerAddress.get() + " but its JMX does not answer");
         }
-        return advanceRemoval(observer, address, ring);
+        return advanceRemoval(observer, member, ring, proof);
     }
 
     /** Starts or follows {@code removenode} on the observer. It never decommissions, even if the node answers again. */
-    DepartureState pollRemoval(ClusterConnections clusterConnections, String address, String observerAddress) {
+    DepartureState pollRemoval(
+            ClusterConnections clusterConnections,
+            Deletable.RingMember member,
+            String observerAddress,
+            DeletionProof proof) {
+        String address = member.address();
         StorageService observer = clusterConnections.storageService(observerAddress);
         return observer.tokenToEndpoint().containsValue(address)
-                ? advanceRemoval(observer, address, Ring.of(clusterConnections))
+                ? advanceRemoval(observer, member, Ring.of(clusterConnections), proof)
                 : describeRemovedNode(address, Optional.empty());
     }
 
@@ -131,9 +150,12 @@ final class NodeDeparture {
     }
 
     private DepartureState advanceDecommission(
-            StorageService node, NodeCapabilities capabilities, String mode, boolean force, boolean retry) {
+            StorageService node,
+            NodeCapabilities capabilities,
+            String mode,
+            Supplier<Future<Optional<String>>> starter,
+            boolean retry) {
         String address = node.address();
-        Supplier<Future<Optional<String>>> starter = () -> capabilities.startDecommission(force);
         return switch (mode) {
             case "LEAVING" -> followDecommission(address, capabilities, retry, starter);
             case "DECOMMISSIONED" ->
@@ -201,7 +223,9 @@ final class NodeDeparture {
                 .orElseGet(() -> trackOperation(address, starter.get(), "its decommission was started"));
     }
 
-    private DepartureState advanceRemoval(StorageService observer, String address, Ring ring) {
+    private DepartureState advanceRemoval(
+            StorageService observer, Deletable.RingMember member, Ring ring, DeletionProof proof) {
+        String address = member.address();
         String status = readRemovalStatus(observer);
         if (isCallPending(address) || !status.startsWith("No token removals")) {
             return DepartureState.inProgress(address + " is down and is being removed: " + status);
@@ -216,7 +240,7 @@ final class NodeDeparture {
                 .get(address));
         return trackOperation(
                 address,
-                observer.startRemoveNode(hostId),
+                observer.startRemoveNode(member, hostId, proof),
                 "it is down; its removal was started by " + observer.address());
     }
 

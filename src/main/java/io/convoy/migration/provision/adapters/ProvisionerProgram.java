@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Json;
+import io.convoy.common.base.NeedsNoProof;
 import io.convoy.common.base.Texts;
 import io.convoy.common.process.ProcessResult;
 import io.convoy.common.process.ProcessRunner;
@@ -38,16 +39,19 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
             JsonMapper.builder().addModule(new Jdk8Module()).build();
 
     @Override
+    @NeedsNoProof("It only reads.")
     public ProvisionState readState(NodeOrder order) {
         return call("look", OrderDocument.of(order));
     }
 
     @Override
+    @NeedsNoProof("The protocol requires this verb to keep the node's data.")
     public ProvisionState provide(NodeOrder order) {
         return call("provide", OrderDocument.of(order));
     }
 
     @Override
+    @NeedsNoProof("The protocol requires this verb to keep the node's data.")
     public ProvisionState stop(NodeOrder order) {
         return call("stop", OrderDocument.of(order));
     }

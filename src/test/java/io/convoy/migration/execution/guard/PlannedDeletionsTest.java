@@ -148,7 +148,8 @@ class PlannedDeletionsTest {
             return Stream.concat(
                     listResources(Side.SOURCE, retire.name(), retire.locations()),
                     retire.nodes().keySet().stream().map(PlannedDeletionsTest::memberOf));
-        } else if (step instanceof KubernetesStep.ClearCluster clear) {
+        } else if (step instanceof KubernetesStep.ClearCluster clear
+                && clear.keepData().isEmpty()) {
             return clear.datacenters().stream().map(name -> new Deletable.KubernetesDatacenter(Side.SOURCE, name));
         }
         return Stream.empty();
