@@ -80,7 +80,19 @@ final class LateSteps {
     void insertCopy(String target, String source, List<String> keyspaces, List<SetReplication> additions) {
         String names = Texts.abbreviateList(keyspaces, 3);
         List<StepDraft> drafts = new ArrayList<>();
-        // The freeze comes first, because it may wait for hours, during which the new replicas would be empty.
+        Duration quiet =
+                cluster.target().flatMap(move -> move.clients().quiet()).orElse(SHORT);
+        // Replicas that exist may be empty too. The additions lead, because the first of them repeats the check.
+        List<String> checked = Stream.concat(additions.stream().map(SetReplication::keyspace), keyspaces.stream())
+                .distinct()
+                .toList();
+        drafts.add(draft(
+                "check-unused-" + target,
+                "Check that no client uses " + names + " through " + target,
+                new CheckUnusedKeyspaces(target, checked, quiet),
+                quiet,
+                "Until the copy ends, the new replicas answer \"not found\" without an error."));
+        // The freeze comes next, because it may wait for hours, during which the new replicas would be empty.
         drafts.add(draft(
                         "freeze-schema",
                         "Block DROP and TRUNCATE of tables",
@@ -89,23 +101,6 @@ final class LateSteps {
                         "A table that is truncated during its copy would get its rows back.")
                 .undoneBy(new ReleaseSchema(), "Jobs that wait for a permit can continue.")
                 .withTimeLimit(Duration.ofHours(6)));
-        if (!additions.isEmpty()) {
-            Duration quiet =
-                    cluster.target().flatMap(move -> move.clients().quiet()).orElse(SHORT);
-            drafts.add(
-                    0,
-                    draft(
-                            "check-unused-" + target,
-                            "Check that no client uses " + names + " through " + target,
-                            new CheckUnusedKeyspaces(
-                                    target,
-                                    additions.stream()
-                                            .map(SetReplication::keyspace)
-                                            .toList(),
-                                    quiet),
-                            quiet,
-                            "Until the copy ends, the new replicas answer \"not found\" without an error."));
-        }
         additions.forEach(step -> drafts.add(draft(
                         "replicate-" + step.keyspace(),
                         "Replicate " + step.keyspace() + " to " + target,

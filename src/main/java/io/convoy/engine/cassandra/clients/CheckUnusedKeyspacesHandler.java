@@ -127,10 +127,11 @@ final class CheckUnusedKeyspacesHandler
                 summary,
                 keyspaces
                         .sorted()
-                        .map(keyspace -> StepObjection.waivable(
-                                "early-reads",
-                                keyspace,
-                                "Until the copy ends, its reads may miss rows without an error."))
+                        .map(
+                                keyspace -> StepObjection.waivable(
+                                        "early-reads",
+                                        keyspace,
+                                        "Until the copy ends, its reads may miss rows without an error, unless it was created with these replicas."))
                         .toList(),
                 ClientCheckIntervals.POLL_INTERVAL);
     }

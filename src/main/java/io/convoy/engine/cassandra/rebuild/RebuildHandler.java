@@ -14,6 +14,7 @@ import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.streams.CallSchedule;
 import io.convoy.engine.cassandra.streams.RebuildCall;
 import io.convoy.engine.cassandra.streams.RebuildPlan;
+import io.convoy.migration.execution.guard.GateHistory;
 import io.convoy.migration.execution.notes.CopyHistory;
 import io.convoy.migration.execution.notes.FreezeCycle;
 import io.convoy.migration.execution.notes.Tuning;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Rebuilds a new datacenter from a source datacenter, so that no write that had reached a quorum is lost. A plain
@@ -49,7 +51,8 @@ import java.util.function.Function;
  * <li>A call counts as done only when the node itself has recorded its ranges; see {@link RebuildCallStatus}.
  * <li>A source that goes down is excluded from the remaining work, provided that the other sources suffice. If a new
  * node goes down, the step waits for it and repeats its unfinished call.
- * <li>{@link TableChangeRecovery} has a keyspace copied again if one of its tables is truncated meanwhile.
+ * <li>{@link TableChangeRecovery} has a keyspace copied again if one of its tables is truncated meanwhile, or
+ * asks the operator if clients may already use the new nodes.
  * <li>Calls are sized to end before the next gap of the {@link FreezeCycle}, in which tables may be changed.
  * </ol>
  *
@@ -66,6 +69,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
 
     private final CassandraConnections connections;
     private final WithdrawnReplicas withdrawnReplicas;
+    private final GateHistory gates;
     private final RebuildSettings settings;
     private final RebuildStreamThrottle streamThrottle;
     private final Map<ClusterConnections, RebuildClusterCache> cachesByCluster =
@@ -75,7 +79,9 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             CassandraConnections connections,
             RebuildSettings settings,
             RebuildStreamThrottle streamThrottle,
-            WithdrawnReplicas withdrawnReplicas) {
+            WithdrawnReplicas withdrawnReplicas,
+            GateHistory gates) {
+        this.gates = gates;
         this.withdrawnReplicas = withdrawnReplicas;
         this.connections = connections;
         this.settings = settings;
@@ -89,16 +95,16 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             ClusterConnections clusterConnections = connections.forCluster(context.cluster());
             RebuildClusterCache cache = cacheOf(clusterConnections);
             TableChangeRecovery recovery =
-                    new TableChangeRecovery(connections, cache, step, context, withdrawnReplicas);
-            Outcome outcome = recovery.advance(memory, false)
-                    .orElseGet(() -> pollRebuild(step, clusterConnections, cache, recovery, context, memory));
+                    new TableChangeRecovery(connections, cache, step, context, withdrawnReplicas, gates);
+            Supplier<Outcome> poll = () -> recovery.objectToSuspectTables(
+                    pollRebuild(step, clusterConnections, cache, recovery, context, memory));
+            Outcome outcome = recovery.advance(memory, false).orElseGet(poll);
             if (!isFinal(outcome)) {
                 return recovery.objectToRepeatedResets(outcome);
             }
             // The cached ring may be outdated. Before ending the step, confirm the outcome with a freshly read ring.
             cache.invalidateRing();
-            Outcome confirmedOutcome = recovery.advance(memory, true)
-                    .orElseGet(() -> pollRebuild(step, clusterConnections, cache, recovery, context, memory));
+            Outcome confirmedOutcome = recovery.advance(memory, true).orElseGet(poll);
             if (isFinal(confirmedOutcome)) {
                 streamThrottle.restoreAllSettings(context.cluster());
             }
@@ -139,7 +145,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             if (targets.isEmpty() || isStreaming.size() < targets.size() || isStreaming.containsValue(true)) {
                 return false;
             }
-            new TableChangeRecovery(connections, cache, step, context, withdrawnReplicas).beginGap();
+            new TableChangeRecovery(connections, cache, step, context, withdrawnReplicas, gates).beginGap();
             targets.forEach(cache.callSizer()::discardCall);
             return true;
         } catch (UnreachableException | UnreachableClusterException e) {

@@ -11,10 +11,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +31,7 @@ import java.util.stream.Stream;
  * @param causes for each keyspace, the table that caused each of its resets
  * @param rows the changes for the run's report: time, table, change and consequence
  * @param gapSince present from the start of a gap in the schema freeze until the tables have been read after it
+ * @param suspectTables the tables that may have got deleted rows back, and whose keyspaces must not be reset
  */
 record TableChangeLog(
         Instant begunAt,
@@ -37,13 +40,16 @@ record TableChangeLog(
         Map<String, Reset> resets,
         Map<String, List<String>> causes,
         List<List<String>> rows,
-        Optional<Instant> gapSince) {
+        Optional<Instant> gapSince,
+        Optional<List<String>> suspectTables) {
 
     /** How long a node may take to record a truncation; this is Cassandra's default timeout for one. */
     private static final Duration TRUNCATION_TIME = Duration.ofMinutes(1);
 
     private static final int MAX_ROWS = 200;
     private static final int MAX_LISTED_TABLES = 10;
+    private static final String NO_RESET =
+            "the operator must truncate it again or waive it, because clients may use the new nodes";
 
     /**
      * The deletion of one keyspace's copy.
@@ -61,26 +67,37 @@ record TableChangeLog(
     }
 
     static TableChangeLog startAt(Instant now) {
-        return new TableChangeLog(now, now, Map.of(), Map.of(), Map.of(), List.of(), Optional.empty());
+        return new TableChangeLog(
+                now, now, Map.of(), Map.of(), Map.of(), List.of(), Optional.empty(), Optional.empty());
     }
 
     /**
      * Adds the changes that were found since the last check, and schedules a reset of each keyspace that they may have
      * damaged.
      *
-     * @param newReplicas returns a keyspace's current number of replicas in the new datacenter
+     * @param newReplicas returns a keyspace's current number of replicas in the new datacenter, or empty if they must
+     *     not be deleted
      * @param isWaived whether the operator has excluded a table from the run's checks
      */
     TableChangeLog withChanges(
-            List<TableChange> changes, Instant now, ToIntFunction<String> newReplicas, Predicate<String> isWaived) {
+            List<TableChange> changes,
+            Instant now,
+            Function<String, OptionalInt> newReplicas,
+            Predicate<String> isWaived) {
         Map<String, Reset> nextResets = new TreeMap<>(resets);
         Map<String, List<String>> nextCauses = new HashMap<>(causes);
         List<List<String>> nextRows = new ArrayList<>(rows);
+        Set<String> suspects = new TreeSet<>(listSuspectTables());
         for (TableChange change : changes) {
             Optional<String> exemption = findExemption(change, isWaived);
-            if (exemption.isEmpty()) {
+            OptionalInt deletable = exemption.isEmpty() ? newReplicas.apply(change.keyspace()) : OptionalInt.empty();
+            if (exemption.isPresent()) {
+                suspects.remove(change.table());
+            } else if (deletable.isEmpty()) {
+                suspects.add(change.table());
+            } else {
                 Reset running = nextResets.get(change.keyspace());
-                int replicas = running == null ? newReplicas.applyAsInt(change.keyspace()) : running.replicas();
+                int replicas = running == null ? deletable.getAsInt() : running.replicas();
                 nextResets.put(change.keyspace(), new Reset(change, replicas, false));
                 if (running == null) {
                     nextCauses.merge(change.keyspace(), List.of(change.table()), (earlier, latest) -> Stream.concat(
@@ -93,14 +110,64 @@ record TableChangeLog(
                         DurationText.formatInstant(now),
                         change.table(),
                         change.describeKind(),
-                        exemption.orElse("the keyspace is deleted on the new nodes and copied again")));
+                        exemption.orElse(
+                                deletable.isEmpty()
+                                        ? NO_RESET
+                                        : "the keyspace is deleted on the new nodes and copied again")));
             }
         }
-        return new TableChangeLog(begunAt, now, completeSince, nextResets, nextCauses, nextRows, gapSince);
+        return new TableChangeLog(
+                begunAt,
+                now,
+                completeSince,
+                nextResets,
+                nextCauses,
+                nextRows,
+                gapSince,
+                Optional.of(List.copyOf(suspects)));
+    }
+
+    List<String> listSuspectTables() {
+        return suspectTables.orElse(List.of());
+    }
+
+    boolean hasPendingDeletion() {
+        return resets.values().stream().anyMatch(reset -> !reset.isCleared());
+    }
+
+    /** Skips the deletion of each reset. It may have begun, so the keyspace still gets its replicas back and is copied again. */
+    TableChangeLog withoutDeletions(Instant now) {
+        Map<String, Reset> nextResets = new TreeMap<>(resets);
+        Set<String> suspects = new TreeSet<>(listSuspectTables());
+        List<List<String>> nextRows = new ArrayList<>(rows);
+        resets.forEach((keyspace, reset) -> {
+            if (!reset.isCleared()) {
+                TableChange cause = reset.cause();
+                nextResets.put(keyspace, new Reset(cause, reset.replicas(), true));
+                suspects.add(cause.table());
+                nextRows.add(List.of(DurationText.formatInstant(now), cause.table(), cause.describeKind(), NO_RESET));
+            }
+        });
+        return new TableChangeLog(
+                begunAt,
+                checkedAt,
+                completeSince,
+                nextResets,
+                causes,
+                nextRows,
+                gapSince,
+                Optional.of(List.copyOf(suspects)));
+    }
+
+    /** Returns whether any truncation that the next check finds has begun after the keyspace's last stream. */
+    boolean isSettled(String keyspace) {
+        Instant completion = completeSince.get(keyspace);
+        return completion != null && completion.plus(TRUNCATION_TIME).isBefore(checkedAt);
     }
 
     TableChangeLog withGapSince(Instant now) {
-        return new TableChangeLog(begunAt, checkedAt, completeSince, resets, causes, rows, Optional.of(now));
+        return new TableChangeLog(
+                begunAt, checkedAt, completeSince, resets, causes, rows, Optional.of(now), suspectTables);
     }
 
     /**
@@ -117,7 +184,10 @@ record TableChangeLog(
                     "dropped or truncated",
                     "none: the copy was pausing for schema changes"));
         }
-        return new TableChangeLog(begunAt, now, completeSince, resets, causes, nextRows, Optional.empty());
+        List<String> suspects = new ArrayList<>(listSuspectTables());
+        changes.forEach(change -> suspects.remove(change.table()));
+        return new TableChangeLog(
+                begunAt, now, completeSince, resets, causes, nextRows, Optional.empty(), Optional.of(suspects));
     }
 
     /** Lists the tables that have caused the resets of keyspaces that were reset more than once and are still incomplete. */
@@ -135,8 +205,7 @@ record TableChangeLog(
         if (change.kind() == TableStates.ChangeKind.DROPPED) {
             return Optional.of("streams that failed because of it are repeated");
         }
-        Instant completion = completeSince.get(change.keyspace());
-        if (completion != null && completion.plus(TRUNCATION_TIME).isBefore(checkedAt)) {
+        if (isSettled(change.keyspace())) {
             return Optional.of("none: its keyspace had been copied before");
         }
         return isWaived.test(change.table()) ? Optional.of("none: the table is waived") : Optional.empty();
@@ -152,7 +221,8 @@ record TableChangeLog(
                 resets,
                 causes,
                 rows,
-                gapSince);
+                gapSince,
+                suspectTables);
     }
 
     /** Advances a reset by one stage: from deleting the data to restoring the replicas, and then to its end. */
@@ -162,6 +232,6 @@ record TableChangeLog(
                 keyspace, (name, reset) -> reset.isCleared() ? null : new Reset(reset.cause(), reset.replicas(), true));
         Map<String, Instant> stillComplete = new HashMap<>(completeSince);
         stillComplete.remove(keyspace);
-        return new TableChangeLog(begunAt, checkedAt, stillComplete, nextResets, causes, rows, gapSince);
+        return new TableChangeLog(begunAt, checkedAt, stillComplete, nextResets, causes, rows, gapSince, suspectTables);
     }
 }

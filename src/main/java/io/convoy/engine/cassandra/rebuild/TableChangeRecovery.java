@@ -12,7 +12,9 @@ import io.convoy.engine.cassandra.rebuild.TableStates.NodeTruncations;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaReader;
+import io.convoy.migration.execution.guard.GateHistory;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.Incident;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -35,7 +38,10 @@ import java.util.stream.Stream;
  *
  * <p>A truncation is the harmful case: files that were already being streamed arrive afterwards, so the new nodes have
  * rows that the old ones have deleted. Copying again does not remove them, so {@link KeyspaceReset} first deletes the
- * copy. An instance serves one poll; its state is in the run's notes.
+ * copy. Once a client gate may have opened, the new nodes serve reads and may hold the only copy of a write. Nothing is
+ * deleted then: the copy runs to its end, and the step waits until the operator has dealt with the table.
+ *
+ * <p>An instance serves one poll; its state is in the run's notes.
  */
 final class TableChangeRecovery {
 
@@ -44,6 +50,7 @@ final class TableChangeRecovery {
 
     private final CassandraConnections connections;
     private final WithdrawnReplicas withdrawnReplicas;
+    private final GateHistory gates;
     private final ClusterConnections clusterConnections;
     private final RebuildClusterCache cache;
     private final RebuildDatacenter step;
@@ -54,7 +61,9 @@ final class TableChangeRecovery {
             RebuildClusterCache cache,
             RebuildDatacenter step,
             StepContext context,
-            WithdrawnReplicas withdrawnReplicas) {
+            WithdrawnReplicas withdrawnReplicas,
+            GateHistory gates) {
+        this.gates = gates;
         this.withdrawnReplicas = withdrawnReplicas;
         this.connections = connections;
         this.clusterConnections = connections.forCluster(context.cluster());
@@ -81,6 +90,11 @@ final class TableChangeRecovery {
                     Outcome.waiting("Recorded the tables' ids and truncations before the copy", Duration.ofMillis(50)));
         }
         TableChangeLog log = storedLog.get();
+        if (log.hasPendingDeletion() && gates.mayHaveOpened(context)) {
+            saveLog(log, log.withoutDeletions(context.now()));
+            return Optional.of(Outcome.waiting(
+                    "The reset is cancelled, because clients may use " + step.datacenter(), POLL_INTERVAL));
+        }
         if (log.gapSince().isPresent()) {
             TableStates current = readStates();
             saveLog(log, log.afterGap(loadStates().listChanges(current), context.now()));
@@ -139,6 +153,42 @@ final class TableChangeRecovery {
                 .orElse(outcome);
     }
 
+    /**
+     * Keeps the step from ending while a table may have got deleted rows back. The streams are not held up, because
+     * clients may be reading the incomplete replicas.
+     */
+    Outcome objectToSuspectTables(Outcome outcome) {
+        TableChangeLog log = findLog().orElseThrow();
+        List<String> tables = log.listSuspectTables().stream()
+                .filter(table -> !StepObjections.isWaived(context, "table:" + table))
+                .toList();
+        if (tables.isEmpty() || !(outcome instanceof Outcome.Done || outcome instanceof Outcome.Waiting)) {
+            return outcome;
+        }
+        String problem = "The nodes of " + step.datacenter() + " may have deleted rows of " + String.join(", ", tables)
+                + ", truncated or created again during the copy";
+        Incident.recordOnce(context.notes(), problem, context.now());
+        if (outcome instanceof Outcome.Waiting waiting) {
+            return new Outcome.Waiting(waiting.progress().prependDetail(problem), waiting.checkAgainAfter());
+        }
+        if (!log.completeSince().keySet().stream().allMatch(log::isSettled)) {
+            return Outcome.waiting(problem + ". Waiting until all nodes have recorded the change", CHECK_INTERVAL);
+        }
+        return StepObjections.raise(
+                        context,
+                        problem + ". Convoy deletes nothing there, because clients may use them",
+                        tables.stream()
+                                .map(
+                                        table -> StepObjection.waivable(
+                                                "table",
+                                                table,
+                                                "The copy has ended. Save the rows that you need, then truncate or drop the table as a superuser; the run continues by itself."
+                                                        + " If it is waived instead, it keeps any rows that came back, and is not compared."))
+                                .toList(),
+                        CHECK_INTERVAL)
+                .orElse(outcome);
+    }
+
     /** Adds what the checks have found to the evidence of a finished rebuild. */
     Outcome addEvidence(Outcome outcome) {
         if (!(outcome instanceof Outcome.Done done)) {
@@ -165,7 +215,8 @@ final class TableChangeRecovery {
         TableChangeLog checkedLog = log.withChanges(
                 earlier.listChanges(current),
                 context.now(),
-                this::readNewReplicas,
+                keyspace ->
+                        gates.mayHaveOpened(context) ? OptionalInt.empty() : OptionalInt.of(readNewReplicas(keyspace)),
                 table -> StepObjections.isWaived(context, "table:" + table));
         TableStates merged = earlier.mergedWith(current);
         if (!merged.equals(earlier)) {

@@ -75,6 +75,15 @@ class CassandraAmendmentTest {
         assertThat(ring.deletedAddresses).contains("127.1.1.1", "127.1.1.9", "127.1.1.3");
     }
 
+    @Test
+    void theClientsOfAKeyspaceAreCheckedAlthoughItHasItsNewReplicas() {
+        AmendedRing ring = runTo("verify-again-dc_new");
+        ring.alter("late", Map.of("dc_old", 3, "dc_new", 3));
+        ring.run.amend();
+
+        assertThat(ring.run.listNames()).containsSubsequence("cutover", "check-unused-dc_new", "rebuild-dc_new");
+    }
+
     @ParameterizedTest
     @MethodSource("reversibleSteps")
     void anAmendedRunRollsBackToTheChangedCluster(String step) {

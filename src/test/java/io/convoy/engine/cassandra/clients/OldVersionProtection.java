@@ -331,7 +331,8 @@ abstract class OldVersionProtection {
                 rig.connections(),
                 RebuildSettings.DEFAULT,
                 new RebuildStreamThrottle(leases, rig.connections()),
-                new WithdrawnReplicas(leases));
+                new WithdrawnReplicas(leases),
+                anyRun -> false);
     }
 
     private static RebuildDatacenter rebuild() {

@@ -136,7 +136,8 @@ final class DatacenterMoveRig implements AutoCloseable {
                 instance.connections(),
                 RebuildSettings.DEFAULT,
                 new RebuildStreamThrottle(leases, instance.connections()),
-                new WithdrawnReplicas(leases));
+                new WithdrawnReplicas(leases),
+                anyRun -> false);
     }
 
     RingMembership createRingMembership(RetirementScenario scenario) {

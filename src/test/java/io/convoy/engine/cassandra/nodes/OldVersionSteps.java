@@ -318,7 +318,8 @@ abstract class OldVersionSteps {
                 rig.connections(),
                 RebuildSettings.DEFAULT,
                 new RebuildStreamThrottle(new InMemoryLeases(), rig.connections()),
-                new WithdrawnReplicas(new InMemoryLeases()));
+                new WithdrawnReplicas(new InMemoryLeases()),
+                anyRun -> false);
     }
 
     private void replicate(String keyspace, Map<String, Integer> factors) {

@@ -118,7 +118,8 @@ final class RebuildScenarios {
                             convoy.connections(),
                             RebuildSettings.DEFAULT,
                             watched,
-                            new WithdrawnReplicas(move.leases())),
+                            new WithdrawnReplicas(move.leases()),
+                            anyRun -> false),
                     step);
         }
 

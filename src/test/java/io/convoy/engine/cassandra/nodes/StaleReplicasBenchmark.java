@@ -75,7 +75,8 @@ class StaleReplicasBenchmark {
                             rig.connections(),
                             RebuildSettings.DEFAULT,
                             throttle,
-                            new WithdrawnReplicas(new InMemoryLeases())),
+                            new WithdrawnReplicas(new InMemoryLeases()),
+                            anyRun -> false),
                     new RebuildDatacenter(NEW, OLD, List.of(keyspace), 3));
         }
     }

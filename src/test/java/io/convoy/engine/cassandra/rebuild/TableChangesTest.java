@@ -8,6 +8,7 @@ import io.convoy.engine.cassandra.rebuild.TableStates.TableChange;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -87,19 +88,50 @@ class TableChangesTest {
                 .withChanges(
                         List.of(TRUNCATION, new TableChange("shop.carts", ChangeKind.DROPPED)),
                         START,
-                        keyspace -> 3,
+                        keyspace -> OptionalInt.of(3),
                         "shop.orders"::equals);
 
         assertThat(log.resets()).isEmpty();
         assertThat(log.rows()).extracting(row -> row.get(1)).containsExactly("shop.orders", "shop.carts");
     }
 
+    @Test
+    void aTableStaysSuspectUntilItIsTruncatedWhileNothingStreams() {
+        TableChangeLog log = TableChangeLog.startAt(START)
+                .withChanges(List.of(TRUNCATION), START, keyspace -> OptionalInt.empty(), table -> false)
+                .withCompleteKeyspaces(Set.of("shop"), START);
+        TableChangeLog tooEarly = log.withChanges(
+                List.of(TRUNCATION), START.plusSeconds(61), keyspace -> OptionalInt.empty(), table -> false);
+
+        assertThat(tooEarly.resets()).isEmpty();
+        assertThat(tooEarly.listSuspectTables()).containsExactly(TRUNCATION.table());
+        assertThat(tooEarly.withChanges(
+                                List.of(TRUNCATION),
+                                START.plusSeconds(71),
+                                keyspace -> OptionalInt.empty(),
+                                table -> false)
+                        .listSuspectTables())
+                .isEmpty();
+        assertThat(log.afterGap(List.of(TRUNCATION), START).listSuspectTables()).isEmpty();
+    }
+
+    @Test
+    void aCancelledResetOnlyGivesTheReplicasBack() {
+        TableChangeLog log = TableChangeLog.startAt(START)
+                .withChanges(List.of(TRUNCATION), START, keyspace -> OptionalInt.of(3), table -> false)
+                .withoutDeletions(START);
+
+        assertThat(log.resets()).containsEntry("shop", new TableChangeLog.Reset(TRUNCATION, 3, true));
+        assertThat(log.listSuspectTables()).containsExactly(TRUNCATION.table());
+    }
+
     private static TableChangeLog checkedAfter(TableChangeLog log, long seconds) {
-        return log.withChanges(List.of(), START.plusSeconds(seconds), keyspace -> 3, table -> false);
+        return log.withChanges(List.of(), START.plusSeconds(seconds), keyspace -> OptionalInt.of(3), table -> false);
     }
 
     private static TableChangeLog addChange(TableChangeLog log, TableChange change, int replicas) {
-        return log.withChanges(List.of(change), START.plusSeconds(3_600), keyspace -> replicas, table -> false);
+        return log.withChanges(
+                List.of(change), START.plusSeconds(3_600), keyspace -> OptionalInt.of(replicas), table -> false);
     }
 
     private static TableStates states(Map<String, String> ids, Map<String, Long> truncations) {
