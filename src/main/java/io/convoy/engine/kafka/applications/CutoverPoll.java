@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.applications.ApplicationMove.Stage;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.engine.kafka.twoclusters.ReleasedTopics;
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ClientPatterns;
 import io.convoy.migration.execution.notes.CutoverRestriction;
@@ -56,6 +57,7 @@ final class CutoverPoll {
         }
         this.graph = new ApplicationResolver(step, patterns, movedGroups)
                 .resolve(clusters.listTopics(step.source()), List.copyOf(groups.values()));
+        recordReleases();
     }
 
     private static GroupState toExpiredGroup(String name, Set<String> topics) {
@@ -101,7 +103,22 @@ final class CutoverPoll {
     void store(ApplicationMove move) {
         if (!move.equals(moves.put(move.name(), move))) {
             move.storeIn(context.notes());
+            if (move.stage() == Stage.RELEASED) {
+                recordReleases();
+            }
         }
+    }
+
+    private void recordReleases() {
+        ReleasedTopics.add(
+                graph.applications().stream()
+                        .filter(application -> Optional.ofNullable(moves.get(application.name()))
+                                .filter(ApplicationMove::mayUseDestination)
+                                .isPresent())
+                        .flatMap(application -> application.writes().stream())
+                        .flatMap(topic -> Stream.of(topic, step.prefix().orElse("") + topic))
+                        .toList(),
+                context.notes());
     }
 
     boolean hasWebhook(ApplicationUse application) {

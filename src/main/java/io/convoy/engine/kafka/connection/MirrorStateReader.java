@@ -49,18 +49,18 @@ public final class MirrorStateReader {
         return collector.findLatestFailure();
     }
 
-    /** Reads the {@code topics} setting with which MirrorMaker runs; empty until it has stored its configuration. */
-    public Optional<String> readTopicFilter() {
-        List<String> filters = new ArrayList<>();
+    /** Reads a setting with which MirrorMaker runs; empty until it has stored its configuration. */
+    public Optional<String> readConnectorSetting(String key) {
+        List<String> values = new ArrayList<>();
         topicReader.readToEnd("mm2-configs." + sourceAlias + ".internal", entry -> {
             if (entry.value() != null
                     && new String(entry.key(), StandardCharsets.UTF_8).equals("connector-MirrorSourceConnector")) {
-                filters.add(MirrorFailure.StatusCollector.parseJson(entry.value())
+                values.add(MirrorFailure.StatusCollector.parseJson(entry.value())
                         .path("properties")
-                        .path("topics")
+                        .path(key)
                         .asText());
             }
         });
-        return filters.stream().reduce((earlier, later) -> later);
+        return values.stream().reduce((earlier, later) -> later);
     }
 }

@@ -146,12 +146,19 @@ public final class TopicAndGroupAdmin implements LogReader {
     }
 
     /**
-     * Creates the topics with their partition counts and replication factors, but with the broker's default
-     * configuration.
+     * Creates the topics with those of their settings that the cluster knows and that differ from its defaults, so that
+     * its default retention never applies to their records.
      */
     public void createTopics(Collection<TopicDefinition> topics) {
+        Map<String, Map<String, String>> defaults = withAdmin(TenantAdmin::new)
+                .validateTopics(topics.stream()
+                        .map(topic -> new TopicDefinition(
+                                topic.name(), topic.partitions(), topic.replicationFactor(), Map.of()))
+                        .toList())
+                .settings();
         List<NewTopic> newTopics = topics.stream()
-                .map(topic -> new NewTopic(topic.name(), topic.partitions(), (short) topic.replicationFactor()))
+                .map(topic -> new NewTopic(topic.name(), topic.partitions(), (short) topic.replicationFactor())
+                        .configs(topic.listDifferencesFrom(defaults.getOrDefault(topic.name(), Map.of()))))
                 .toList();
         awaiter.await(admin.createTopics(newTopics).all(), "creating " + newTopics.size() + " topics");
     }

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.existing;
 
 import io.convoy.engine.kafka.connection.ForeignCluster;
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.twoclusters.PositionRecorder;
 import io.convoy.engine.kafka.twoclusters.TenantTopicAligner;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
@@ -69,6 +70,7 @@ public final class ExistingClusterCheck implements StepPrecondition {
     }
 
     private Optional<Outcome> followSource(Step step, Position position, StepContext context) {
+        PositionRecorder.record(position, context.notes());
         return position.completedSteps(MakeTopics.class)
                 .reduce((earlier, later) -> later)
                 .filter(latest -> step instanceof MirrorTopics)

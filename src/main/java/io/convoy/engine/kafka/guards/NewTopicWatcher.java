@@ -2,8 +2,9 @@ package io.convoy.engine.kafka.guards;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
+import io.convoy.engine.kafka.twoclusters.PositionRecorder;
+import io.convoy.engine.kafka.twoclusters.SettingsSync;
 import io.convoy.engine.kafka.twoclusters.TenantTopicAligner;
-import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -11,6 +12,7 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.TwoClusterStep.CheckExistingCluster;
+import io.convoy.migration.plan.model.TwoClusterStep.FoundCluster;
 import io.convoy.migration.plan.model.TwoClusterStep.MakeTopics;
 import io.convoy.migration.plan.model.TwoClusterStep.MirrorTopics;
 import jakarta.inject.Singleton;
@@ -19,8 +21,8 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Has the source's new topics copied to an existing destination in every step until the source stops, and keeps
- * MirrorMaker running while an objection holds a step back. Steps and gates raise the objections.
+ * Follows the source's topic settings in every step until the source stops. For an existing destination, it also has new
+ * topics copied, and keeps MirrorMaker running while an objection holds a step back. Steps and gates raise the objections.
  */
 @Singleton
 public final class NewTopicWatcher implements RunWatcher {
@@ -41,8 +43,7 @@ public final class NewTopicWatcher implements RunWatcher {
 
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        if (ExistingTarget.of(context.cluster()).isPresent()
-                && position.direction() == Direction.FORWARD
+        if (position.direction() == Direction.FORWARD
                 && position.startedSteps(MirrorTopics.class).findAny().isPresent()
                 && position.completedSteps(RetireNodes.class).findAny().isEmpty()
                 && context.notes()
@@ -63,10 +64,24 @@ public final class NewTopicWatcher implements RunWatcher {
                 .getTopicAdminForSide(context, step.destination())
                 .readLiveBrokers()
                 .clusterId();
+        PositionRecorder.record(position, context.notes());
+        boolean isBusy = false;
         if (position.completedSteps(CheckExistingCluster.class)
-                .noneMatch(planned -> planned.clusterId().equals(clusterId))) {
-            return;
+                .anyMatch(planned -> planned.clusterId().equals(clusterId))) {
+            isBusy = followIntoExisting(step, position, context);
+        } else if (position.completedSteps(FoundCluster.class)
+                .anyMatch(planned -> planned.clusterId().equals(clusterId))) {
+            isBusy = reconciler.updateWorkers(context);
+            if (position.currentSteps(MakeTopics.class).findAny().isEmpty()) {
+                SettingsSync.followSource(connections, step, context);
+            }
         }
+        if (isBusy) {
+            context.notes().put(KEY, new NextCheck(context.now().plus(BUSY_INTERVAL)));
+        }
+    }
+
+    private boolean followIntoExisting(MakeTopics step, Position position, StepContext context) {
         // A second alignment in one poll would create a topic before its name has been stored.
         boolean isAlignedByStep = position.findClientGate().isPresent()
                 || position.currentSteps().stream()
@@ -76,8 +91,6 @@ public final class NewTopicWatcher implements RunWatcher {
                         .followSource()
                         .filter(Outcome.Waiting.class::isInstance)
                         .isPresent();
-        if (isCreating || reconciler.keepRunning(context).isPresent()) {
-            context.notes().put(KEY, new NextCheck(context.now().plus(BUSY_INTERVAL)));
-        }
+        return isCreating || reconciler.keepRunning(context).isPresent();
     }
 }

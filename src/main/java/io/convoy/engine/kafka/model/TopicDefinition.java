@@ -44,6 +44,14 @@ public record TopicDefinition(String name, int partitions, int replicationFactor
         return isConnectStateTopic() || name.equals("_schemas");
     }
 
+    /** Returns this topic's settings for which the others have another value. Keys that they lack are left out. */
+    public Map<String, String> listDifferencesFrom(Map<String, String> others) {
+        Map<String, String> differences = new TreeMap<>(settings);
+        differences.entrySet().removeIf(setting -> others.getOrDefault(setting.getKey(), setting.getValue())
+                .equals(setting.getValue()));
+        return differences;
+    }
+
     public boolean isIn(TopicSelection selection) {
         return switch (selection) {
             case ALL -> !isServiceTopic();

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * Builds the plan of the MirrorMaker strategy. MirrorMaker copies records and offsets to a second cluster, consumers
@@ -117,7 +116,7 @@ public final class MirrorMakerPlanBuilder {
                         "topics",
                         "make-topics",
                         "Create the topics of " + source + " in " + target,
-                        makeTopicsStep(timestampPreservingSettings()),
+                        makeTopicsStep(MirrorSettings.timestampPreservingSettings()),
                         "MirrorMaker would create them all with the same replication factor, and"
                                 + " producers need the original one. For now they use CreateTime and have no"
                                 + " limits on timestamps, so that copies keep the time of their originals.")
@@ -169,13 +168,10 @@ public final class MirrorMakerPlanBuilder {
                         Optional.of(settingOverrides).filter(settings -> !settings.isEmpty()),
                         Optional.empty())
                 : new MakeTopics(
-                        source, target, Optional.of(timestampPreservingSettings()), Optional.of(mirror.prefix()));
-    }
-
-    private static Map<String, String> timestampPreservingSettings() {
-        Map<String, String> settings = new TreeMap<>(MirrorSettings.NO_TIMESTAMP_LIMITS);
-        settings.put(TIMESTAMP_TYPE, "CreateTime");
-        return settings;
+                        source,
+                        target,
+                        Optional.of(MirrorSettings.timestampPreservingSettings()),
+                        Optional.of(mirror.prefix()));
     }
 
     private Optional<Finding> timestampFinding() {
@@ -203,7 +199,7 @@ public final class MirrorMakerPlanBuilder {
                                 "Start MirrorMaker",
                                 mirror.startStep(),
                                 TwoClusterSteps.DURATION_PER_NODE)
-                        .withReason("It copies records and topic configurations, in one" + " direction only.")
+                        .withReason("It copies records, in one direction only.")
                         .undoneBy(mirror.stopStep(), "Copying stops; the source is not affected."),
                 StepDraft.of(
                                 "mirror",
@@ -374,8 +370,7 @@ public final class MirrorMakerPlanBuilder {
                                 "set-timestamp-limits",
                                 "Give the topics in " + target + " the timestamp limits of " + source,
                                 makeTopicsStep(Map.of()),
-                                "Any earlier, they could have refused a copy. All other settings are"
-                                        + " aligned with the source once more.")
+                                "Any earlier, they could have refused a copy. All other settings stay as they are.")
                         .notUndone("The point of no return has been passed."),
                 commonSteps.awaitWritesStep());
     }

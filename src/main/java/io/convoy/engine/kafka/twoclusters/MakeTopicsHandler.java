@@ -7,6 +7,7 @@ import io.convoy.engine.kafka.connection.TenantAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.engine.kafka.twoclusters.SettingAlignment.Extent;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -17,8 +18,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Creates the source Kafka cluster's topics in the destination cluster. It first creates them with default settings,
- * and then aligns their partition counts and configurations.
+ * Creates the source Kafka cluster's topics in the destination cluster, and aligns their partition counts and, as far as
+ * {@link SettingAlignment} allows, their settings.
  *
  * <p>The handler also records in the run's notes, which persist between steps, that the destination may now hold data,
  * so that a rollback does not delete it unchecked.
@@ -45,14 +46,19 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, step.destination());
         int brokerCount = destination.readLiveBrokers().ids().size();
         List<TopicDefinition> actualTopics = destination.listTopics();
-        TopicDiff diff = TopicDiff.of(desiredTopics, actualTopics, brokerCount);
+        SettingAlignment.Result alignment = new SettingAlignment(step, Extent.STEP, context, destination)
+                .compare(desiredTopics, actualTopics, brokerCount);
+        TopicDiff diff = alignment.diff();
         if (!diff.conflicts().isEmpty()) {
             return Outcome.giveUp("Topics in " + step.destination() + " already exist with a different number of"
                     + " partitions: "
                     + MigrationBlocker.abbreviateList(diff.conflicts()));
         }
         if (diff.isDone()) {
-            return Outcome.done(buildEvidence(step, desiredTopics, diff, brokerCount, context));
+            return alignment
+                    .raise(context)
+                    .orElseGet(() ->
+                            Outcome.done(buildEvidence(step, desiredTopics, actualTopics, diff, brokerCount, context)));
         }
         applyChanges(diff, destination);
         SettingChanges.record(diff.toConfigure(), actualTopics, context);
@@ -88,6 +94,7 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
     private static String[] buildEvidence(
             MakeTopics step,
             List<TopicDefinition> desiredTopics,
+            List<TopicDefinition> actualTopics,
             TopicDiff diff,
             int brokerCount,
             StepContext context) {
@@ -112,6 +119,7 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
                                 ? ""
                                 : "Settings that its version does not support: "
                                         + MigrationBlocker.abbreviateList(diff.unsupportedKeys()),
+                        SettingChanges.describeKept(desiredTopics, actualTopics, brokerCount),
                         SettingChanges.takeEvidence(context))
                 .filter(line -> !line.isEmpty())
                 .toArray(String[]::new);

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -46,7 +47,7 @@ public class MirrorMakerReconciler {
 
     private final Function<Cluster, Provisioner> provisionerOf;
     private final Function<Cluster, Optional<MirrorFailure>> failureReader;
-    private final Function<Cluster, Optional<String>> topicFilterReader;
+    private final BiFunction<Cluster, String, Optional<String>> settingReader;
     private final Duration backoff;
 
     /**
@@ -106,7 +107,7 @@ public class MirrorMakerReconciler {
         this(
                 provisioners::provisionerFor,
                 cluster -> readLatestFailure(cluster, connections),
-                cluster -> openState(cluster, connections).readTopicFilter(),
+                (cluster, key) -> openState(cluster, connections).readConnectorSetting(key),
                 BACKOFF);
     }
 
@@ -114,15 +115,15 @@ public class MirrorMakerReconciler {
             Function<Cluster, Provisioner> provisionerOf,
             Function<Cluster, Optional<MirrorFailure>> failureReader,
             Duration backoff) {
-        this(provisionerOf, failureReader, cluster -> Optional.empty(), backoff);
+        this(provisionerOf, failureReader, (cluster, key) -> Optional.empty(), backoff);
     }
 
-    private MirrorMakerReconciler(
+    MirrorMakerReconciler(
             Function<Cluster, Provisioner> provisionerOf,
             Function<Cluster, Optional<MirrorFailure>> failureReader,
-            Function<Cluster, Optional<String>> topicFilterReader,
+            BiFunction<Cluster, String, Optional<String>> settingReader,
             Duration backoff) {
-        this.topicFilterReader = topicFilterReader;
+        this.settingReader = settingReader;
         this.provisionerOf = provisionerOf;
         this.failureReader = failureReader;
         this.backoff = backoff;
@@ -139,21 +140,46 @@ public class MirrorMakerReconciler {
 
     /** Restarts dead or failed workers and returns the problem; empty if MirrorMaker is healthy. */
     Optional<MirrorProblem> reconcile(StepContext context) {
+        List<NodeOrder> workers = listOrders(context);
+        return update(workers, context).or(() -> reconcile(context.cluster(), workers, context.now()));
+    }
+
+    /** Restarts workers whose settings are out of date, and returns whether that is under way. */
+    public boolean updateWorkers(StepContext context) {
+        return update(listOrders(context), context).isPresent();
+    }
+
+    /** An existing destination's list of topics grows. For a new cluster, Convoy 0.3.0 let the workers copy topic settings. */
+    private Optional<MirrorProblem> update(List<NodeOrder> workers, StepContext context) {
         Cluster cluster = context.cluster();
-        if (ExistingTarget.of(cluster).isEmpty()) {
-            return reconcile(cluster, context.now());
-        }
-        MirrorSettings settings = mirrorSettingsOf(cluster);
+        return ExistingTarget.of(cluster).isPresent()
+                ? createUpdater(cluster, "topics")
+                        .update(
+                                workers,
+                                mirrorSettingsOf(cluster).topicFilterKey(),
+                                "with the source's new topics",
+                                context)
+                : createUpdater(cluster, MirrorSettings.SETTINGS_SYNC)
+                        .update(
+                                workers,
+                                MirrorSettings.SETTINGS_SYNC,
+                                "so that it no longer copies topic settings",
+                                context);
+    }
+
+    private WorkerSettingUpdater createUpdater(Cluster cluster, String connectorKey) {
+        return new WorkerSettingUpdater(
+                provisionerOf.apply(cluster), () -> settingReader.apply(cluster, connectorKey), backoff);
+    }
+
+    private static List<NodeOrder> listOrders(StepContext context) {
+        MirrorSettings settings = mirrorSettingsOf(context.cluster());
         String prefix = settings.prefix();
-        List<NodeOrder> workers = toOrders(
-                cluster,
-                settings.startStep(OwnedTopics.load(context.notes()).listUserTopics().stream()
-                        .filter(topic -> topic.startsWith(prefix))
-                        .map(topic -> topic.substring(prefix.length()))
-                        .toList()));
-        return new TopicFilterUpdater(provisionerOf.apply(cluster), () -> topicFilterReader.apply(cluster), backoff)
-                .update(workers, settings.topicFilterKey(), context)
-                .or(() -> reconcile(cluster, workers, context.now()));
+        ProvisionNodes step = settings.startStep(OwnedTopics.load(context.notes()).listUserTopics().stream()
+                .filter(topic -> topic.startsWith(prefix))
+                .map(topic -> topic.substring(prefix.length()))
+                .toList());
+        return toOrders(context.cluster(), step);
     }
 
     Optional<MirrorProblem> reconcile(Cluster cluster, Instant now) {

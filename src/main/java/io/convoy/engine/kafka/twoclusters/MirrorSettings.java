@@ -45,6 +45,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
             ".*replication.throttled.replicas, message.timestamp.*, unclean.leader.election.enable,"
                     + " min.insync.replicas";
 
+    static final String SETTINGS_SYNC = "sync.topic.configs.enabled";
+
     private static final String POLICY_PACKAGE = "org.apache.kafka.connect.mirror.";
     private static final int REPLICAS = 3;
     private static final int TASKS_PER_WORKER = 4;
@@ -87,8 +89,6 @@ public record MirrorSettings(TwoClusterMigration migration) {
         if (migration.isIntoExisting()) {
             // With a pattern, a new topic of the source would be copied into another tenant's topic of the same name.
             properties.put(topicFilterKey(), toTopicFilter(topics));
-            // Convoy aligns the settings itself, because those of target.topicSettings must stay.
-            properties.put("sync.topic.configs.enabled", "false");
         }
         return new ProvisionNodes(migration.destination(), SOFTWARE, VERSION, workers(), properties);
     }
@@ -104,6 +104,13 @@ public record MirrorSettings(TwoClusterMigration migration) {
                         .sorted()
                         .map(topic -> topic.replace(".", "[.]"))
                         .collect(Collectors.joining(","));
+    }
+
+    /** Returns the topic settings under which copies keep the timestamps of their originals. */
+    public static Map<String, String> timestampPreservingSettings() {
+        Map<String, String> settings = new TreeMap<>(NO_TIMESTAMP_LIMITS);
+        settings.put("message.timestamp.type", "CreateTime");
+        return settings;
     }
 
     /** Returns whether a copy follows its original in this setting while MirrorMaker runs. */
@@ -166,6 +173,8 @@ public record MirrorSettings(TwoClusterMigration migration) {
         // This key must be prefixed with the target cluster's alias. Without the prefix it would be ignored, and
         // offsets would be written only once a minute.
         properties.put(targetAlias + ".offset.flush.interval.ms", "2000");
+        // MirrorMaker would copy a lower retention too, also to a topic whose writer has moved.
+        properties.put(SETTINGS_SYNC, "false");
         putWorkerCoordination(properties);
         putOffsetCompaction(properties);
         putOffsetSyncSettings(properties);

@@ -32,6 +32,16 @@ record SettingChanges(List<String> changes) {
         return changes.isEmpty() ? "" : "Changed: " + MigrationBlocker.abbreviateList(changes);
     }
 
+    /** Returns the line of evidence about the settings that still differ, or an empty string. */
+    static String describeKept(List<TopicDefinition> desired, List<TopicDefinition> actual, int brokerCount) {
+        List<String> kept = TopicDiff.of(desired, actual, brokerCount).toConfigure().entrySet().stream()
+                .flatMap(topic -> topic.getValue().keySet().stream().map(key -> key + " of " + topic.getKey()))
+                .toList();
+        return kept.isEmpty()
+                ? ""
+                : "Left different, after a writer's release or a waiver: " + MigrationBlocker.abbreviateList(kept);
+    }
+
     private static List<String> load(StepContext context) {
         return context.notes()
                 .find(KEY_PREFIX + context.step(), SettingChanges.class)

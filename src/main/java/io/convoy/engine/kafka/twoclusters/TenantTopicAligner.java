@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.engine.kafka.twoclusters.SettingAlignment.Extent;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -65,15 +65,16 @@ public final class TenantTopicAligner {
         this.owned = OwnedTopics.load(context.notes());
     }
 
-    /** Executes the step itself, which aligns all settings. */
+    /** Executes the step itself. */
     Outcome advance() {
-        return align(key -> true)
+        return align(Extent.STEP)
                 .orElseGet(() -> new Outcome.Done(Stream.of(
                                 Plurals.format(desired.size(), "topic") + " of this run exist in " + step.destination()
                                         + ", with the source's settings and those of target.topicSettings"
                                         + step.forCopies()
                                                 .map(settings -> ", except that copies have " + settings)
                                                 .orElse(""),
+                                SettingChanges.describeKept(desired, destination.listTopics(), Integer.MAX_VALUE),
                                 SettingChanges.takeEvidence(context))
                         .filter(line -> !line.isEmpty())
                         .toList()));
@@ -81,11 +82,10 @@ public final class TenantTopicAligner {
 
     /** Follows the source's changes after the step, in the settings that MirrorMaker would; empty if nothing is left to do. */
     public Optional<Outcome> followSource() {
-        return align(key -> key.equals(TenantTopics.MARKER_KEY)
-                || (step.forCopies().isPresent() && MirrorSettings.isSynchronised(key)));
+        return align(Extent.BETWEEN_STEPS);
     }
 
-    private Optional<Outcome> align(Predicate<String> isAligned) {
+    private Optional<Outcome> align(Extent extent) {
         Map<String, TopicDescription> present = topics.destination()
                 .describeTopics(desired.stream().map(TopicDefinition::name).toList());
         desired.forEach(topic -> Optional.ofNullable(present.get(topic.name()))
@@ -97,7 +97,7 @@ public final class TenantTopicAligner {
                         .filter(topic -> !present.containsKey(topic.name()))
                         .toList())
                 .or(() -> checkRights(present.values()))
-                .or(() -> update(isAligned))
+                .or(() -> update(extent))
                 .or(() -> StepObjections.raise(
                         context,
                         "Topics or groups of " + step.source() + " cannot move to " + step.destination()
@@ -213,19 +213,20 @@ public final class TenantTopicAligner {
                         BLOCKED_POLL_INTERVAL);
     }
 
-    private Optional<Outcome> update(Predicate<String> isAligned) {
+    private Optional<Outcome> update(Extent extent) {
         List<TopicDefinition> actual = destination.listTopics();
-        TopicDiff diff = TopicDiff.of(
-                desired.stream()
-                        .filter(topic -> !StepObjections.isWaived(context, "topic-settings:" + topic.name()))
-                        .toList(),
-                actual,
-                Integer.MAX_VALUE);
+        SettingAlignment.Result alignment = new SettingAlignment(step, extent, context, destination)
+                .compare(
+                        desired.stream()
+                                .filter(topic -> !StepObjections.isWaived(context, "topic-settings:" + topic.name()))
+                                .toList(),
+                        actual,
+                        Integer.MAX_VALUE);
+        TopicDiff diff = alignment.diff();
+        objections.addAll(alignment.objections());
         diff.conflicts()
                 .forEach(conflict -> objections.add(StepObjection.waivable(
                         "topic-settings", conflict.substring(0, conflict.indexOf(' ')), conflict)));
-        diff.toConfigure().values().forEach(settings -> settings.keySet().removeIf(isAligned.negate()));
-        diff.toConfigure().values().removeIf(Map::isEmpty);
         Set<String> changed = new TreeSet<>(diff.toConfigure().keySet());
         changed.addAll(diff.toGrow().keySet());
         if (changed.isEmpty()) {

@@ -92,7 +92,6 @@ public record TenantTopics(MigrationNodes nodes, TenantAdmin destination, int br
         int replicas = target().replicationFactor().orElse(Math.min(brokerCount, topic.replicationFactor()));
         Map<String, String> settings =
                 new TreeMap<>(topic.limitToBrokers(replicas).settings());
-        settings.keySet().removeAll(TopicDiff.THROTTLE_KEYS);
         settings.putAll(target().topicSettings());
         settings.values().removeIf(ExistingTarget.BROKER_DEFAULT::equals);
         if (!InternalTopics.isUserTopic(topic.name())) {
@@ -132,15 +131,19 @@ public record TenantTopics(MigrationNodes nodes, TenantAdmin destination, int br
         return new TopicDefinition(topic.name(), topic.partitions(), topic.replicationFactor(), settings);
     }
 
+    /** Adds the run's marker to a value of {@link #MARKER_KEY}, or removes it. */
+    static String toggleMarker(String value, RunId run) {
+        long marker = (run.toString().hashCode() & MARKER_MASK) | 1;
+        return Long.toString(Long.parseLong(value) ^ marker);
+    }
+
     /** Gives the topic a value that only this run would choose; empty if the inventory prescribes that setting. */
     Optional<TopicDefinition> markAsOwn(TopicDefinition topic, RunId run) {
         if (target().topicSettings().containsKey(MARKER_KEY)) {
             return Optional.empty();
         }
         Map<String, String> settings = new TreeMap<>(topic.settings());
-        long marker = (run.toString().hashCode() & MARKER_MASK) | 1;
-        settings.put(
-                MARKER_KEY, Long.toString(Long.parseLong(settings.getOrDefault(MARKER_KEY, MARKER_DEFAULT)) ^ marker));
+        settings.put(MARKER_KEY, toggleMarker(settings.getOrDefault(MARKER_KEY, MARKER_DEFAULT), run));
         return Optional.of(new TopicDefinition(topic.name(), topic.partitions(), topic.replicationFactor(), settings));
     }
 }

@@ -13,8 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The changes that give the destination the same topics as the source. Topics are created first and configured
- * afterwards, because only an existing topic shows which keys its cluster supports.
+ * The changes that give the destination the same topics as the source.
  *
  * @param toCreate the missing topics
  * @param toGrow the topics with too few partitions, each with the required number
@@ -43,6 +42,7 @@ record TopicDiff(
         List<TopicDefinition> desiredTopics = new ArrayList<>();
         for (TopicDefinition topic : source) {
             Map<String, String> settings = translateTimestampLimit(topic.settings());
+            settings.keySet().removeAll(THROTTLE_KEYS);
             if (step.prefix().isPresent()) {
                 desiredTopics.add(new TopicDefinition(
                         topic.name(), topic.partitions(), topic.replicationFactor(), new TreeMap<>(settings)));
@@ -92,19 +92,14 @@ record TopicDiff(
         } else if (actual.partitions() < desired.partitions()) {
             toGrow.put(desired.name(), desired.partitions());
         }
-        Map<String, String> differences = new TreeMap<>(desired.settings());
+        Map<String, String> differences = desired.listDifferencesFrom(actual.settings());
         differences.keySet().removeAll(THROTTLE_KEYS);
-        differences.keySet().stream()
-                .filter(key -> !actual.settings().containsKey(key))
+        desired.settings().keySet().stream()
+                .filter(key ->
+                        !THROTTLE_KEYS.contains(key) && !actual.settings().containsKey(key))
                 .forEach(unsupportedKeys::add);
-        differences.entrySet().removeIf(entry -> isSameOrUnsupported(actual, entry));
         if (!differences.isEmpty()) {
             toConfigure.put(desired.name(), differences);
         }
-    }
-
-    private static boolean isSameOrUnsupported(TopicDefinition actual, Map.Entry<String, String> desired) {
-        String actualValue = actual.settings().get(desired.getKey());
-        return actualValue == null || actualValue.equals(desired.getValue());
     }
 }

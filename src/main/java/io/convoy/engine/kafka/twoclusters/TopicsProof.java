@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.engine.kafka.twoclusters.SettingAlignment.Extent;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.StepObjections;
@@ -20,26 +21,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
  * Keeps the client gates of a two-cluster migration closed while the destination lacks a topic or a partition of the
- * source. It creates what is missing as the latest {@code MakeTopics} step would, and leaves all other topics alone. A
+ * source. It creates what is missing as the latest {@code MakeTopics} step would, and applies {@link SettingAlignment}. A
  * topic with fewer replicas than in the source is an objection, because adding replicas copies data.
  */
 @Singleton
 final class TopicsProof implements ClientGateProof {
 
-    private static final String KEY = "kafka/unfinished-topics";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
     private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final KafkaConnections connections;
-
-    /** The topics that were missing and do not have the source's settings yet. */
-    record UnfinishedTopics(Set<String> names) {}
 
     TopicsProof(KafkaConnections connections) {
         this.connections = connections;
@@ -63,6 +59,7 @@ final class TopicsProof implements ClientGateProof {
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         MakeTopics step = findLatestStep(position).orElseThrow();
+        PositionRecorder.record(position, context.notes());
         if (ExistingTarget.isAt(context.cluster(), step.destination())) {
             return new TenantTopicAligner(connections, step, context).followSource();
         }
@@ -71,30 +68,25 @@ final class TopicsProof implements ClientGateProof {
                 connections.getTopicAdminForSide(context, step.source()).listTopics(), step);
         List<TopicDefinition> actualTopics = destination.listTopics();
         int brokerCount = destination.readLiveBrokers().ids().size();
-        TopicDiff all = TopicDiff.of(desiredTopics, actualTopics, brokerCount);
-        Set<String> unfinished = new TreeSet<>(context.notes()
-                .find(KEY, UnfinishedTopics.class)
-                .map(UnfinishedTopics::names)
-                .orElse(Set.of()));
-        all.toCreate().forEach(topic -> unfinished.add(topic.name()));
-        Map<String, Map<String, String>> settings = new TreeMap<>(all.toConfigure());
-        settings.keySet().retainAll(unfinished);
-        TopicDiff diff = new TopicDiff(all.toCreate(), all.toGrow(), settings, List.of(), Set.of());
-        if (diff.isDone()) {
-            context.notes().remove(KEY);
-            return StepObjections.raise(
-                    context,
-                    "Topics have fewer replicas in " + step.destination() + " than in " + step.source()
-                            + ". Add replicas there with kafka-reassign-partitions.sh",
-                    listLoweredFactors(desiredTopics, actualTopics, brokerCount),
-                    BLOCKED_POLL_INTERVAL);
-        }
-        context.notes().put(KEY, new UnfinishedTopics(unfinished));
-        MakeTopicsHandler.applyChanges(diff, destination);
-        Set<String> names = new TreeSet<>(unfinished);
+        SettingAlignment.Result alignment = new SettingAlignment(step, Extent.BETWEEN_STEPS, context, destination)
+                .compare(desiredTopics, actualTopics, brokerCount);
+        TopicDiff diff = alignment.diff();
+        Set<String> names = new TreeSet<>(diff.toConfigure().keySet());
         names.addAll(diff.toGrow().keySet());
+        diff.toCreate().forEach(topic -> names.add(topic.name()));
+        if (names.isEmpty()) {
+            return alignment
+                    .raise(context)
+                    .or(() -> StepObjections.raise(
+                            context,
+                            "Topics have fewer replicas in " + step.destination() + " than in " + step.source()
+                                    + ". Add replicas there with kafka-reassign-partitions.sh",
+                            listLoweredFactors(desiredTopics, actualTopics, brokerCount),
+                            BLOCKED_POLL_INTERVAL));
+        }
+        MakeTopicsHandler.applyChanges(diff, destination);
         return Optional.of(Outcome.waiting(
-                "Creating the topics and partitions that " + step.destination() + " lacks: "
+                "Creating the topics, partitions and settings that " + step.destination() + " lacks: "
                         + MigrationBlocker.abbreviateList(names),
                 POLL_INTERVAL));
     }

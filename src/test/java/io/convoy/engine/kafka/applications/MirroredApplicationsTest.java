@@ -5,10 +5,13 @@ import static io.convoy.engine.kafka.applications.FakeClusterPair.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.engine.kafka.twoclusters.ReleasedTopics;
 import io.convoy.migration.execution.notes.CutoverRestriction;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.plan.model.TopicSelection;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +39,28 @@ class MirroredApplicationsTest {
         rig.move("mail", "orders", OLD, NEW);
 
         assertThat(rig.questions()).containsExactly("shop STOP", "unclaimed STOP");
+    }
+
+    @Test
+    void aTopicIsReleasedWithItsWriter() {
+        clusters.createTopic("logs", "delete");
+        rig.move("mail", "orders", OLD, NEW);
+        assertThat(isReleased("orders")).isFalse();
+        rig.answer("shop", "STOP");
+        clusters.copyAll();
+        assertThat(rig.questions()).contains("shop START");
+        assertThat(isReleased("orders")).isTrue();
+
+        // A run of Convoy 0.3.0 has no such note.
+        rig.nextContext().notes().remove("kafka/released-topics");
+        assertThat(isReleased("orders")).isTrue();
+        rig.poll();
+        assertThat(isReleased("orders")).isTrue();
+        assertThat(isReleased("logs")).isFalse();
+    }
+
+    private boolean isReleased(String topic) {
+        return ReleasedTopics.loadFilter(rig.nextContext().notes()).test(new TopicDefinition(topic, 1, 1, Map.of()));
     }
 
     @Test

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.DescribeProducersResult.PartitionProducerState;
 import org.apache.kafka.clients.admin.GroupListing;
@@ -40,6 +43,7 @@ import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TimeoutException;
@@ -83,7 +87,16 @@ record FakeAdmin(String source, FakeKafka kafka, ReadFaults faults) implements S
             case "describeTopics" ->
                 Arrays.asList(null, readEach(method, (Collection<String>) arguments[0], this::describeTopic));
             case "describeConfigs" ->
-                List.of(readEach(method, (Collection<?>) arguments[0], resource -> new Config(List.of())));
+                List.of(readEach(method, (Collection<ConfigResource>) arguments[0], this::describeConfig));
+            case "incrementalAlterConfigs" -> {
+                ((Map<ConfigResource, Collection<AlterConfigOp>>) arguments[0])
+                        .forEach((topic, changes) -> changes.forEach(change -> getTopic(topic.name())
+                                .settings
+                                .put(
+                                        change.configEntry().name(),
+                                        change.configEntry().value())));
+                yield List.of(Map.of());
+            }
             case "describeLogDirs" ->
                 List.of(readEach(method, (Collection<Integer>) arguments[0], this::describeLogDirs));
             case "describeAcls" -> List.of(read(method, this::listAcls));
@@ -141,6 +154,13 @@ record FakeAdmin(String source, FakeKafka kafka, ReadFaults faults) implements S
             throw new TopicAuthorizationException(name);
         }
         return Optional.ofNullable(kafka.topics.get(name)).orElseThrow(UnknownTopicOrPartitionException::new);
+    }
+
+    private Config describeConfig(ConfigResource resource) {
+        return new Config(Stream.ofNullable(kafka.topics.get(resource.name()))
+                .flatMap(topic -> topic.settings.entrySet().stream())
+                .map(setting -> new ConfigEntry(setting.getKey(), setting.getValue()))
+                .toList());
     }
 
     private TopicDescription describeTopic(String name) {

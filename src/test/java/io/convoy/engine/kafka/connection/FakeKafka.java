@@ -19,6 +19,7 @@ public final class FakeKafka {
     /** A topic and its only partition. */
     public static final class Topic {
         public final List<Integer> replicas;
+        public final Map<String, String> settings = new TreeMap<>();
         public long endOffset;
         public Uuid id = Uuid.randomUuid();
 

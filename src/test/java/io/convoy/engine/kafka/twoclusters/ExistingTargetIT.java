@@ -49,12 +49,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -247,6 +250,7 @@ class ExistingTargetIT {
 
         assertThat(countRecords(move, "shop.late")).isEqualTo(1);
         assertThat(countRecords(move, "shopping")).isEqualTo(1);
+        lowerRetentionOfOldTopic(move);
         TestLab.lab().directory().findNode("ledger", "mirror-1").orElseThrow().retire();
         assertThat(move.rollBack(move.probe(new MirrorRollbackGuard(move.connections, PROVISIONERS))))
                 .hasSize(1);
@@ -295,6 +299,28 @@ class ExistingTargetIT {
                         .toString())
                 .contains("existing-topic:shop.orders");
         assertThat(OwnedTopics.load(move.rig.notes()).ids()).isEmpty();
+    }
+
+    private static void lowerRetentionOfOldTopic(Move move) throws Exception {
+        ConfigResource topic = new ConfigResource(ConfigResource.Type.TOPIC, "shop.late");
+        source.incrementalAlterConfigs(Map.of(
+                        topic,
+                        List.of(new AlterConfigOp(
+                                new ConfigEntry("retention.ms", "3600000"), AlterConfigOp.OpType.SET))))
+                .all()
+                .get();
+        TopicsProof proof = new TopicsProof(move.connections);
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
+                        move.at("stop-consumers", Direction.FORWARD).listObjections(proof))
+                .contains("retention:shop.late"));
+
+        assertThat(move.at("switch-producers", Direction.FORWARD).listObjections(proof))
+                .containsExactly("existing-topic:shopping");
+        assertThat(destination.describeAll())
+                .filteredOn(line -> line.startsWith("shop.late "))
+                .singleElement()
+                .asString()
+                .contains(" retention.ms=604800000", "delete.retention.ms=86400000");
     }
 
     /** One plan and its run. */

@@ -9,6 +9,8 @@ import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.connection.MirrorFailure;
 import io.convoy.engine.kafka.connection.MirrorOffsets;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
+import io.convoy.engine.kafka.guards.NewTopicWatcher;
+import io.convoy.engine.kafka.guards.PlanPosition;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.model.PartitionId;
@@ -22,6 +24,7 @@ import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.LabProvisioner;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
@@ -36,6 +39,7 @@ import io.convoy.migration.plan.model.TwoClusterStep.ReadThere;
 import io.convoy.migration.plan.model.TwoClusterStep.TranslateGroups;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -208,8 +212,23 @@ class MirrorMakerIT {
                 .until(MirrorMakerIT::findFailureOrProvokeItAgain, Optional::isPresent);
         assertThat(failure.orElseThrow().worker()).matches("127.22.2.[12]:8083.*");
         rig.pollUntil(mirror(), step, reportsProgress("RecordTooLargeException"));
-        // It starts by configuring topics as they are in the source.
+
+        side(FROM).configureTopics(Map.of(LARGE, Map.of("retention.ms", "86400000")));
+        PlanPosition at =
+                PlanPosition.at(plan, "still-mirroring", Direction.FORWARD, rig.cluster(), rig.notes(), Instant.now());
+        NewTopicWatcher watcher = new NewTopicWatcher(rig.connections(), reconciler());
+        await().atMost(Duration.ofMinutes(2)).until(() -> side(FROM).listTopics().stream()
+                .anyMatch(topic -> "86400000".equals(topic.settings().get("retention.ms"))));
+        watcher.watch(at.position(), at.context());
         rig.completeStep(mirror(), step);
+
+        assertThat(destinationSettings(LARGE))
+                .as("neither Convoy nor the restarted worker lowers the retention")
+                .containsEntry("max.message.bytes", "8000000")
+                .containsEntry("retention.ms", "604800000");
+        assertThat(side(TO).mirrorReader(FROM).readConnectorSetting(MirrorSettings.SETTINGS_SYNC))
+                .contains("false");
+        side(FROM).configureTopics(Map.of(LARGE, Map.of("retention.ms", "604800000")));
     }
 
     @Test
@@ -268,6 +287,11 @@ class MirrorMakerIT {
                 new MakeTopicsHandler(rig.connections()), steps.findStep("set-timestamp-type", MakeTopics.class));
         assertThat(destinationSettings("stamped")).containsEntry("message.timestamp.type", "LogAppendTime");
         assertThat(destinationSettings("fresh")).containsAllEntriesOf(MirrorSettings.NO_TIMESTAMP_LIMITS);
+        PositionRecorder.record(
+                PlanPosition.at(plan, "switch-producers", Direction.FORWARD, rig.cluster(), rig.notes(), Instant.now())
+                        .position(),
+                rig.notes());
+        side(TO).configureTopics(Map.of("fresh", Map.of("retention.ms", "-1")));
         witness.switchProducerTo(DESTINATION.bootstrapServers());
         rig.completeStep(new AwaitQuietHandler(rig.connections()), new AwaitQuiet(FROM, Duration.ofSeconds(3)));
 
@@ -279,7 +303,9 @@ class MirrorMakerIT {
         rig.completeStep(
                 new MakeTopicsHandler(rig.connections()), steps.findStep("set-timestamp-limits", MakeTopics.class));
 
-        assertThat(destinationSettings("fresh")).containsEntry("message.timestamp.before.max.ms", "1000");
+        assertThat(destinationSettings("fresh"))
+                .containsEntry("message.timestamp.before.max.ms", "1000")
+                .containsEntry("retention.ms", "-1");
         assertThat(scenarios().listLossesOfMirrorRollback()).containsExactly("topic:" + PairWitness.TOPIC);
         new ExactOffsetScenarios(rig).keepOldOffsetsInRollback(groups());
     }
@@ -341,7 +367,7 @@ class MirrorMakerIT {
         sendLarge();
     }
 
-    /** A connector that restarts after the previous test's rebalance restores the topic's limit, and the record gets through. */
+    /** The record gets through if the leader has not yet applied the limit. */
     private static Optional<MirrorFailure> findFailureOrProvokeItAgain() throws Exception {
         Optional<MirrorFailure> failure = side(TO).mirrorReader(FROM).findLatestFailure();
         PartitionId partition = new PartitionId(LARGE, 0);

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.connection.MirrorFailure;
+import io.convoy.engine.kafka.guards.PlanPosition;
 import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
+import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.provision.NodeOrder;
@@ -19,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class MirrorMakerReconcilerTest {
@@ -138,6 +143,30 @@ class MirrorMakerReconcilerTest {
 
         assertThat(recorder.orders).hasSize(3).allSatisfy(order -> assertThat(order.settings())
                 .containsEntry("listeners", "http://" + order.address().orElseThrow() + ":8083"));
+    }
+
+    @Test
+    void workersThatCopyTopicSettingsAreRestartedWithoutThat() {
+        Recorder recorder = new Recorder(new ProvisionState.Present("10.0.0.1"));
+        StepContext context = PlanPosition.at(
+                        MirrorMakerPlanBuilder.build("fleet", TwoClustersTest.move()),
+                        "mirror-topics",
+                        Direction.FORWARD,
+                        cluster,
+                        JsonNotes.empty(),
+                        NOW)
+                .context();
+        Function<String, MirrorMakerReconciler> withSync = value -> new MirrorMakerReconciler(
+                any -> recorder, any -> Optional.empty(), (any, key) -> Optional.of(value), Duration.ZERO);
+        assertThat(withSync.apply("false").updateWorkers(context)).isFalse();
+
+        assertThat(withSync.apply("").keepRunning(context)).isPresent();
+        assertThat(withSync.apply("").keepRunning(context)).isPresent();
+
+        assertThat(recorder.stopped).hasSize(1);
+        assertThat(recorder.orders).singleElement().satisfies(order -> assertThat(order.settings())
+                .containsEntry(MirrorSettings.SETTINGS_SYNC, "false"));
+        assertThat(withSync.apply("false").keepRunning(context)).isEmpty();
     }
 
     @Test

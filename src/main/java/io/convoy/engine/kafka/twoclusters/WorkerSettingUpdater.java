@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.twoclusters;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
@@ -12,14 +13,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Restarts MirrorMaker's workers with a new list of topics, after the run has created another topic in an existing
- * destination. All workers stop first, because their leader's file decides the configuration of all.
+ * Restarts MirrorMaker's workers if they run with another value of one setting than their orders have. All workers stop
+ * first, because their leader's file decides the configuration of all.
  */
-record TopicFilterUpdater(Provisioner provisioner, Supplier<Optional<String>> effectiveFilter, Duration backoff) {
+record WorkerSettingUpdater(Provisioner provisioner, Supplier<Optional<String>> effectiveValue, Duration backoff) {
 
     private static final String KEY = "kafka/mirror-topic-filter";
 
-    /** Workers with many topics start slowly, so the same list is ordered again only after this many backoffs. */
+    /** Workers with many topics start slowly, so the same value is ordered again only after this many backoffs. */
     private static final int RETRY_FACTOR = 5;
 
     enum Stage {
@@ -28,24 +29,23 @@ record TopicFilterUpdater(Provisioner provisioner, Supplier<Optional<String>> ef
         STARTED
     }
 
-    record FilterRestart(String filter, Stage stage, Instant at) {}
+    record Restart(@JsonProperty("filter") String value, Stage stage, Instant at) {}
 
-    /** Returns empty if the workers run with the list in their orders, or if a restart is not due yet. */
+    /** Returns empty if the workers run with the value in their orders, or if a restart is not due yet. */
     Optional<MirrorMakerReconciler.MirrorProblem> update(
-            List<NodeOrder> workers, String filterKey, StepContext context) {
-        String filter = workers.get(0).settings().getOrDefault(filterKey, "");
-        FilterRestart last = context.notes()
-                .find(KEY, FilterRestart.class)
-                .orElseGet(() -> new FilterRestart("", Stage.STARTED, Instant.EPOCH));
-        Instant due = last.at().plus(backoff.multipliedBy(last.filter().equals(filter) ? RETRY_FACTOR : 1));
+            List<NodeOrder> workers, String key, String purpose, StepContext context) {
+        String value = workers.get(0).settings().getOrDefault(key, "");
+        Restart last =
+                context.notes().find(KEY, Restart.class).orElseGet(() -> new Restart("", Stage.STARTED, Instant.EPOCH));
+        Instant due = last.at().plus(backoff.multipliedBy(last.value().equals(value) ? RETRY_FACTOR : 1));
         if (last.stage() == Stage.STARTED
                 && (context.now().isBefore(due)
-                        || effectiveFilter.get().orElse(filter).equals(filter))) {
+                        || effectiveValue.get().orElse(value).equals(value))) {
             return Optional.empty();
         }
         boolean isStarting = last.stage() == Stage.STARTING;
         List<ProvisionState> states = workers.stream()
-                .map(worker -> isStarting ? start(worker, filterKey + " = " + filter) : provisioner.stop(worker))
+                .map(worker -> isStarting ? start(worker, key + " = " + value) : provisioner.stop(worker))
                 .toList();
         Stage next;
         if (isStarting) {
@@ -57,9 +57,9 @@ record TopicFilterUpdater(Provisioner provisioner, Supplier<Optional<String>> ef
                     ? Stage.STARTING
                     : Stage.STOPPING;
         }
-        context.notes().put(KEY, new FilterRestart(isStarting ? last.filter() : filter, next, context.now()));
+        context.notes().put(KEY, new Restart(isStarting ? last.value() : value, next, context.now()));
         return Optional.of(MirrorMakerReconciler.MirrorProblem.of(
-                "MirrorMaker restarts with the source's new topics"
+                "MirrorMaker restarts " + purpose
                         + states.stream()
                                 .map(state ->
                                         state instanceof ProvisionState.Failed failed ? ": " + failed.reason() : "")
@@ -68,7 +68,7 @@ record TopicFilterUpdater(Provisioner provisioner, Supplier<Optional<String>> ef
                 states));
     }
 
-    /** The usual instruction refers to the plan's files, which have the list from the time of planning. */
+    /** The usual instruction refers to the plan's files, which have the value from the time of planning. */
     private ProvisionState start(NodeOrder worker, String line) {
         ProvisionState state = provisioner.reconfigure(worker);
         return state instanceof ProvisionState.ActionRequired
