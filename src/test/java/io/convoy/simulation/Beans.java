@@ -44,12 +44,19 @@ public final class Beans {
 
     private static final Map<String, List<Class<?>>> TYPES_BY_PACKAGE = new HashMap<>();
 
+    private static final Map<Class<?>, List<Method>> PRODUCERS_BY_TYPE = new HashMap<>();
+    private static final Map<List<Object>, Object> MAPPINGS = new HashMap<>();
+
     private final List<Class<?>> types;
     private final List<Method> producers;
 
-    /** The instances, by type or by producer method. */
+    /** The instances, by type or by producer method, and the lists of them. */
     private final Map<Object, Object> instances = new HashMap<>();
 
+    /** What the test has supplied. It survives a restart. */
+    private final Map<Class<?>, Supplier<?>> supplied = new HashMap<>();
+
+    private final Set<Object> tables = new LinkedHashSet<>();
     private final Map<String, String> settings = new HashMap<>();
     private final Map<Class<?>, Object> standIns = new HashMap<>();
     private final Set<Class<?>> underConstruction = new LinkedHashSet<>();
@@ -60,8 +67,14 @@ public final class Beans {
                 .flatMap(name -> TYPES_BY_PACKAGE.computeIfAbsent(name, Beans::scanPackage).stream())
                 .toList();
         producers = types.stream()
-                .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                .flatMap(type -> PRODUCERS_BY_TYPE.computeIfAbsent(type, Beans::scanProducers).stream())
+                .toList();
+    }
+
+    private static List<Method> scanProducers(Class<?> type) {
+        return Stream.of(type.getDeclaredMethods())
                 .filter(method -> method.isAnnotationPresent(Produces.class))
+                .sorted(Comparator.comparing(Method::getName))
                 .toList();
     }
 
@@ -78,12 +91,34 @@ public final class Beans {
     }
 
     public <T> void put(Class<T> type, T instance) {
-        instances.put(type, instance);
+        putPerProcess(type, () -> instance);
+    }
+
+    /** Supplies a bean that has state in memory, and so must be created again after a restart. */
+    public <T> void putPerProcess(Class<T> type, Supplier<T> factory) {
+        instances.remove(type);
+        supplied.put(type, factory);
+    }
+
+    /** Supplies a store whose fields belong to Convoy's database, and so to its backups. */
+    public <T> void putStore(Class<T> type, T store) {
+        put(type, store);
+        tables.add(store);
+    }
+
+    /** Forgets everything that Convoy has only in memory. */
+    void restart() {
+        instances.clear();
+    }
+
+    Backup backUp() {
+        return new Backup(tables);
     }
 
     /** Replaces those methods of a bean that the stand-in declares with the same name and number of parameters. */
     public void standIn(Class<?> type, Object standIn) {
         standIns.put(type, standIn);
+        tables.add(standIn);
     }
 
     /** Finds a bean's class by its simple name, because many are package-private. */
@@ -99,10 +134,10 @@ public final class Beans {
     }
 
     public <T> List<T> list(Class<T> type) {
-        return Stream.<Object>concat(
+        List<?> all = (List<?>) getOrCreate(List.of(type), () -> Stream.<Object>concat(
                         listTypes(type).map(this::get), listProducers(type).map(this::produce))
-                .map(type::cast)
-                .toList();
+                .toList());
+        return all.stream().map(type::cast).toList();
     }
 
     public Stream<Class<?>> listTypes(Class<?> supertype) {
@@ -132,13 +167,17 @@ public final class Beans {
     }
 
     private Object create(Class<?> type) throws ReflectiveOperationException {
+        Supplier<?> factory = supplied.get(type);
+        if (factory != null) {
+            return factory.get();
+        }
         if (type.isAnnotationPresent(ConfigMapping.class)) {
-            return configure()
+            return MAPPINGS.computeIfAbsent(List.of(type, Map.copyOf(settings)), key -> configure()
                     .withSources(new PropertiesConfigSource(settings, "simulation", 100))
                     .withValidateUnknown(false)
                     .withMapping(type)
                     .build()
-                    .getConfigMapping(type);
+                    .getConfigMapping(type));
         }
         Optional<Method> producer = listProducers(type).findFirst();
         if (producer.isPresent()) {

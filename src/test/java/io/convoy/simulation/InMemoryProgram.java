@@ -3,9 +3,11 @@ package io.convoy.simulation;
 import io.convoy.audit.log.AuditLog;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
+import io.convoy.common.base.Digest;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.MigratedClusterStore;
+import io.convoy.inventory.store.StoredCluster;
 import io.convoy.migration.execution.store.AmendmentStore;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.program.rules.admission.ClusterProgress;
@@ -21,6 +23,7 @@ import io.convoy.program.rules.selection.SchedulingSubject;
 import io.convoy.program.rules.windows.OpenTimes;
 import io.convoy.program.scheduling.admission.RosterCache;
 import io.convoy.program.scheduling.store.HoldStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 final class InMemoryProgram {
 
     private static final String PROGRAM = "windows: [%s]\nwaves: [{name: all, select: \"\"}]";
+
+    final List<Hold> holds = new ArrayList<>();
 
     private @Nullable LongMoveWorld world;
     private Optional<Cluster> amendedEntry = Optional.empty();
@@ -67,6 +72,10 @@ final class InMemoryProgram {
         return amendedEntry.or(() -> Optional.ofNullable(world).map(LongMoveWorld::cluster));
     }
 
+    StoredCluster get(ClusterName name) {
+        return new StoredCluster(find(name).orElseThrow(), "acme", Digest.of("entry"), VirtualTime.START);
+    }
+
     void amendEntry(ClusterName name, UnaryOperator<Cluster> change, Actor actor) {
         amendedEntry = find(name).map(change);
     }
@@ -76,7 +85,7 @@ final class InMemoryProgram {
     }
 
     List<Hold> listHolds() {
-        return List.of();
+        return holds;
     }
 
     ProgramSituation readSituation(ProgramRoster current) {

@@ -46,6 +46,9 @@ final class InMemoryRun implements RunTriggers {
     private Optional<Run> run = Optional.empty();
     private List<Difference> observedDrift = List.of();
     private List<Difference> unreportedDrift = List.of();
+    private List<Difference> reportedDrift = List.of();
+    private List<Difference> acceptedDrift = List.of();
+    private Optional<RunRequest> request = Optional.empty();
 
     Instant nextPollAt = VirtualTime.START;
 
@@ -81,6 +84,10 @@ final class InMemoryRun implements RunTriggers {
 
     Optional<Run> findActiveRun(ClusterName cluster) {
         return run.filter(found -> !found.state().isFinal());
+    }
+
+    List<Run> listActiveRuns() {
+        return findActiveRun(current().cluster()).stream().toList();
     }
 
     List<Run> listSucceededRuns(int limit) {
@@ -128,10 +135,19 @@ final class InMemoryRun implements RunTriggers {
                 old.startedBy()));
         observedDrift = List.of();
         unreportedDrift = List.of();
+        reportedDrift = List.of();
     }
 
     Optional<RunRequest> findRequest(RunId id) {
-        return Optional.empty();
+        return request;
+    }
+
+    void saveRequest(RunId id, RunRequest submitted) {
+        request = Optional.of(submitted);
+    }
+
+    void clearRequest(RunId id, RunRequest.Kind kind) {
+        request = request.filter(pending -> pending.kind() != kind);
     }
 
     List<Attempt> listAttempts(RunId id) {
@@ -181,7 +197,7 @@ final class InMemoryRun implements RunTriggers {
     }
 
     Optional<DriftStore.DriftState> findDriftState(RunId id) {
-        return Optional.of(new DriftStore.DriftState(observedDrift, List.of(), List.of()));
+        return Optional.of(new DriftStore.DriftState(observedDrift, reportedDrift, acceptedDrift));
     }
 
     boolean hasUnconfirmedDrift() {
@@ -204,6 +220,12 @@ final class InMemoryRun implements RunTriggers {
 
     void markReported(RunId id, List<Difference> differences) {
         unreportedDrift = List.of();
+        reportedDrift = differences;
+    }
+
+    void saveAcceptedDrift(RunId id, List<Difference> accepted) {
+        reportedDrift = List.of();
+        acceptedDrift = accepted;
     }
 
     @Override

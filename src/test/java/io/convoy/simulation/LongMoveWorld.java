@@ -33,6 +33,11 @@ public interface LongMoveWorld {
         return Duration.ofMinutes(2);
     }
 
+    /** Returns the time until the next poll of a step that has waited this long without a known end. */
+    default Duration backOff(Duration waited) {
+        return waited.dividedBy(10);
+    }
+
     /** Fails if data has been lost. It is called after every poll. */
-    void assertSafe(Position position);
+    default void assertSafe(Position position) {}
 }

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.util.Arrays;
 import java.util.Map;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
@@ -38,6 +39,8 @@ public final class OnVirtualTime implements InvocationInterceptor {
             STAND_INS,
             "java/util/Map.copyOf",
             STAND_INS,
+            "java/util/UUID.randomUUID",
+            STAND_INS,
             "java/time/Instant.now",
             TIME,
             "java/util/concurrent/CompletableFuture.join",
@@ -48,6 +51,12 @@ public final class OnVirtualTime implements InvocationInterceptor {
             STAND_INS);
 
     private static final ClassLoader LOADER = new RedirectingLoader();
+
+    /** Runs the main method of the class that the first argument names, with the other arguments. */
+    public static void main(String[] arguments) throws ReflectiveOperationException {
+        LOADER.loadClass(arguments[0]).getMethod("main", String[].class).invoke(null, (Object)
+                Arrays.copyOfRange(arguments, 1, arguments.length));
+    }
 
     @Override
     public void interceptTestMethod(

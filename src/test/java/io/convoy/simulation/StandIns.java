@@ -19,7 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
@@ -37,7 +39,17 @@ public final class StandIns {
     private static final Map<List<Class<?>>, Class<?>> SUBCLASSES = new HashMap<>();
     private static final Map<List<Object>, Optional<Method>> METHODS = new HashMap<>();
 
+    private static final Random IDS = new Random();
+
     private StandIns() {}
+
+    static void resetIds() {
+        IDS.setSeed(0);
+    }
+
+    public static UUID randomUUID() {
+        return new UUID(IDS.nextLong(), IDS.nextLong());
+    }
 
     public static TransactionRunnerOptions requiringNew() {
         return Stubs.create(TransactionRunnerOptions.class, (method, arguments) -> switch (method) {

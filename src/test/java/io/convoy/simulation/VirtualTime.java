@@ -43,12 +43,24 @@ public final class VirtualTime {
     /** When the last of the tasks that the current one has forked ends. */
     private static long forkEndNanos;
 
+    private static Runnable observer = () -> {};
+
     private VirtualTime() {}
 
     public static void reset() {
         EVENTS.clear();
+        observer = () -> {};
         nanos = 0;
         forkEndNanos = 0;
+    }
+
+    /** Sets what runs after every event, until the next reset. */
+    public static void observeEvents(Runnable action) {
+        observer = action;
+    }
+
+    public static Duration since(Instant start) {
+        return Duration.between(start, now());
     }
 
     public static Instant now() {
@@ -106,6 +118,7 @@ public final class VirtualTime {
             Event event = EVENTS.remove();
             nanos = Math.max(nanos, event.dueNanos());
             runBeside(event.action());
+            observer.run();
         }
     }
 

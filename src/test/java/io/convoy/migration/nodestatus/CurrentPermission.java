@@ -17,14 +17,22 @@ public final class CurrentPermission {
 
     public static SchemaPermission read(Beans beans, Cluster cluster) {
         Instant now = VirtualTime.now();
-        List<ObservedNode> nodes = beans.get(UnfilledDatacenters.class)
-                .markUnfilled(cluster, beans.get(StatusProbe.class).observeNodes(cluster));
+
         return Verdict.of(
-                        new ProbeResult(cluster, now, nodes, Optional.empty(), false)
-                                .mergeInto(ClusterObservation.NONE, List.of()),
+                        probe(beans, cluster, now).mergeInto(ClusterObservation.NONE, List.of()),
                         beans.get(SchemaPermissions.class).permissionFor(cluster.name()),
                         now,
                         Duration.ofSeconds(10))
                 .schemaChanges();
+    }
+
+    private static ProbeResult probe(Beans beans, Cluster cluster, Instant now) {
+        try {
+            List<ObservedNode> nodes = beans.get(UnfilledDatacenters.class)
+                    .markUnfilled(cluster, beans.get(StatusProbe.class).observeNodes(cluster));
+            return new ProbeResult(cluster, now, nodes, Optional.empty(), false);
+        } catch (RuntimeException e) {
+            return new ProbeResult(cluster, now, List.of(), Optional.of(e.toString()), false);
+        }
     }
 }

@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.simulation.SimulatedCluster;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.tls.TlsContexts;
+import io.convoy.migration.provision.PortProbe;
 import io.convoy.simulation.VirtualTime;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -18,6 +19,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import javax.management.JMException;
@@ -58,7 +60,7 @@ public final class SimulatedConnections extends CassandraConnections {
 
     @Override
     public boolean refusesClients(Cluster cluster, String address) {
-        return !simulated.isRunning(address);
+        return simulated.probe(address) == PortProbe.PortState.REFUSED;
     }
 
     private CqlNode openCql(Endpoint endpoint) {
@@ -100,14 +102,23 @@ public final class SimulatedConnections extends CassandraConnections {
 
             @Override
             Future<Optional<String>> startOperation(JmxCall<?> jmxCall) {
-                call(jmxCall);
+                try {
+                    call(jmxCall);
+                } catch (UnreachableException e) {
+                    // Like the real method, this reports a lost connection as an end without an error.
+                    return CompletableFuture.completedFuture(Optional.empty());
+                }
                 return simulated.latestOperation().exceptionally(lostConnection -> Optional.empty());
             }
 
             @Override
             <T> Future<T> startOperationForResult(JmxCall<T> jmxCall) {
-                T result = call(jmxCall);
-                return simulated.latestOperation().thenApply(ended -> result);
+                try {
+                    T result = call(jmxCall);
+                    return simulated.latestOperation().thenApply(ended -> result);
+                } catch (UnreachableException e) {
+                    return CompletableFuture.failedFuture(e);
+                }
             }
         };
     }

@@ -1,7 +1,5 @@
 package io.convoy.engine.cassandra.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
@@ -14,17 +12,18 @@ import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunRig;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.nodestatus.StatusProbe;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.Replication;
 import io.convoy.migration.plan.review.Planner;
 import io.convoy.migration.provision.PortProbe;
 import io.convoy.migration.provision.Provisioner;
 import io.convoy.migration.provision.ProvisionerSelector;
 import io.convoy.simulation.Beans;
+import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.LongMove;
 import io.convoy.simulation.LongMoveWorld;
 import io.convoy.simulation.MoveFigures;
@@ -36,48 +35,60 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
-import java.util.stream.Collectors;
 
-/** A cluster that was never repaired, with its clients, its ordinary life and its job that drops tables. */
-final class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
-
-    private static final int OLD_ROWS = 1_500;
+/** A cluster with its clients, its job that drops tables, and its invariants. {@link FaultyCassandraWorld} adds the faults. */
+class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
 
     final Beans beans = LongMove.createBeans("io.convoy.engine.cassandra");
     final SimulatedCluster simulated;
     final OrdinaryLife life;
     final DroppingJob job;
+    final ClusterInvariants clusterInvariants;
 
     private final ServerRing ring;
     private final Cluster cluster;
+    private final DataInvariants dataInvariants;
     private ChangePlan plan;
-    private int checkedStep;
 
     BusyCassandraWorld(ClusterShape shape, long seed) {
-        cluster = shape.toCluster();
-        simulated = new SimulatedCluster(shape, new Random(new SplittableRandom(seed).nextLong()));
+        this(shape, shape.toCluster(), InitialData.REFERENCE, seed);
+    }
+
+    BusyCassandraWorld(ClusterShape shape, Cluster cluster, InitialData data, long seed) {
+        this.cluster = cluster;
+        simulated = new SimulatedCluster(
+                shape,
+                new Random(new SplittableRandom(seed).nextLong()),
+                new Random(seed),
+                beans.get(ConvoyLink.class));
         ring = simulated.ring;
         createOldDatacenters(shape);
-        createData(shape);
+        data.load(simulated);
         Provisioner provisioner = new SimulatedProvisioner(simulated);
-        beans.put(CassandraConnections.class, new SimulatedConnections(simulated));
+        beans.putPerProcess(CassandraConnections.class, () -> new SimulatedConnections(simulated));
         beans.put(ProvisionerSelector.class, new ProvisionerSelector(() -> provisioner));
-        beans.put(
-                PortProbe.class,
-                (address, port) ->
-                        simulated.isRunning(address) ? PortProbe.PortState.OPEN : PortProbe.PortState.REFUSED);
+        beans.put(PortProbe.class, (address, port) -> simulated.probe(address));
         if (shape.isSampled()) {
             beans.configure("convoy.cassandra.comparison.percent.PRODUCTION", String.valueOf(shape.comparedPercent()));
         }
-        beans.put(Leases.class, new InMemoryLeases());
-        beans.put(ComparisonBaselines.class, new InMemoryComparisonBaselines());
-        beans.put(StatusProbe.class, beans.get(CassandraStatusProbe.class));
+        beans.putStore(Leases.class, new InMemoryLeases());
+        beans.putStore(ComparisonBaselines.class, new InMemoryComparisonBaselines());
+        beans.putPerProcess(StatusProbe.class, () -> beans.get(CassandraStatusProbe.class));
         job = new DroppingJob(simulated, beans, () -> beans.get(InventoryStore.class)
                 .find(cluster.name())
                 .orElseThrow());
         life = new OrdinaryLife(simulated);
         VirtualTime.spend(Duration.ofMinutes(1 + ring.random.nextInt(15)));
         plan = ((Planner) beans.get(beans.findType("AddDatacenterPlanner"))).createPlan("acme", cluster);
+        clusterInvariants = new ClusterInvariants(simulated, job, cluster);
+        dataInvariants = new DataInvariants(simulated, this::isResurrectionNamed);
+        dataInvariants.check();
+    }
+
+    private boolean isResurrectionNamed(String keyspace) {
+        return plan.findings().stream()
+                .anyMatch(finding -> finding.subject().equals("deleted rows")
+                        && finding.message().contains(keyspace));
     }
 
     private void createOldDatacenters(ClusterShape shape) {
@@ -92,31 +103,7 @@ final class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
                                     .longs(shape.tokens())
                                     .mapToObj(Long::toString)
                                     .toList()));
-            simulated.setClients(datacenter.name(), true);
-        }
-    }
-
-    private void createData(ClusterShape shape) {
-        Replication replication = Replication.perDatacenter(cluster.datacenters().stream()
-                .collect(Collectors.toMap(Datacenter::name, any -> ClusterShape.REPLICAS)));
-        for (String keyspace : List.of("system_auth", "system_distributed", "system_traces")) {
-            ring.replicate(keyspace, replication);
-            ring.createTable(keyspace, "entries", 0, SimulatedCluster.DEFAULT_GC_GRACE);
-        }
-        for (int keyspace = 1; keyspace <= shape.keyspaces(); keyspace++) {
-            ring.replicate("data" + keyspace, replication);
-            for (int table = 1; table <= shape.tables(); table++) {
-                boolean hasTtl = keyspace == 1 && table == 1;
-                boolean hasTransactions = keyspace == 1 && table == 2;
-                ring.createTable(
-                        "data" + keyspace,
-                        hasTtl ? "sessions" : hasTransactions ? "locks" : "table" + table,
-                        shape.bytesPerTable(),
-                        hasTtl ? Duration.ofHours(1) : SimulatedCluster.DEFAULT_GC_GRACE);
-            }
-        }
-        for (int row = 0; row < OLD_ROWS; row++) {
-            simulated.rows.load(ring.pick(simulated.listUserTables()), row % 50 == 1 ? 1 : row % 5 == 0 ? 2 : 3);
+            simulated.clients.start(datacenter.name(), datacenter.name());
         }
     }
 
@@ -142,7 +129,8 @@ final class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
     }
 
     MoveFigures move(String window) {
-        job.scheduleNextRun();
+        job.begin(() -> true);
+        VirtualTime.observeEvents(this::checkDataAndNodes);
         return new LongMove(beans, this, window).run();
     }
 
@@ -159,7 +147,7 @@ final class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
     @Override
     public void act(Position position) {
         List<String> seeds = ring.members.stream()
-                .filter(server -> server.datacenter.startsWith("new"))
+                .filter(Server::isNew)
                 .map(Server::toString)
                 .limit(3)
                 .toList();
@@ -177,8 +165,13 @@ final class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
                 .map(CassandraStep.VerifyDatacenter.class::cast)
                 .findFirst()
                 .orElseThrow();
-        simulated.setClients(next.source(), false);
-        simulated.setClients(next.datacenter(), action != ClientGate.Action.STOP);
+        if (action == ClientGate.Action.STOP) {
+            simulated.clients.stop(next.source());
+        } else {
+            simulated.clients.start(
+                    next.source(), position.direction() == RunState.Direction.BACK ? next.source() : next.datacenter());
+        }
+        checkDataAndNodes();
     }
 
     @Override
@@ -198,16 +191,12 @@ final class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
 
     @Override
     public void assertSafe(Position position) {
-        if (position.step() != checkedStep) {
-            checkedStep = position.step();
-            assertClientsSeeEveryRow();
-        }
+        checkDataAndNodes();
     }
 
-    void assertClientsSeeEveryRow() {
-        simulated.clientDatacenters.forEach(datacenter -> assertThat(simulated.rows.listMissingIn(datacenter))
-                .as("rows that clients of %s can miss at %s", datacenter, VirtualTime.now())
-                .isEmpty());
+    void checkDataAndNodes() {
+        dataInvariants.check();
+        clusterInvariants.check();
     }
 
     /** Returns the size of one copy of the applications' data. */

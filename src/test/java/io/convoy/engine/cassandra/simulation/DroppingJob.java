@@ -1,7 +1,5 @@
 package io.convoy.engine.cassandra.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.Refusal;
 import io.convoy.inventory.model.Cluster;
@@ -17,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -38,6 +37,8 @@ final class DroppingJob {
     private final Supplier<Cluster> entry;
     private final List<String> refusals = new ArrayList<>();
     private ServerRing.Table table;
+    private BooleanSupplier isConvoyUp = () -> true;
+    private Optional<Instant> permittedAt = Optional.empty();
 
     DroppingJob(SimulatedCluster simulated, Beans beans, Supplier<Cluster> entry) {
         this.simulated = simulated;
@@ -46,24 +47,47 @@ final class DroppingJob {
         this.table = createTable();
     }
 
-    void scheduleNextRun() {
+    void begin(BooleanSupplier isUp) {
+        isConvoyUp = isUp;
+        scheduleNextRun();
+    }
+
+    /** Returns when the job got the permit that it holds. */
+    Optional<Instant> findPermitTime() {
+        return permittedAt;
+    }
+
+    /** Runs the job once, outside its schedule. */
+    void runOnce() {
+        ask(Duration.ZERO, () -> {});
+    }
+
+    private void scheduleNextRun() {
         refusals.clear();
-        VirtualTime.after(RETRY_DELAY.multipliedBy(8L + simulated.ring.random.nextInt(5)), () -> ask(Duration.ZERO));
+        VirtualTime.after(
+                RETRY_DELAY.multipliedBy(8L + simulated.ring.random.nextInt(5)),
+                () -> ask(Duration.ZERO, this::scheduleNextRun));
     }
 
     /** A refusal because of a node that is down would also happen without a move, so it does not add to the wait. */
-    private void ask(Duration waited) {
+    private void ask(Duration waited, Runnable afterwards) {
+        if (!isConvoyUp.getAsBoolean() || permittedAt.isPresent()) {
+            VirtualTime.after(RETRY_DELAY, () -> ask(waited, afterwards));
+            return;
+        }
         Instant now = VirtualTime.now();
         Cluster cluster = entry.get();
         try {
             beans.get(WaitingJobs.class)
                     .requireAllowed(CurrentPermission.read(beans, cluster), cluster.name(), CRON, Optional.of(PURPOSE));
             Permit permit = beans.get(SchemaPermits.class).grant(cluster.name(), Duration.ofMinutes(5), PURPOSE, CRON);
+            permittedAt = Optional.of(now);
             VirtualTime.after(Duration.ofSeconds(20), () -> {
                 replaceTable();
-                beans.get(SchemaPermits.class).returnPermit(cluster.name(), permit.id(), CRON);
+                permittedAt = Optional.empty();
+                returnPermit(cluster, permit);
             });
-            VirtualTime.schedule(now, this::scheduleNextRun);
+            VirtualTime.schedule(now, afterwards);
         } catch (Refusal refusal) {
             boolean isOnlyNodeDown = simulated.ring.members.stream().anyMatch(server -> !server.isUp)
                     && beans.get(SchemaPermissions.class)
@@ -75,23 +99,22 @@ final class DroppingJob {
                 longestWait = total;
                 refusalsOfLongestWait = List.copyOf(refusals);
             }
-            VirtualTime.schedule(now.plus(RETRY_DELAY), () -> ask(total));
+            VirtualTime.schedule(now.plus(RETRY_DELAY), () -> ask(total, afterwards));
+        }
+    }
+
+    private void returnPermit(Cluster cluster, Permit permit) {
+        try {
+            if (isConvoyUp.getAsBoolean()) {
+                beans.get(SchemaPermits.class).returnPermit(cluster.name(), permit.id(), CRON);
+            }
+        } catch (Refusal unknownAfterRestore) {
+            refusals.add(unknownAfterRestore.detail());
         }
     }
 
     private void replaceTable() {
-        assertThat(simulated.streams.listSessions())
-                .as("streams during a permitted drop at %s", VirtualTime.now())
-                .isEmpty();
-        assertThat(simulated.ring.members)
-                .as("nodes that refuse a permitted drop at %s", VirtualTime.now())
-                .noneMatch(server -> server.isUp && server.attributes.containsValue(false));
-        assertThat(simulated.ring.replicationOf("system_auth").factors())
-                .as("the quorums that a permitted drop needs at %s", VirtualTime.now())
-                .allSatisfy((datacenter, factor) ->
-                        assertThat(simulated.ring.listMembers(datacenter)).hasSizeGreaterThan(factor / 2));
-        simulated.ring.dropTable(table);
-        simulated.repairs.failCommandsOf(table);
+        simulated.dropTable(table);
         drops++;
         table = createTable();
     }

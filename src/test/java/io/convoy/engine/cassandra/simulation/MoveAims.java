@@ -40,7 +40,6 @@ final class MoveAims {
                     streamed,
                     passes);
 
-            world.assertClientsSeeEveryRow();
             assertThat(hasAmendments
                             || world.beans
                                     .get(AmendmentStore.class)

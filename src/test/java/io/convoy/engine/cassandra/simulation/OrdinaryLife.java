@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /** What happens to a production cluster without any fault of note. At most one node is away at a time. */
 final class OrdinaryLife {
@@ -26,8 +25,6 @@ final class OrdinaryLife {
     /** Has its own sequence, so that a change to Convoy does not change which nodes a seed takes away. */
     private final Random random;
 
-    private int addresses;
-
     OrdinaryLife(SimulatedCluster cluster) {
         this.cluster = cluster;
         this.ring = cluster.ring;
@@ -35,8 +32,7 @@ final class OrdinaryLife {
     }
 
     void begin() {
-        VirtualTime.every(Duration.ofMinutes(20), this::write);
-        VirtualTime.every(Duration.ofSeconds(10), cluster.rows::deliverHints);
+        cluster.clients.keepWriting(Duration.ofMinutes(20));
         repeat(WEEK, () -> rebootInTurn(new ArrayDeque<>(ring.members)));
         repeat(Duration.ofHours(19), () -> takeAway("flap", pick(ring.members), Duration.ofSeconds(40), () -> {}));
         repeat(Duration.ofHours(53), this::reschedulePod);
@@ -48,20 +44,6 @@ final class OrdinaryLife {
             VirtualTime.every(interval, event);
             event.run();
         });
-    }
-
-    private void write() {
-        List<Server> coordinators = ring.members.stream()
-                .filter(server -> server.isUp && server.hasClients())
-                .toList();
-        if (!coordinators.isEmpty()) {
-            Server coordinator = ring.pick(coordinators);
-            boolean isLinkSlow = ring.random.nextInt(10) == 0;
-            cluster.rows.write(
-                    ring.pick(cluster.listUserTables()),
-                    coordinator,
-                    replica -> isLinkSlow && !replica.datacenter.equals(coordinator.datacenter));
-        }
     }
 
     private void rebootInTurn(Deque<Server> servers) {
@@ -81,17 +63,13 @@ final class OrdinaryLife {
             Server pod = pick(pods);
             takeAway("new address", pod, REBOOT_TIME, () -> {
                 pod.forgetMemory();
-                ring.changeAddress(pod, allocateAddress());
+                ring.changeAddress(pod, cluster.membership.allocateAddress());
             });
         }
     }
 
     Server pick(List<Server> servers) {
         return servers.get(random.nextInt(servers.size()));
-    }
-
-    String allocateAddress() {
-        return "127.0.100." + ++addresses;
     }
 
     /** Makes a node unreachable for a time, in which it misses writes. */
@@ -101,7 +79,7 @@ final class OrdinaryLife {
         }
         events.merge(event, 1, Integer::sum);
         cluster.stop(server);
-        IntStream.range(0, cluster.shape.nodes()).forEach(unused -> write());
+        cluster.clients.writeBurst(ring.members, false);
         VirtualTime.after(time, () -> {
             if (ring.members.contains(server)) {
                 beforeReturn.run();

@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.simulation;
 
-import io.convoy.engine.cassandra.simulation.SampleRows.Sample;
 import io.convoy.engine.cassandra.simulation.ServerRing.Table;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
@@ -36,6 +35,9 @@ final class Repairs {
     /** For each datacenter, the bytes of one copy of the data that previews have covered. */
     final Map<String, Double> bytesCompared = new TreeMap<>();
 
+    /** When a repair last streamed a row. */
+    Instant streamedAt = Instant.MIN;
+
     private final SimulatedCluster cluster;
     private final ServerRing ring;
     private final List<Command> running = new ArrayList<>();
@@ -67,7 +69,7 @@ final class Repairs {
                 coordinator.repairs.size() + 1,
                 keyspace,
                 sessions.keySet().stream().flatMap(Set::stream).collect(Collectors.toSet()));
-        if (command.participants().stream().anyMatch(server -> !server.isUp)
+        if (!ring.areConnected(command.participants())
                 || sessions.keySet().stream().anyMatch(replicas -> !replicas.contains(coordinator))
                 || (options.containsKey("columnFamilies") && tables.size() < names.size())) {
             coordinator.repairs.put(
@@ -136,15 +138,16 @@ final class Repairs {
         for (Span span : spans) {
             List<Server> replicas = ring.listReplicas(keyspace, span.right(), datacenters);
             long width = Math.max(1, Long.divideUnsigned(span.right() - span.left(), LEAVES_PER_RANGE));
-            for (Sample row : cluster.rows
+            for (SampleRow row : cluster.rows
                     .listIn(keyspace, span)
-                    .filter(each -> tables.contains(each.table()))
+                    .filter(each -> tables.contains(each.table) && each.differsAmong(replicas))
                     .toList()) {
                 if (!isPreview) {
-                    SampleRows.reconcile(row, replicas);
-                } else if (!row.holders().containsAll(replicas) && !Collections.disjoint(row.holders(), replicas)) {
-                    leaves.computeIfAbsent(row.table().name(), key -> new ArrayList<>())
-                            .add(new Span(row.token() - width, row.token()));
+                    cluster.rows.repair(row, replicas);
+                    streamedAt = VirtualTime.now();
+                } else {
+                    leaves.computeIfAbsent(row.table.name(), key -> new ArrayList<>())
+                            .add(new Span(row.token - width, row.token));
                 }
             }
             // A write that is still crossing the link when the trees are built makes its leaf differ.
@@ -175,8 +178,8 @@ final class Repairs {
                 .map(Command::keyspace);
     }
 
-    void failCommandsOf(Server server) {
-        fail(command -> command.participants().contains(server), "Endpoint /" + server + " died");
+    void failDisconnected() {
+        fail(command -> !ring.areConnected(command.participants()), "An endpoint died");
     }
 
     void failCommandsOf(Table dropped) {

@@ -6,13 +6,13 @@ import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.ExecutionInfo;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.convoy.Stubs;
-import io.convoy.engine.cassandra.simulation.SampleRows.Sample;
 import io.convoy.simulation.VirtualTime;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A prepared read of an application's table. It returns the sampled rows, and takes the time of all rows. */
 final class RowQuery implements Stubs.Behavior {
@@ -65,10 +65,10 @@ final class RowQuery implements Stubs.Behavior {
         cluster.wasRead = true;
         List<Row> rows = cluster.rows
                 .listIn(table.keyspace(), span)
-                .filter(row -> !isEmpty
-                        && row.table().equals(table)
-                        && SampleRows.reconcile(row, chooseReplicas(coordinator, row)))
-                .map(RowQuery::toRow)
+                .filter(row -> !isEmpty && row.table.equals(table))
+                .flatMap(row -> Stream.of(cluster.rows.read(row, chooseReplicas(coordinator, row)))
+                        .filter(Cell::isValue)
+                        .map(cell -> toRow(row.token, cell)))
                 .toList();
         return Stubs.create(AsyncResultSet.class, (method, arguments) -> switch (method) {
             case "remaining" -> rows.size();
@@ -79,18 +79,18 @@ final class RowQuery implements Stubs.Behavior {
         });
     }
 
-    private List<Server> chooseReplicas(Server coordinator, Sample row) {
+    private List<Server> chooseReplicas(Server coordinator, SampleRow row) {
         List<Server> replicas = level.equals("ALL")
-                ? cluster.ring.listReplicas(row.table().keyspace(), row.token())
-                : cluster.ring.listReplicas(row.table().keyspace(), row.token(), List.of(coordinator.datacenter));
+                ? cluster.ring.listReplicas(row.table.keyspace(), row.token)
+                : cluster.ring.listReplicas(row, coordinator.datacenter);
         int required =
                 switch (level) {
                     case "ALL" -> replicas.size();
-                    case "LOCAL_QUORUM" -> replicas.size() / 2 + 1;
+                    case "LOCAL_QUORUM" -> cluster.ring.quorumOf(row, coordinator.datacenter);
                     default -> throw new AssertionError("The simulation has no consistency level " + level);
                 };
         List<Server> chosen = replicas.stream()
-                .filter(replica -> replica.isUp)
+                .filter(replica -> cluster.ring.canReach(coordinator, replica))
                 .sorted(Comparator.comparing(replica -> !replica.equals(coordinator)))
                 .limit(required)
                 .toList();
@@ -101,8 +101,8 @@ final class RowQuery implements Stubs.Behavior {
     }
 
     /** The columns are the token, the key, the value, its write time and its TTL. */
-    private static Row toRow(Sample row) {
-        long[] columns = {row.token(), row.token(), 1, row.writtenAt().toEpochMilli() * 1_000};
+    private static Row toRow(long token, Cell cell) {
+        long[] columns = {token, token, cell.timestamp(), cell.timestamp()};
         return Stubs.create(Row.class, (method, arguments) -> {
             if (!(arguments[0] instanceof Integer index)) {
                 return 1;

@@ -1,117 +1,188 @@
 package io.convoy.engine.cassandra.simulation;
 
+import static io.convoy.simulation.VirtualTime.since;
+
 import io.convoy.engine.cassandra.simulation.ServerRing.Table;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * A sample of the cluster's rows, with the nodes that hold each. Only writes, hints, streams and repairs put a row on a
- * node, so a range that Convoy skips or copies from the wrong replica shows as a lost row. All other data is only a size.
+ * The nodes' storage, for a sample of the cluster's rows. Only writes, hints, streams and repairs put a row on a node, so
+ * a range that Convoy skips or copies from the wrong replica shows as a lost row. All other data is only a size.
  */
 final class SampleRows {
 
-    private static final Duration HINT_WINDOW = Duration.ofHours(3);
-    private static final Duration TTL = Duration.ofDays(2);
+    /** The default of {@code commitlog_sync_period}. */
+    private static final Duration SYNC_PERIOD = Duration.ofSeconds(10);
 
-    /** A row that is written once. Its token is also its key. */
-    record Sample(Table table, long token, Instant writtenAt, Set<Server> holders, boolean isAcknowledged) {
+    private record LogEntry(Instant at, Server server, SampleRow row, Cell before, Cell after) {}
 
-        boolean isLive() {
-            return !table.hasTtl() || VirtualTime.now().isBefore(writtenAt.plus(TTL));
-        }
-    }
+    /** The rows that have changed since the invariants were last checked. */
+    final Set<SampleRow> changed = new LinkedHashSet<>();
 
-    record Hint(Server coordinator, Server target, Sample row) {}
-
-    final List<Hint> hints = new ArrayList<>();
+    /** Those of the changed rows that have lost a copy to a fault or to Cassandra itself, and not to Convoy. */
+    final Set<SampleRow> damaged = new HashSet<>();
 
     private final ServerRing ring;
-    private final Map<String, NavigableMap<Long, Sample>> byKeyspace = new TreeMap<>();
+    private final Map<String, NavigableMap<Long, SampleRow>> byKeyspace = new TreeMap<>();
+    private final Deque<LogEntry> unsynced = new ArrayDeque<>();
+    private long latestTimestamp;
 
     SampleRows(ServerRing ring) {
         this.ring = ring;
     }
 
+    Cell createCell(Cell.Kind kind) {
+        latestTimestamp = Math.max(latestTimestamp + 1, VirtualTime.currentTimeMillis() * 1_000);
+        return new Cell(latestTimestamp, kind);
+    }
+
+    SampleRow findOrAdd(Table table, long token) {
+        return byKeyspace
+                .computeIfAbsent(table.keyspace(), key -> new TreeMap<>())
+                .computeIfAbsent(token, key -> new SampleRow(table, token));
+    }
+
     /** Adds a row that only this many replicas of each datacenter have, as in a cluster that was never repaired. */
-    void load(Table table, int copies) {
-        Sample row = add(table, copies > 1);
-        for (String datacenter : ring.replicationOf(table.keyspace()).factors().keySet()) {
-            List<Server> replicas = ring.listReplicas(table.keyspace(), row.token(), List.of(datacenter));
-            Collections.shuffle(replicas, ring.random);
-            replicas.stream().limit(copies).forEach(row.holders()::add);
-        }
-    }
-
-    /** Writes a row at LOCAL_QUORUM. Replicas that are down, or that time out, get a hint. */
-    void write(Table table, Server coordinator, Predicate<Server> timesOut) {
-        Sample row = add(table, true);
-        for (Server replica : ring.listReplicas(table.keyspace(), row.token())) {
-            if (replica.isUp && !timesOut.test(replica)) {
-                row.holders().add(replica);
-            } else if (replica.downSince.isBefore(VirtualTime.now().minus(HINT_WINDOW))) {
-                coordinator.count("type=HintsService,name=Hints_not_stored-/" + replica + ".7000");
-            } else {
-                hints.add(new Hint(coordinator, replica, row));
-                coordinator.count("type=Storage,name=TotalHints");
-                coordinator.count("type=HintsService,name=Hints_created-/" + replica + ".7000");
-            }
-        }
-    }
-
-    private Sample add(Table table, boolean isAcknowledged) {
-        Sample row = new Sample(table, ring.random.nextLong(), VirtualTime.now(), new HashSet<>(), isAcknowledged);
-        byKeyspace.computeIfAbsent(table.keyspace(), key -> new TreeMap<>()).put(row.token(), row);
+    SampleRow load(Table table, int copies) {
+        SampleRow row = findOrAdd(table, ring.random.nextLong());
+        load(row, Cell.Kind.VALUE, copies, ring.random);
         return row;
     }
 
-    void deliverHints() {
-        hints.removeIf(hint -> {
-            boolean canDeliver = hint.coordinator().isUp && hint.target().isUp;
-            if (canDeliver) {
-                hint.row().holders().add(hint.target());
-                hint.coordinator().count("type=HintsService,name=HintsSucceeded");
+    /** Gives this many replicas of each datacenter a new version. With fewer than a quorum, the write has failed. */
+    void load(SampleRow row, Cell.Kind kind, int copies, Random random) {
+        Cell cell = createCell(kind);
+        for (String datacenter :
+                ring.replicationOf(row.table.keyspace()).factors().keySet()) {
+            List<Server> replicas = ring.listReplicas(row, datacenter);
+            Collections.shuffle(replicas, random);
+            replicas.stream().limit(copies).forEach(replica -> store(row, replica, cell));
+        }
+        if (copies > ClusterShape.REPLICAS / 2) {
+            row.acknowledged = cell;
+        }
+    }
+
+    /** Puts a version into a node's data files, as a stream does. The newest version wins. */
+    void store(SampleRow row, Server server, Cell cell) {
+        if (cell.isNewerThan(row.readOn(server))) {
+            row.cells.put(server, cell);
+            changed.add(row);
+        }
+    }
+
+    /** Applies a mutation, which a power failure loses until the commit log is synced. */
+    void apply(SampleRow row, Server server, Cell cell) {
+        if (cell.isNewerThan(row.readOn(server))) {
+            sync();
+            unsynced.addFirst(new LogEntry(VirtualTime.now(), server, row, row.readOn(server), cell));
+            store(row, server, cell);
+        }
+    }
+
+    private void sync() {
+        while (!unsynced.isEmpty() && since(unsynced.getLast().at()).compareTo(SYNC_PERIOD) >= 0) {
+            unsynced.removeLast();
+        }
+    }
+
+    /** Reads a row from these replicas, with read repair. */
+    Cell read(SampleRow row, List<Server> replicas) {
+        Cell newest = findNewest(row, replicas);
+        replicas.forEach(replica -> apply(row, replica, newest));
+        return newest;
+    }
+
+    void repair(SampleRow row, List<Server> replicas) {
+        Cell newest = findNewest(row, replicas);
+        replicas.forEach(replica -> store(row, replica, newest));
+    }
+
+    private static Cell findNewest(SampleRow row, List<Server> replicas) {
+        return replicas.stream()
+                .map(row::validateOn)
+                .max(Comparator.comparingLong(Cell::timestamp))
+                .orElse(Cell.NONE);
+    }
+
+    void loseUnsyncedWrites(Server server) {
+        sync();
+        for (LogEntry entry : unsynced) {
+            if (entry.server().equals(server) && entry.row().cells.replace(server, entry.after(), entry.before())) {
+                markDamaged(entry.row());
             }
-            return canDeliver || !ring.members.contains(hint.coordinator()) || !ring.members.contains(hint.target());
+        }
+    }
+
+    void loseDisk(Server server) {
+        listAll().filter(row -> row.cells.remove(server) != null).forEach(this::markDamaged);
+    }
+
+    /** Compacts a node's files, which purges its old tombstones. */
+    void compact(Server server) {
+        listAll().filter(row -> row.canPurge(row.readOn(server))).forEach(row -> {
+            row.cells.remove(server);
+            markDamaged(row);
         });
     }
 
-    Stream<Sample> listIn(String keyspace, Span span) {
-        return span.select(byKeyspace.getOrDefault(keyspace, Collections.emptyNavigableMap()))
-                .filter(Sample::isLive);
+    /** Deletes the rows that a node no longer owns. */
+    void cleanUp(Server server, String keyspace) {
+        listIn(keyspace, Span.RING)
+                .filter(row -> !ring.listReplicas(keyspace, row.token).contains(server))
+                .forEach(row -> {
+                    row.cells.remove(server);
+                    changed.add(row);
+                });
     }
 
-    /** Gives a row to all these replicas if one has it, as a repair or a read does, and returns whether one had it. */
-    static boolean reconcile(Sample row, List<Server> replicas) {
-        boolean isFound = !Collections.disjoint(row.holders(), replicas);
-        if (isFound) {
-            row.holders().addAll(replicas);
-        }
-        return isFound;
+    void truncate(Table table) {
+        Cell truncation = createCell(Cell.Kind.ABSENT);
+        listOf(table).forEach(row -> {
+            row.cells.clear();
+            row.acknowledged = truncation;
+            changed.add(row);
+        });
     }
 
-    /** Lists the acknowledged rows that some quorum of the datacenter lacks, and that no hint will bring there. */
-    List<Sample> listMissingIn(String datacenter) {
-        return byKeyspace.values().stream()
-                .flatMap(rows -> rows.values().stream())
-                .filter(row -> row.isAcknowledged() && row.isLive())
-                .filter(row -> ring.listReplicas(row.table().keyspace(), row.token(), List.of(datacenter)).stream()
-                                .filter(replica -> row.holders().contains(replica)
-                                        || hints.stream()
-                                                .anyMatch(hint -> hint.target().equals(replica)
-                                                        && hint.row().token() == row.token()))
-                                .count()
-                        <= ClusterShape.REPLICAS / 2)
-                .toList();
+    void drop(Table table) {
+        byKeyspace.getOrDefault(table.keyspace(), new TreeMap<>()).values().removeIf(row -> row.table.equals(table));
+    }
+
+    boolean exists(SampleRow row) {
+        return Objects.requireNonNull(byKeyspace.get(row.table.keyspace())).containsKey(row.token);
+    }
+
+    void markDamaged(SampleRow row) {
+        changed.add(row);
+        damaged.add(row);
+    }
+
+    Stream<SampleRow> listAll() {
+        return byKeyspace.values().stream().flatMap(rows -> rows.values().stream());
+    }
+
+    Stream<SampleRow> listOf(Table table) {
+        return listIn(table.keyspace(), Span.RING).filter(row -> row.table.equals(table));
+    }
+
+    Stream<SampleRow> listIn(String keyspace, Span span) {
+        return span.select(byKeyspace.getOrDefault(keyspace, Collections.emptyNavigableMap()));
     }
 }

@@ -24,18 +24,25 @@ final class Server {
     static final List<String> GUARDRAILS =
             List.of("DropTruncateTableEnabled", "DropKeyspaceEnabled", "AlterTableEnabled");
 
+    static final double DEFAULT_LIMIT = 24;
+
+    private static final Map<String, String> SETTINGS = TestSettings.withAuthentication(
+                    "hinted_handoff_enabled=true", "stream_entire_sstables=true", "max_hint_window=3h")
+            .values();
+
     final UUID hostId;
     final String datacenter;
     final String rack;
     final Set<String> tokens;
-    final Map<String, String> settings = new TreeMap<>(TestSettings.withAuthentication(
-                    "hinted_handoff_enabled=true", "stream_entire_sstables=true", "max_hint_window=3h")
-            .values());
+    final Map<String, String> settings = new TreeMap<>(SETTINGS);
     final Map<String, Set<ByteBuffer>> availableRanges = new HashMap<>();
+
+    final Map<UUID, Instant> truncatedAt = new HashMap<>();
 
     // A restart forgets these.
     final Map<String, Object> attributes = new HashMap<>();
     final Map<String, Long> counters = new HashMap<>();
+    final Map<UUID, Long> requestsBeforeTable = new HashMap<>();
     final Map<Integer, List<String>> repairs = new HashMap<>();
     final Deque<Streams.Rebuild> rebuilds = new ArrayDeque<>();
 
@@ -43,6 +50,19 @@ final class Server {
     String mode = "NORMAL";
     List<String> seeds = List.of("127.0.1.1");
     boolean isUp = true;
+
+    /** Whether the machine is gone for good, with its disk. */
+    boolean isLost;
+
+    /** The number of overlapping causes that keep the node down. */
+    int outages;
+
+    /** Whether the node, or the one that it has replaced, took a snapshot while it had replicas. */
+    boolean wasSnapshotted;
+
+    /** What the provisioner has stored beside the data of a node that it has stopped for good. */
+    Optional<String> mark = Optional.empty();
+
     Instant startedAt = VirtualTime.now().minus(Duration.ofHours(1));
     Instant downSince = Instant.MAX;
     Instant validatesUntil = Instant.MIN;
@@ -60,11 +80,20 @@ final class Server {
     }
 
     void forgetMemory() {
-        Stream.of(attributes, counters, repairs).forEach(Map::clear);
+        Stream.of(attributes, counters, repairs, requestsBeforeTable).forEach(Map::clear);
         rebuilds.clear();
+        mode = mode.equals("LEAVING") ? "NORMAL" : mode;
         startedAt = VirtualTime.now();
         servedMillis = 0;
         servesSince = servesSince.map(since -> startedAt);
+    }
+
+    boolean isNew() {
+        return datacenter.startsWith("new");
+    }
+
+    boolean refusesDrops() {
+        return attributes.getOrDefault(GUARDRAILS.get(0), true).equals(false);
     }
 
     boolean hasClients() {
@@ -84,13 +113,17 @@ final class Server {
                         .orElse(0L);
     }
 
+    long countRequests(ServerRing.Table table) {
+        return countRequests() - requestsBeforeTable.getOrDefault(table.id(), 0L);
+    }
+
     void count(String metric) {
         counters.merge(metric, 1L, Long::sum);
     }
 
     /** Returns a streaming limit in MiB a second. */
     double readLimit(String name) {
-        return ((Number) attributes.getOrDefault(name, 24)).doubleValue();
+        return ((Number) attributes.getOrDefault(name, DEFAULT_LIMIT)).doubleValue();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.simulation;
 
 import io.convoy.migration.plan.model.Replication;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -35,6 +37,8 @@ final class ServerRing {
     final Random random;
     final List<Server> members = new ArrayList<>();
 
+    final List<Server> departed = new ArrayList<>();
+
     /** The machines by address, including those that have left the ring and still run. */
     final Map<String, Server> machines = new HashMap<>();
 
@@ -44,6 +48,12 @@ final class ServerRing {
     final DerivedValues byAddresses = new DerivedValues();
     final DerivedValues bySchema = new DerivedValues();
     UUID schemaVersion = new UUID(0, 0);
+
+    /** Changes whenever a row may have other replicas. */
+    int placementVersion;
+
+    /** Since when the old and the new nodes cannot reach each other. */
+    Instant partitionedSince = Instant.MAX;
 
     private final Map<String, List<Table>> tables = new TreeMap<>();
 
@@ -68,8 +78,11 @@ final class ServerRing {
     }
 
     Server join(String address, String datacenter, String rack, Collection<String> tokens) {
-        Server server = new Server(createId(), address, datacenter, rack, tokens);
-        machines.put(address, server);
+        return join(new Server(createId(), address, datacenter, rack, tokens));
+    }
+
+    Server join(Server server) {
+        machines.put(server.address, server);
         members.add(server);
         forgetRing();
         return server;
@@ -77,6 +90,7 @@ final class ServerRing {
 
     void leave(Server server) {
         members.remove(server);
+        departed.add(server);
         server.mode = "DECOMMISSIONED";
         forgetRing();
     }
@@ -89,6 +103,7 @@ final class ServerRing {
     }
 
     private void forgetRing() {
+        placementVersion++;
         byRing.values.clear();
         forgetAddresses();
     }
@@ -99,13 +114,20 @@ final class ServerRing {
     }
 
     void replicate(String keyspace, Replication replication) {
+        placementVersion++;
         keyspaces.put(keyspace, replication);
+        changeSchema();
+    }
+
+    void dropKeyspace(String keyspace) {
+        keyspaces.remove(keyspace);
         changeSchema();
     }
 
     Table createTable(String keyspace, String name, double bytes, Duration gcGrace) {
         Table table = new Table(keyspace, name, createId(), bytes, gcGrace);
         tables.computeIfAbsent(keyspace, key -> new ArrayList<>()).add(table);
+        members.forEach(server -> server.requestsBeforeTable.put(table.id(), server.countRequests()));
         changeSchema();
         return table;
     }
@@ -137,6 +159,25 @@ final class ServerRing {
                 "tables", () -> tables.values().stream().flatMap(List::stream).toList());
     }
 
+    Optional<Server> findMember(UUID hostId) {
+        return members.stream().filter(member -> member.hostId.equals(hostId)).findFirst();
+    }
+
+    /** Returns since when a node has seen another as down, or {@link Instant#MAX} if it sees it as up. */
+    Instant findUnreachableSince(Server observer, Server other) {
+        return observer.isNew() != other.isNew() && partitionedSince.isBefore(other.downSince)
+                ? partitionedSince
+                : other.downSince;
+    }
+
+    boolean canReach(Server from, Server to) {
+        return from.isUp && findUnreachableSince(from, to).equals(Instant.MAX);
+    }
+
+    boolean areConnected(Collection<Server> servers) {
+        return servers.stream().allMatch(server -> canReach(servers.iterator().next(), server));
+    }
+
     List<Server> listMembers(String datacenter) {
         return members.stream()
                 .filter(server -> server.datacenter.equals(datacenter))
@@ -150,7 +191,7 @@ final class ServerRing {
     }
 
     Replication replicationOf(String keyspace) {
-        return Objects.requireNonNull(keyspaces.get(keyspace), keyspace);
+        return Objects.requireNonNull(keyspaces.get(keyspace), () -> "Unknown keyspace " + keyspace);
     }
 
     /** Returns the share of a keyspace's data that a node owns. */
@@ -176,6 +217,14 @@ final class ServerRing {
             members.forEach(server -> server.tokens.forEach(token -> owners.put(Long.valueOf(token), server)));
             return owners;
         });
+    }
+
+    int quorumOf(SampleRow row, String datacenter) {
+        return replicationOf(row.table.keyspace()).replicasIn(datacenter) / 2 + 1;
+    }
+
+    List<Server> listReplicas(SampleRow row, String datacenter) {
+        return listReplicas(row.table.keyspace(), row.token, List.of(datacenter));
     }
 
     List<Server> listReplicas(String keyspace, long token) {

@@ -3,6 +3,8 @@ package io.convoy.engine.cassandra.simulation;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.convoy.Stubs;
 import io.convoy.engine.cassandra.simulation.ServerRing.Table;
+import io.convoy.migration.provision.PortProbe;
+import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.VirtualTime;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,8 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Random;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import javax.management.MBeanServerConnection;
 
@@ -30,7 +30,10 @@ public final class SimulatedCluster {
     final SampleRows rows;
     final Streams streams;
     final Repairs repairs;
-    final Set<String> clientDatacenters = new TreeSet<>();
+    final Hints hints;
+    final Clients clients;
+    final Membership membership;
+    final ConvoyLink link;
 
     /** Whether Convoy has read rows since the last call of {@link #findNextCompletion}, so that it is not idle. */
     boolean wasRead;
@@ -42,11 +45,19 @@ public final class SimulatedCluster {
     private Operation<Optional<String>> latestOperation = new Operation<>();
 
     SimulatedCluster(ClusterShape shape, Random random) {
+        this(shape, random, random, new ConvoyLink());
+    }
+
+    SimulatedCluster(ClusterShape shape, Random random, Random requests, ConvoyLink link) {
+        this.link = link;
         this.shape = shape;
         this.ring = new ServerRing(random);
         this.rows = new SampleRows(ring);
         this.streams = new Streams(ring, rows);
         this.repairs = new Repairs(this, ring);
+        this.hints = new Hints(ring, rows);
+        this.clients = new Clients(this, ring, requests);
+        this.membership = new Membership(this, ring);
     }
 
     public CqlSession openSession(String address) {
@@ -59,6 +70,14 @@ public final class SimulatedCluster {
 
     public boolean isRunning(String address) {
         return findRunning(address).isPresent();
+    }
+
+    /** Returns what Convoy finds when it connects to a node's port. */
+    public PortProbe.PortState probe(String address) {
+        if (!link.isOpen()) {
+            return PortProbe.PortState.NO_ANSWER;
+        }
+        return isRunning(address) ? PortProbe.PortState.OPEN : PortProbe.PortState.REFUSED;
     }
 
     Optional<Server> findRunning(String address) {
@@ -82,7 +101,7 @@ public final class SimulatedCluster {
         startedWorkAt = VirtualTime.now();
         Instant end = startedWorkAt.plus(time);
         completeAt(time.toSeconds() > COARSE_SECONDS ? coarsen(end) : end, () -> {
-            if (server.startedAt.equals(startedAt)) {
+            if (server.startedAt.equals(startedAt) && !server.isLost) {
                 effect.run();
                 operation.complete(Optional.empty());
             } else {
@@ -122,18 +141,10 @@ public final class SimulatedCluster {
                 .min(Comparator.naturalOrder());
     }
 
-    void setClients(String datacenter, boolean areConnected) {
-        clientDatacenters.remove(datacenter);
-        if (areConnected) {
-            clientDatacenters.add(datacenter);
-        }
-        ring.listMembers(datacenter).forEach(server -> server.setClients(areConnected));
-    }
-
     /** Returns how many writes to this much data are crossing the link at any moment. */
     double countWritesInFlight(double bytes) {
         double share = bytes / (shape.bytesPerTable() * shape.tables() * shape.keyspaces());
-        return clientDatacenters.isEmpty()
+        return clients.listUsedDatacenters().isEmpty()
                 ? 0
                 : share * shape.writesPerSecond() * ClusterShape.ROUND_TRIP.toMillis() / 2e3;
     }
@@ -144,15 +155,38 @@ public final class SimulatedCluster {
                 .toList());
     }
 
-    void stop(Server server) {
-        server.isUp = false;
-        server.downSince = VirtualTime.now();
-        streams.failSessionsOf(server);
-        repairs.failCommandsOf(server);
+    void dropTable(Table table) {
+        ring.dropTable(table);
+        rows.drop(table);
+        repairs.failCommandsOf(table);
+        streams.failSessionsOf(table);
     }
 
+    void truncate(Table table) {
+        rows.truncate(table);
+        ring.members.forEach(server -> server.truncatedAt.put(table.id(), VirtualTime.now()));
+    }
+
+    void stop(Server server) {
+        if (server.outages++ == 0) {
+            server.isUp = false;
+            server.downSince = VirtualTime.now();
+            breakConnections();
+        }
+    }
+
+    /** Ends one of the causes that keep a node down. */
     void resume(Server server) {
-        server.isUp = true;
-        server.downSince = Instant.MAX;
+        if (--server.outages == 0) {
+            server.isUp = true;
+            server.downSince = Instant.MAX;
+            hints.scheduleDelivery();
+        }
+    }
+
+    /** Fails the streams and repairs of nodes that can no longer reach each other. */
+    void breakConnections() {
+        streams.failDisconnected();
+        repairs.failDisconnected();
     }
 }

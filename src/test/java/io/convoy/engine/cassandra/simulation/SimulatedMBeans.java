@@ -3,11 +3,13 @@ package io.convoy.engine.cassandra.simulation;
 import io.convoy.Stubs;
 import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.simulation.VirtualTime;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,9 +39,11 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
             null);
 
     @Override
-    public @Nullable Object answer(String method, Object[] arguments) throws ConnectException {
+    public @Nullable Object answer(String method, Object[] arguments) throws IOException {
         VirtualTime.spend(ClusterShape.ROUND_TRIP);
-        Server server = cluster.findRunning(address).orElseThrow(() -> new ConnectException("Connection refused"));
+        Server server = cluster.findRunning(address)
+                .filter(any -> cluster.link.isOpen())
+                .orElseThrow(() -> new ConnectException("Connection refused"));
         ObjectName bean = (ObjectName) arguments[0];
         return switch (method) {
             case "getAttribute" -> read(server, bean, (String) arguments[1]);
@@ -47,13 +51,20 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                 new AttributeList(Stream.of((String[]) arguments[1])
                         .map(name -> new Attribute(name, read(server, bean, name)))
                         .toList());
-            case "setAttribute" -> write(server, (Attribute) arguments[1]);
+            case "setAttribute" -> acknowledge("sets " + arguments[1], write(server, (Attribute) arguments[1]));
             case "getMBeanInfo" -> GUARDRAILS;
             case "isRegistered" -> !bean.getKeyProperty("type").startsWith("Repair#");
             case "queryNames" -> listMetrics(server, bean);
             case "invoke" -> invoke(server, (String) arguments[1], (Object[]) arguments[2]);
             default -> throw new AssertionError("The simulation has no JMX method " + method);
         };
+    }
+
+    private Object acknowledge(String change, Object result) throws IOException {
+        if (!cluster.link.acknowledge(change + " on " + address)) {
+            throw new IOException("Connection reset");
+        }
+        return result;
     }
 
     private Object write(Server server, Attribute attribute) {
@@ -90,7 +101,7 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                         .orElse(Set.of());
             case "AllDataFileLocations" -> new String[0];
             case "RemovalStatus" -> "No token removals in process.";
-            case "LiveNodes" -> listAddresses(member -> member.isUp);
+            case "LiveNodes" -> listAddresses(member -> ring.canReach(server, member));
             case "LeavingNodes" -> listAddresses(member -> member.mode.equals("LEAVING"));
             case "JoiningNodes", "MovingNodes" -> List.of();
             case "LoadMap" ->
@@ -135,11 +146,21 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
             return name.equals("LiveDiskSpaceUsed")
                     ? (long)
                             (tables.mapToDouble(ServerRing.Table::bytes).sum() * cluster.ring.shareOf(server, keyspace))
-                    : tables.filter(ServerRing.Table::hasTransactions).count() * server.countRequests();
+                    : tables.filter(ServerRing.Table::hasTransactions)
+                            .mapToLong(server::countRequests)
+                            .sum();
+        }
+        if (name.equals("LiveSSTableCount")) {
+            return cluster.rows
+                    .listIn(keyspace, Span.RING)
+                    .filter(row -> row.cells.containsKey(server))
+                    .count();
         }
         if (metric.getKeyProperty("type").equals("ClientRequest")) {
-            boolean isUsed = List.of("Read", "Write", "Read-LOCAL_QUORUM", "Write-LOCAL_QUORUM", "CASWrite")
-                    .contains(scope);
+            boolean isUsed = List.of("Read", "Write", "Read-LOCAL_QUORUM", "Write-LOCAL_QUORUM")
+                            .contains(scope)
+                    || (scope.equals("CASWrite")
+                            && cluster.listUserTables().stream().anyMatch(ServerRing.Table::hasTransactions));
             return isUsed ? server.countRequests() * (name.equals("TotalLatency") ? 1_000 : 1) : 0;
         }
         return server.counters.getOrDefault(metric.getKeyPropertyListString(), 0L);
@@ -174,7 +195,7 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                 .collect(Collectors.toSet());
     }
 
-    private @Nullable Object invoke(Server server, String operation, Object[] arguments) {
+    private @Nullable Object invoke(Server server, String operation, Object[] arguments) throws IOException {
         return switch (operation) {
             case "getRangeToEndpointMap" -> listRanges((String) arguments[0]);
             case "reloadSeeds" ->
@@ -182,9 +203,13 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                         .filter(seed -> !seed.equals(address))
                         .map(seed -> "/" + seed + ":7000")
                         .toList();
-            case "repairAsync" -> cluster.repairs.start(server, (String) arguments[0], (Map<?, ?>) arguments[1]);
+            case "repairAsync" ->
+                acknowledge(
+                        "repairAsync " + arguments[0],
+                        cluster.repairs.start(server, (String) arguments[0], (Map<?, ?>) arguments[1]));
             case "getParentRepairStatus" -> server.repairs.get((Integer) arguments[0]);
-            default -> startOperation(server, operation, arguments);
+            case "forceKeyspaceFlush" -> null;
+            default -> acknowledge(operation, startOperation(server, operation, arguments));
         };
     }
 
@@ -201,15 +226,19 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                         server,
                         Duration.ofSeconds((long) (sizeOn(server, (String) arguments[6]) / CHECKSUM_BYTES_PER_SECOND)),
                         () -> {});
+            case "forceKeyspaceCleanup" ->
+                cluster.block(server, Duration.ofSeconds(1), () -> cluster.rows.cleanUp(server, (String) arguments[0]));
+            case "takeSnapshot" ->
+                cluster.block(
+                        server, Duration.ofSeconds(5), () -> server.wasSnapshotted |= sizeOn(server, "data1") > 0);
             case "decommission" -> {
                 server.mode = "LEAVING";
-                cluster.block(server, DECOMMISSION_TIME, () -> cluster.ring.leave(server));
+                cluster.block(server, DECOMMISSION_TIME, () -> cluster.membership.decommission(server));
             }
             case "removeNode" ->
-                cluster.block(server, DECOMMISSION_TIME, () -> cluster.ring.members.stream()
-                        .filter(member -> member.hostId.toString().equals(arguments[0]))
-                        .findFirst()
-                        .ifPresent(cluster.ring::leave));
+                cluster.block(server, DECOMMISSION_TIME, () -> cluster.ring
+                        .findMember(UUID.fromString((String) arguments[0]))
+                        .ifPresent(cluster.membership::remove));
             default -> throw new AssertionError("The simulation has no operation " + operation);
         }
         return 0;

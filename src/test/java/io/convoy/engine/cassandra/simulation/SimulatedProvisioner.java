@@ -1,7 +1,5 @@
 package io.convoy.engine.cassandra.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
@@ -13,11 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Starts simulated nodes as their orders say, and deletes whatever it is told to. */
 final class SimulatedProvisioner implements Provisioner {
 
     private static final Duration START_TIME = Duration.ofMinutes(2);
+
+    private static final ProvisionState UNREACHABLE = new ProvisionState.Failed("The provider does not answer");
 
     private final SimulatedCluster cluster;
     private final Map<String, String> assigned = new HashMap<>();
@@ -29,17 +30,26 @@ final class SimulatedProvisioner implements Provisioner {
 
     @Override
     public ProvisionState readState(NodeOrder order) {
+        if (!cluster.link.isOpen()) {
+            return UNREACHABLE;
+        }
         String address = findAddress(order);
-        if (!cluster.ring.machines.containsKey(address)) {
+        Server server = cluster.ring.machines.get(address);
+        if (server == null) {
             return new ProvisionState.Absent();
         }
-        return cluster.isRunning(address) ? new ProvisionState.Present(address) : new ProvisionState.Stopped(address);
+        return cluster.isRunning(address)
+                ? new ProvisionState.Present(address)
+                : new ProvisionState.Stopped(address, "", server.mark);
     }
 
     @Override
     public ProvisionState provide(NodeOrder order) {
-        if (ordered.add(order.node())) {
+        if (cluster.link.isOpen() && ordered.add(order.node())) {
             cluster.completeAt(VirtualTime.now().plus(START_TIME), () -> start(order));
+            if (!cluster.link.acknowledge("orders " + order.node())) {
+                return UNREACHABLE;
+            }
         }
         return readState(order) instanceof ProvisionState.Present present
                 ? present
@@ -52,6 +62,9 @@ final class SimulatedProvisioner implements Provisioner {
     }
 
     private void start(NodeOrder order) {
+        if (!ordered.contains(order.node())) {
+            return;
+        }
         String tokens = Objects.requireNonNull(order.settings().get("initial_token"));
         cluster.ring
                 .join(
@@ -65,16 +78,29 @@ final class SimulatedProvisioner implements Provisioner {
 
     @Override
     public ProvisionState stop(NodeOrder order) {
-        cluster.findRunning(findAddress(order)).ifPresent(cluster::stop);
-        return readState(order);
+        return change("stops", order, server -> {
+            cluster.stop(server);
+            server.mark = order.mark();
+        });
     }
 
     @Override
     public ProvisionState retireUnchecked(NodeOrder order) {
-        stop(order);
-        assertThat(cluster.ring.machines.remove(findAddress(order)))
-                .as("a deleted machine")
-                .isNotIn(cluster.ring.members);
-        return readState(order);
+        if (cluster.link.isOpen()) {
+            ordered.remove(order.node());
+        }
+        return change("deletes", order, server -> {
+            cluster.stop(server);
+            cluster.ring.machines.remove(server.address);
+        });
+    }
+
+    private ProvisionState change(String verb, NodeOrder order, Consumer<Server> action) {
+        Server server = cluster.ring.machines.get(findAddress(order));
+        if (server == null || !cluster.link.isOpen()) {
+            return readState(order);
+        }
+        action.accept(server);
+        return cluster.link.acknowledge(verb + " " + order.node()) ? readState(order) : UNREACHABLE;
     }
 }

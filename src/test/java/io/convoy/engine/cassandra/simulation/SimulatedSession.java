@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.CqlIdentifier;
+import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.NoNodeAvailableException;
 import com.datastax.oss.driver.api.core.cql.ColumnDefinition;
 import com.datastax.oss.driver.api.core.cql.ColumnDefinitions;
@@ -68,7 +69,7 @@ record SimulatedSession(SimulatedCluster cluster, String address) implements Stu
 
     private Server requireServer() {
         return cluster.findRunning(address)
-                .filter(server -> !server.mode.equals("DECOMMISSIONED"))
+                .filter(server -> cluster.link.isOpen() && !server.mode.equals("DECOMMISSIONED"))
                 .orElseThrow(NoNodeAvailableException::new);
     }
 
@@ -76,6 +77,10 @@ record SimulatedSession(SimulatedCluster cluster, String address) implements Stu
         String text = statement.getQuery();
         if (!text.startsWith("SELECT")) {
             change(server, text, statement.getPositionalValues());
+            // The rest of a role's statement has its password.
+            if (!cluster.link.acknowledge(text.contains(" ROLE ") ? "changes a role" : text)) {
+                throw new DriverTimeoutException("Query timed out");
+            }
             return List.of();
         }
         int ids = text.indexOf(" WHERE id IN ");
@@ -113,7 +118,7 @@ record SimulatedSession(SimulatedCluster cluster, String address) implements Stu
             case "DROP ROLE IF EXISTS" -> cluster.ring.superusers.remove(quoted[1]);
             case "ALTER KEYSPACE" ->
                 cluster.ring.replicate(
-                        quoted[1],
+                        requireKeyspace(quoted[1]),
                         Replication.perDatacenter(FACTOR.matcher(statement)
                                 .results()
                                 .collect(Collectors.toMap(
@@ -122,6 +127,13 @@ record SimulatedSession(SimulatedCluster cluster, String address) implements Stu
                 server.availableRanges.remove((String) values.get(0));
             default -> throw new AssertionError("The simulation has no statement " + statement);
         }
+    }
+
+    private String requireKeyspace(String name) {
+        if (!cluster.ring.keyspaces.containsKey(name)) {
+            throw new DriverTimeoutException("Keyspace " + name + " does not exist");
+        }
+        return name;
     }
 
     private static Row toRow(List<String> selected, Map<String, Object> columns) {

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 /** The tokens after {@code left} up to {@code right}, which may wrap around the ring. */
 record Span(long left, long right) {
 
+    static final Span RING = new Span(0, 0);
+
     /** Parses the ranges of a rebuild or of a repair. */
     static List<Span> parseAll(String text) {
         StringTokenizer tokens = new StringTokenizer(text, "(,]:");

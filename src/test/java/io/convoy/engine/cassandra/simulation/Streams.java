@@ -44,6 +44,10 @@ final class Streams {
         final Server source;
         final List<Span> spans;
         final double bytes;
+
+        /** What the source had when the session began. The target gets it at the end. */
+        final Map<SampleRow, Cell> snapshot = new LinkedHashMap<>();
+
         double sent;
         Instant endsAt = Instant.MAX;
         boolean hasEnded;
@@ -80,7 +84,9 @@ final class Streams {
         for (Span span : spans) {
             List<Server> replicas = ring.listReplicas(keyspace, span.right());
             replicas.stream()
-                    .filter(replica -> replicas.contains(target) && replica.isUp && sources.contains(replica.address))
+                    .filter(replica -> replicas.contains(target)
+                            && ring.canReach(target, replica)
+                            && sources.contains(replica.address))
                     .findFirst()
                     .ifPresentOrElse(
                             source -> spansBySource
@@ -96,6 +102,7 @@ final class Streams {
                     (source, own) -> rebuild.sessions().add(new Session(rebuild, source, own, ring.sizeOf(keyspace))));
             rebuild.sessions().forEach(session -> bySource.computeIfAbsent(session.source, key -> new ArrayList<>())
                     .add(session));
+            rebuild.sessions().forEach(this::takeSnapshot);
             target.rebuilds.add(rebuild);
             if (target.rebuilds.size() > LISTED_REBUILDS) {
                 target.rebuilds.remove();
@@ -103,6 +110,12 @@ final class Streams {
             schedule();
         }
         return rebuild.call();
+    }
+
+    private void takeSnapshot(Session session) {
+        session.spans.stream()
+                .flatMap(span -> rows.listIn(session.rebuild.keyspace(), span))
+                .forEach(row -> session.snapshot.put(row, row.readOn(session.source)));
     }
 
     /** Adds what has been sent since the last call. */
@@ -149,8 +162,16 @@ final class Streams {
         }
     }
 
-    void failSessionsOf(Server server) {
-        end(session -> session.source.equals(server) || session.rebuild.target().equals(server), true);
+    void failDisconnected() {
+        end(session -> !ring.canReach(session.source, session.rebuild.target()), true);
+    }
+
+    void failSessionsOf(ServerRing.Table dropped) {
+        end(session -> session.rebuild.keyspace().equals(dropped.keyspace()), true);
+    }
+
+    boolean isStreaming() {
+        return !bySource.isEmpty();
     }
 
     private void end(Predicate<Session> selection, boolean hasFailed) {
@@ -170,10 +191,7 @@ final class Streams {
                     .availableRanges
                     .computeIfAbsent(rebuild.keyspace(), key -> new HashSet<>())
                     .addAll(session.spans.stream().map(Span::toBlob).toList());
-            session.spans.stream()
-                    .flatMap(span -> rows.listIn(rebuild.keyspace(), span))
-                    .filter(row -> row.holders().contains(session.source))
-                    .forEach(row -> row.holders().add(rebuild.target()));
+            session.snapshot.forEach((row, cell) -> rows.store(row, rebuild.target(), cell));
         }
         if (rebuild.sessions().stream().allMatch(each -> each.hasEnded)) {
             rebuild.call()

@@ -1,10 +1,12 @@
 package io.convoy.engine.cassandra.simulation;
 
+import com.google.common.collect.Maps;
 import com.google.common.net.InetAddresses;
 import io.convoy.engine.cassandra.simulation.ServerRing.Table;
 import io.convoy.migration.plan.model.Replication;
 import io.convoy.simulation.VirtualTime;
 import java.net.InetAddress;
+import java.nio.ByteBuffer;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
@@ -44,9 +46,9 @@ record SystemTables(SimulatedCluster cluster, Server server) {
             case "system_views.clients" ->
                 Stream.of("convoy", "shop").limit(server.hasClients() ? 2 : 1).map(this::describeClient);
             case "system_views.pending_hints" ->
-                cluster.rows.hints.stream()
-                        .filter(hint -> hint.coordinator().equals(server))
-                        .map(hint -> Map.of("address", "/" + hint.target(), "dc", hint.target().datacenter));
+                cluster.hints
+                        .listTargetsOf(server)
+                        .map(target -> Map.of("address", "/" + target, "dc", target.datacenter));
             case "system_views.streaming" -> server.rebuilds.stream().map(this::describeRebuild);
             case "system_views.repairs" ->
                 cluster.repairs
@@ -70,7 +72,9 @@ record SystemTables(SimulatedCluster cluster, Server server) {
                 "release_version", "5.0.9",
                 "schema_version", cluster.ring.schemaVersion,
                 "tokens", member.tokens,
-                "truncated_at", Map.of()));
+                "truncated_at",
+                        Maps.transformValues(member.truncatedAt, at -> ByteBuffer.allocate(20)
+                                .putLong(12, at.toEpochMilli()))));
         row.put("now", VirtualTime.now().truncatedTo(ChronoUnit.MILLIS));
         row.put("toUnixTimestamp(now())", VirtualTime.currentTimeMillis());
         InetAddress address = InetAddresses.forString(member.address);
@@ -120,8 +124,13 @@ record SystemTables(SimulatedCluster cluster, Server server) {
                 Stream.of(Map.of("keyspace_name", "system", "table_name", "local", "count", 0L)),
                 cluster.listUserTables().stream()
                         .limit(count == 0 ? 0 : 3)
-                        .map(table ->
-                                Map.of("keyspace_name", table.keyspace(), "table_name", table.name(), "count", count)));
+                        .map(table -> Map.of(
+                                "keyspace_name",
+                                table.keyspace(),
+                                "table_name",
+                                table.name(),
+                                "count",
+                                server.countRequests(table))));
     }
 
     private Map<String, Object> describeClient(String application) {

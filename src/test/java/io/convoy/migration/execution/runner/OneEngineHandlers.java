@@ -18,9 +18,9 @@ public final class OneEngineHandlers {
     private OneEngineHandlers() {}
 
     public static void install(Beans beans) {
-        beans.put(
+        beans.putPerProcess(
                 StepHandlerRegistry.class,
-                StepHandlerRegistry.of(listStepTypes(Step.class)
+                () -> StepHandlerRegistry.of(listStepTypes(Step.class)
                         .<StepHandler<?, ?>>map(step -> createLazily(beans, step))
                         .toList()));
     }

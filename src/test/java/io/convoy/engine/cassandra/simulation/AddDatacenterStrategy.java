@@ -1,0 +1,155 @@
+package io.convoy.engine.cassandra.simulation;
+
+import io.convoy.engine.cassandra.preflight.DatacenterMigration;
+import io.convoy.inventory.importer.binding.InventorySnippets;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.simulation.search.Choice;
+import io.convoy.simulation.search.Chosen;
+import io.convoy.simulation.search.Strategy;
+import io.convoy.simulation.search.World;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The clusters and targets with which the simulator searches {@code cassandra-add-datacenter}. */
+public final class AddDatacenterStrategy implements Strategy {
+
+    private static final Choice DATACENTERS = Choice.of("datacenters", 1, 1, 1, 1, 1, 2);
+    private static final Choice OLD_NODES = Choice.of("old-nodes", 3, 3, 3, 4, 6);
+    private static final Choice NEW_NODES = Choice.of("new-nodes", 3, 3, 3, 6);
+    private static final Choice NEW_ADDRESSES = Choice.of("new-addresses", "listed", "listed", "assigned");
+    private static final Choice TOKENS = Choice.of("tokens", 2, 1, 4);
+    private static final Choice GIGABYTES = Choice.of("gigabytes", 4, 4, 4, 4, 4, 4, 4, 4, 16, 48);
+    private static final Choice KEYSPACES = Choice.of("keyspaces", 1, 1, 2);
+    private static final Choice TABLES = Choice.of("tables", 2, 3);
+    private static final Choice REPAIRED = Choice.of("repaired", "yes", "never");
+    private static final Choice TRANSACTIONS = Choice.of("transactions", "no", "no", "no", "yes");
+    private static final Choice COMPARE = Choice.of("compare", "100%", "100%", "10%");
+    private static final Choice THROTTLE = Choice.of("throttle", "none", "none", "4MiB");
+    private static final Choice LONGEST_FREEZE = Choice.of("longestFreeze", "none", "30m");
+    private static final Choice KEEP_OLD_DATA = Choice.of("keepOldData", "none", "7d");
+    private static final int ROWS = 150;
+    private static final int WRITES_PER_SECOND = 50;
+
+    /** Its addresses are never dialled. */
+    private static final String ENTRY = """
+            kind: cassandra
+            version: 5.0.9
+            environment: production
+            datacenters: [%s]
+            access: {contactPoints: ["127.0.1.1:9042"], credentials: "env:OPERATOR"}
+            target:
+              strategy: cassandra-add-datacenter
+              datacenters: [%s]
+              keyspaces: [{name: data1, compare: %s}]
+            """;
+
+    @Override
+    public String name() {
+        return DatacenterMigration.STRATEGY;
+    }
+
+    @Override
+    public List<Choice> listOptions() {
+        return List.of(
+                DATACENTERS,
+                OLD_NODES,
+                NEW_NODES,
+                NEW_ADDRESSES,
+                TOKENS,
+                GIGABYTES,
+                KEYSPACES,
+                TABLES,
+                REPAIRED,
+                TRANSACTIONS,
+                COMPARE,
+                THROTTLE,
+                LONGEST_FREEZE,
+                KEEP_OLD_DATA);
+    }
+
+    @Override
+    public World createWorld(long seed, Chosen options) {
+        ClusterShape shape = new ClusterShape(
+                options.number(DATACENTERS),
+                options.number(OLD_NODES),
+                options.number(TOKENS),
+                options.number(GIGABYTES) * 1_000_000_000L,
+                options.number(KEYSPACES),
+                options.number(TABLES),
+                WRITES_PER_SECOND,
+                100);
+        return new FaultyCassandraWorld(
+                shape,
+                createEntry(options),
+                new InitialData(ROWS, options.is(REPAIRED, "yes"), options.is(TRANSACTIONS, "yes")),
+                seed);
+    }
+
+    private static Cluster createEntry(Chosen options) {
+        int datacenters = options.number(DATACENTERS);
+        return InventorySnippets.readCluster(ENTRY.formatted(
+                        join(datacenters, number -> "{name: old%d, %s}"
+                                .formatted(number, listNodes(number, options.number(OLD_NODES)))),
+                        join(datacenters, number -> "{name: new%d, replaces: old%d, %s}"
+                                .formatted(number, number, describeNewNodes(number, options))),
+                        options.text(COMPARE))
+                + describeTargetKey(THROTTLE, options)
+                + describeTargetKey(LONGEST_FREEZE, options)
+                + describeTargetKey(KEEP_OLD_DATA, options));
+    }
+
+    private static String describeTargetKey(Choice key, Chosen options) {
+        return options.is(key, "none") ? "" : "  " + key.name() + ": " + options.text(key) + "\n";
+    }
+
+    private static String describeNewNodes(int datacenter, Chosen options) {
+        int nodes = options.number(NEW_NODES);
+        return options.is(NEW_ADDRESSES, "listed")
+                ? listNodes(10 + datacenter, nodes)
+                : "racks: [%s]".formatted(join(3, rack -> "{name: r%d, nodes: %d}".formatted(rack, nodes / 3)));
+    }
+
+    private static String listNodes(int subnet, int nodes) {
+        return "nodes: [%s]".formatted(join(nodes, node -> "{name: node-%d-%d, address: 127.0.%d.%d, rack: r%d}"
+                .formatted(subnet, node, subnet, node, (node - 1) % 3 + 1)));
+    }
+
+    private static String join(int count, IntFunction<String> item) {
+        return IntStream.rangeClosed(1, count).mapToObj(item).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public List<Class<?>> listStepTypes() {
+        return Stream.of(CassandraStep.class, GeneralStep.class)
+                .<Class<?>>flatMap(family -> Stream.of(family.getPermittedSubclasses()))
+                .filter(type -> type != GeneralStep.Placeholder.class && type != GeneralStep.Pretend.class)
+                .toList();
+    }
+
+    @Override
+    public List<String> listObjections() {
+        return List.of(
+                "client",
+                "early-reads",
+                "hints",
+                "keyspace",
+                "machine",
+                "node",
+                "port",
+                "replicas",
+                "replication-factor",
+                "snapshot",
+                "table",
+                "transactions",
+                "unrepaired",
+                "proof:availability",
+                "proof:keyspaces",
+                "proof:missed-writes",
+                "proof:short-downtime");
+    }
+}

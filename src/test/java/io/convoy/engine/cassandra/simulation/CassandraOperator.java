@@ -1,0 +1,98 @@
+package io.convoy.engine.cassandra.simulation;
+
+import io.convoy.migration.network.LostNodeService;
+import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.simulation.SimulatedConvoy;
+import io.convoy.simulation.Trace;
+import io.convoy.simulation.VirtualTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** What the operator does on the cluster: the repairs that Convoy's messages name, and the response to a lost machine. */
+final class CassandraOperator {
+
+    private static final Pattern TOKEN_REPAIR = Pattern.compile("nodetool repair --full -st (\\S+) -et (\\S+) (\\w+)");
+    private static final Pattern FULL_REPAIR = Pattern.compile("nodetool repair --full (\\w+)");
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
+    private static final Duration TIME_FOR_REMOVAL = Duration.ofHours(1);
+
+    private final SimulatedCluster cluster;
+    private final ServerRing ring;
+    private final SimulatedConvoy convoy;
+
+    CassandraOperator(SimulatedCluster cluster, SimulatedConvoy convoy) {
+        this.cluster = cluster;
+        this.ring = cluster.ring;
+        this.convoy = convoy;
+    }
+
+    boolean followRemedy(String message) {
+        List<SampleRow> named = Stream.concat(
+                        TOKEN_REPAIR
+                                .matcher(message)
+                                .results()
+                                .flatMap(command -> cluster.rows.listIn(
+                                        command.group(3),
+                                        new Span(Long.parseLong(command.group(1)), Long.parseLong(command.group(2))))),
+                        FULL_REPAIR
+                                .matcher(message)
+                                .results()
+                                .flatMap(command -> command.group(1).equals("KEYSPACE")
+                                        ? cluster.listUserTables().stream()
+                                                .filter(table ->
+                                                        message.contains(table.keyspace() + "." + table.name()))
+                                                .flatMap(cluster.rows::listOf)
+                                        : cluster.rows.listIn(command.group(1), Span.RING)))
+                .toList();
+        for (SampleRow row : named) {
+            List<Server> replicas = ring.listReplicas(row.table.keyspace(), row.token);
+            if (ring.areConnected(replicas)) {
+                record("repairs " + row.table.keyspace());
+                cluster.rows.repair(row, replicas);
+            }
+        }
+        return !named.isEmpty();
+    }
+
+    /** Responds to a machine's loss, unless its node has left the ring by then. */
+    void respondAfter(Duration delay, Server dead, Runnable response) {
+        VirtualTime.after(delay, () -> {
+            if (ring.members.contains(dead)) {
+                response.run();
+            }
+        });
+    }
+
+    /** As the manual says, a lost node that Convoy leaves in the ring is replaced. */
+    void declareLost(Server dead) {
+        record("declares " + dead + " lost");
+        convoy.submit(() -> convoy.get(LostNodeService.class)
+                .recordLoss(convoy.id(), dead.address, "gone", SimulatedConvoy.OPERATOR));
+        respondAfter(TIME_FOR_REMOVAL, dead, () -> replace(dead, cluster.membership.allocateAddress(), true));
+    }
+
+    /** Replaces a node when the others are up. The manual forbids the repair while a rebuild runs. */
+    void replace(Server dead, String address, boolean repairs) {
+        if (!ring.areConnected(
+                ring.members.stream().filter(member -> !member.isLost).toList())) {
+            respondAfter(RETRY_DELAY, dead, () -> replace(dead, address, repairs));
+            return;
+        }
+        record("replaces " + dead + " with " + address);
+        Server successor = cluster.membership.replace(dead, address);
+        if (repairs
+                && convoy.position()
+                        .currentSteps(CassandraStep.RebuildDatacenter.class)
+                        .findAny()
+                        .isEmpty()) {
+            cluster.membership.repairLocally(successor);
+        }
+        convoy.wakeUp();
+    }
+
+    private void record(String action) {
+        convoy.get(Trace.class).record("the operator " + action);
+    }
+}

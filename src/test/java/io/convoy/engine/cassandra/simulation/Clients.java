@@ -1,0 +1,136 @@
+package io.convoy.engine.cassandra.simulation;
+
+import io.convoy.engine.cassandra.simulation.ServerRing.Table;
+import io.convoy.simulation.VirtualTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/** The applications, one in each old datacenter. They insert, overwrite and delete rows at {@code LOCAL_QUORUM}. */
+final class Clients {
+
+    private static final int BURST = 12;
+
+    /** The clients that move together. While they are stopped, their datacenter is the one that they last used. */
+    static final class Application {
+        String datacenter;
+        boolean isRunning = true;
+        Instant movedAt = VirtualTime.START;
+
+        Application(String datacenter) {
+            this.datacenter = datacenter;
+        }
+    }
+
+    private final Map<String, Application> byOldDatacenter = new TreeMap<>();
+    private final SimulatedCluster cluster;
+    private final ServerRing ring;
+
+    /** Has its own sequence, so that a change to Convoy or a fault that is left out changes few requests. */
+    private final Random random;
+
+    Clients(SimulatedCluster cluster, ServerRing ring, Random random) {
+        this.cluster = cluster;
+        this.ring = ring;
+        this.random = random;
+    }
+
+    Collection<Application> listApplications() {
+        return byOldDatacenter.values();
+    }
+
+    List<String> listUsedDatacenters() {
+        return listApplications().stream()
+                .filter(application -> application.isRunning)
+                .map(application -> application.datacenter)
+                .toList();
+    }
+
+    /** Starts the application of an old datacenter in a datacenter, or moves it there. */
+    void start(String oldDatacenter, String datacenter) {
+        Application application = byOldDatacenter.computeIfAbsent(oldDatacenter, Application::new);
+        if (!application.datacenter.equals(datacenter)) {
+            application.datacenter = datacenter;
+            application.movedAt = VirtualTime.now();
+            cluster.rows.listAll().forEach(cluster.rows.changed::add);
+        }
+        application.isRunning = true;
+        reconnect();
+    }
+
+    void stop(String oldDatacenter) {
+        Objects.requireNonNull(byOldDatacenter.get(oldDatacenter)).isRunning = false;
+        reconnect();
+    }
+
+    void reconnect() {
+        List<String> used = listUsedDatacenters();
+        ring.members.forEach(server -> server.setClients(used.contains(server.datacenter)));
+    }
+
+    /** Writes at random times. One write in ten times out on its way to the other datacenters. */
+    void keepWriting(Duration meanInterval) {
+        VirtualTime.after(
+                Duration.ofMillis((long) (meanInterval.toMillis() * -Math.log(1 - random.nextDouble()))), () -> {
+                    write(ring.members, random.nextInt(10) == 0);
+                    keepWriting(meanInterval);
+                });
+    }
+
+    /** A busy cluster has writes at every moment, so the sample includes some just before and after each fault. */
+    void writeBurst(List<Server> coordinators, boolean isLinkSlow) {
+        IntStream.range(0, BURST).forEach(unused -> write(coordinators, isLinkSlow));
+    }
+
+    private void write(List<Server> candidates, boolean isLinkSlow) {
+        write(pick(cluster.listUserTables()), candidates, isLinkSlow);
+    }
+
+    /** Writes through one of these nodes, if any has clients. */
+    void write(Table table, List<Server> candidates, boolean isLinkSlow) {
+        List<Server> coordinators = candidates.stream()
+                .filter(server -> server.isUp && server.hasClients())
+                .toList();
+        if (coordinators.isEmpty()) {
+            return;
+        }
+
+        List<SampleRow> existing =
+                random.nextBoolean() ? List.of() : cluster.rows.listOf(table).toList();
+        SampleRow row = existing.isEmpty() ? cluster.rows.findOrAdd(table, random.nextLong()) : pick(existing);
+        write(
+                row,
+                existing.isEmpty() || random.nextBoolean() ? Cell.Kind.VALUE : Cell.Kind.TOMBSTONE,
+                pick(coordinators),
+                isLinkSlow);
+    }
+
+    /** Writes a row unless the coordinator's datacenter lacks a quorum. Replicas that do not answer get a hint. */
+    void write(SampleRow row, Cell.Kind kind, Server coordinator, boolean isLinkSlow) {
+        if (ring.listReplicas(row, coordinator.datacenter).stream()
+                        .filter(replica -> replica.isUp)
+                        .count()
+                < ring.quorumOf(row, coordinator.datacenter)) {
+            return;
+        }
+        row.acknowledged = cluster.rows.createCell(kind);
+        for (Server replica : ring.listReplicas(row.table.keyspace(), row.token)) {
+            if (ring.canReach(coordinator, replica)
+                    && (!isLinkSlow || replica.datacenter.equals(coordinator.datacenter))) {
+                cluster.rows.apply(row, replica, row.acknowledged);
+            } else {
+                cluster.hints.store(coordinator, replica, row, row.acknowledged);
+            }
+        }
+    }
+
+    private <T> T pick(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+}

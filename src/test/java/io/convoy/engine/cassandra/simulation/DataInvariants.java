@@ -1,0 +1,145 @@
+package io.convoy.engine.cassandra.simulation;
+
+import io.convoy.engine.cassandra.simulation.Clients.Application;
+import io.convoy.simulation.search.Invariant;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Judges the replicas' contents.
+ *
+ * <ol>
+ * <li>Once every quorum of an application's datacenter has an acknowledged version, every quorum has it wherever the
+ * application goes.
+ * <li>An acknowledged value stays on at least one replica.
+ * <li>What all old replicas had when a datacenter got its replicas, all new ones have when the old ones are withdrawn.
+ * </ol>
+ *
+ * <p>A duty ends only if the event that breaks it is itself a fault. A fault elsewhere excuses nothing: if the new side
+ * loses a write while the clients use the old one, they must not move until it is back.
+ */
+final class DataInvariants {
+
+    /** A cutover without downtime cannot wait for the newest hints. The gate allows three minutes, plus a poll. */
+    private static final Duration HINTS_IN_FLIGHT = Duration.ofMinutes(4);
+
+    private final SimulatedCluster cluster;
+    private final ServerRing ring;
+    private final SampleRows rows;
+    private final Predicate<String> isResurrectionNamed;
+    private final Map<Application, Map<SampleRow, Cell>> readable = new HashMap<>();
+    private final Map<String, Map<SampleRow, Cell>> dueByNewDatacenter = new HashMap<>();
+    private int checkedPlacement = -1;
+
+    /** Creates the invariants. The predicate tells for which keyspaces the plan warns that deleted rows can come back. */
+    DataInvariants(SimulatedCluster cluster, Predicate<String> isResurrectionNamed) {
+        this.cluster = cluster;
+        this.ring = cluster.ring;
+        this.rows = cluster.rows;
+        this.isResurrectionNamed = isResurrectionNamed;
+    }
+
+    void check() {
+        boolean haveReplicasMoved = checkedPlacement != ring.placementVersion;
+        checkedPlacement = ring.placementVersion;
+        if (!haveReplicasMoved && rows.changed.isEmpty()) {
+            return;
+        }
+        (haveReplicasMoved ? rows.listAll() : rows.changed.stream().filter(rows::exists)).forEach(row -> {
+            cluster.clients.listApplications().forEach(application -> checkReadable(row, application));
+            checkLastCopy(row);
+            if (haveReplicasMoved) {
+                IntStream.rangeClosed(1, cluster.shape.datacenters())
+                        .forEach(number -> checkCopy(row, "old" + number, "new" + number));
+            }
+        });
+        rows.changed.clear();
+        rows.damaged.clear();
+    }
+
+    private void checkReadable(SampleRow row, Application application) {
+        Map<SampleRow, Cell> promises = readable.computeIfAbsent(application, key -> new HashMap<>());
+        if (!canQuorumMiss(row, row.acknowledged, application.datacenter, Instant.MAX)) {
+            promises.put(row, row.acknowledged);
+            return;
+        }
+        Cell promised = promises.getOrDefault(row, Cell.NONE);
+        if (!canQuorumMiss(row, promised, application.datacenter, application.movedAt.minus(HINTS_IN_FLIGHT))) {
+            return;
+        }
+        if (rows.damaged.contains(row) || (row.canPurge(promised) && isResurrectionNamed.test(row.table.keyspace()))) {
+            promises.remove(row);
+            return;
+        }
+        String detail = "clients of " + application.datacenter + " can miss " + describe(row, promised);
+        throw promised.isValue()
+                ? Invariant.DURABILITY.violated("unreadable", detail)
+                : Invariant.INTEGRITY.violated("resurrected", detail);
+    }
+
+    /** Returns whether a quorum read can contradict a version. Hints from the given time on count as delivered. */
+    private boolean canQuorumMiss(SampleRow row, Cell cell, String datacenter, Instant hintsFrom) {
+        List<Server> replicas = ring.listReplicas(row, datacenter);
+        replicas.removeIf(replica -> replica.isLost);
+        List<Server> lacking = replicas.stream()
+                .filter(replica -> !has(replica, row, cell, hintsFrom))
+                .toList();
+        return lacking.size() >= Math.min(ring.quorumOf(row, datacenter), replicas.size())
+                && (cell.isValue()
+                        ? !row.hasExpired(cell)
+                        : lacking.stream()
+                                .anyMatch(replica -> row.readOn(replica).isValue()));
+    }
+
+    private void checkLastCopy(SampleRow row) {
+        Cell cell = row.acknowledged;
+        if (!cell.isValue()
+                || row.hasExpired(cell)
+                || ring.listReplicas(row.table.keyspace(), row.token).stream()
+                        .anyMatch(replica -> has(replica, row, cell, Instant.MIN))) {
+            return;
+        }
+        if (!rows.damaged.contains(row)) {
+            throw Invariant.DURABILITY.violated("destroyed", "no replica has " + describe(row, cell));
+        }
+        row.acknowledged = Cell.NONE;
+    }
+
+    private void checkCopy(SampleRow row, String source, String target) {
+        Map<SampleRow, Cell> due = dueByNewDatacenter.computeIfAbsent(target, key -> new HashMap<>());
+        List<Server> sources = ring.listReplicas(row, source);
+        List<Server> targets = ring.listReplicas(row, target);
+        if (targets.isEmpty()) {
+            due.put(row, sources.isEmpty() || row.differsAmong(sources) ? Cell.NONE : row.readOn(sources.get(0)));
+        } else if (sources.isEmpty()) {
+            Cell cell = due.remove(row);
+            if (row.acknowledged.equals(cell) && row.acknowledged.isValue() && !row.hasExpired(row.acknowledged)) {
+                targets.stream()
+                        .filter(replica -> !replica.isLost && !has(replica, row, row.acknowledged, Instant.MIN))
+                        .findFirst()
+                        .ifPresent(replica -> {
+                            throw Invariant.PROTECTION.violated(
+                                    "worse-replica", replica + " lacks " + describe(row, row.acknowledged));
+                        });
+            }
+        }
+    }
+
+    private boolean has(Server replica, SampleRow row, Cell cell, Instant hintsFrom) {
+        return !cell.isNewerThan(row.readOn(replica))
+                || cluster.hints.listCarrying(row, cell, replica).anyMatch(hint -> hint.createdAt()
+                        .isAfter(hintsFrom));
+    }
+
+    private static String describe(SampleRow row, Cell cell) {
+        return "the " + cell + " in " + row + ", which is on "
+                + row.cells.keySet().stream()
+                        .filter(server -> !cell.isNewerThan(row.readOn(server)))
+                        .toList();
+    }
+}

@@ -1,0 +1,105 @@
+package io.convoy.engine.cassandra.simulation;
+
+import static io.convoy.simulation.VirtualTime.since;
+
+import io.convoy.simulation.VirtualTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Hinted handoff with Cassandra's default settings. A hint is addressed to a host id. */
+final class Hints {
+
+    private static final Duration WINDOW = Duration.ofHours(3);
+
+    /** Hints are flushed to their files, and dispatched, at this interval. */
+    private static final Duration PERIOD = Duration.ofSeconds(10);
+
+    record Hint(Server holder, UUID target, SampleRow row, Cell cell, Instant createdAt) {}
+
+    private final List<Hint> pending = new ArrayList<>();
+    private final ServerRing ring;
+    private final SampleRows rows;
+
+    Hints(ServerRing ring, SampleRows rows) {
+        this.ring = ring;
+        this.rows = rows;
+    }
+
+    void store(Server coordinator, Server target, SampleRow row, Cell cell) {
+        if (ring.findUnreachableSince(coordinator, target)
+                .isBefore(VirtualTime.now().minus(WINDOW))) {
+            coordinator.count("type=HintsService,name=Hints_not_stored-/" + target + ".7000");
+            return;
+        }
+        pending.add(new Hint(coordinator, target.hostId, row, cell, VirtualTime.now()));
+        coordinator.count("type=Storage,name=TotalHints");
+        coordinator.count("type=HintsService,name=Hints_created-/" + target + ".7000");
+        if (ring.canReach(coordinator, target)) {
+            scheduleDelivery();
+        }
+    }
+
+    /** Must be called whenever a node may have become reachable. */
+    void scheduleDelivery() {
+        VirtualTime.after(PERIOD, () -> pending.removeIf(this::deliver));
+    }
+
+    /** A hint that is older than its table's {@code gc_grace_seconds} is dropped, and no counter shows that. */
+    private boolean deliver(Hint hint) {
+        Optional<Server> target = ring.findMember(hint.target()).filter(member -> ring.canReach(hint.holder(), member));
+        if (target.isEmpty()) {
+            return false;
+        }
+        if (hint.cell().isOlderThan(hint.row().table.gcGrace())) {
+            rows.markDamaged(hint.row());
+        } else {
+            if (hint.createdAt()
+                    .isAfter(target.get()
+                            .truncatedAt
+                            .getOrDefault(hint.row().table.id(), Instant.MIN))) {
+                rows.apply(hint.row(), target.get(), hint.cell());
+            }
+            hint.holder().count("type=HintsService,name=HintsSucceeded");
+        }
+        return true;
+    }
+
+    void loseUnflushed(Server server) {
+        lose(hint -> hint.holder().equals(server) && since(hint.createdAt()).compareTo(PERIOD) < 0);
+    }
+
+    void lose(Predicate<Hint> selection) {
+        pending.stream().filter(selection).map(Hint::row).forEach(rows::markDamaged);
+        pending.removeIf(selection);
+    }
+
+    /** A node that is decommissioned gives its hints to another. */
+    void transfer(Server from, Server to) {
+        pending.replaceAll(hint -> hint.holder().equals(from)
+                ? new Hint(to, hint.target(), hint.row(), hint.cell(), hint.createdAt())
+                : hint);
+        scheduleDelivery();
+    }
+
+    Stream<Server> listTargetsOf(Server holder) {
+        return pending.stream()
+                .filter(hint -> hint.holder().equals(holder))
+                .map(Hint::target)
+                .distinct()
+                .flatMap(target -> ring.findMember(target).stream());
+    }
+
+    /** Lists the hints that will bring this version of a row, or a newer one, to a replica. */
+    Stream<Hint> listCarrying(SampleRow row, Cell cell, Server replica) {
+        return pending.stream()
+                .filter(hint -> hint.row().equals(row)
+                        && hint.target().equals(replica.hostId)
+                        && !cell.isNewerThan(hint.cell()));
+    }
+}

@@ -1,0 +1,55 @@
+package io.convoy.engine.cassandra.simulation;
+
+import io.convoy.engine.cassandra.simulation.ServerRing.Table;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A row, with the version that each node has. Its token is also its key. */
+final class SampleRow {
+
+    private static final Duration TTL = Duration.ofDays(2);
+
+    final Table table;
+    final long token;
+
+    /** Only {@link SampleRows} changes this, so that the invariants learn of each change. */
+    final Map<Server, Cell> cells = new LinkedHashMap<>();
+
+    /** The latest write, deletion or truncation that a client has seen succeed. */
+    Cell acknowledged = Cell.NONE;
+
+    SampleRow(Table table, long token) {
+        this.table = table;
+        this.token = token;
+    }
+
+    Cell readOn(Server server) {
+        Cell cell = cells.getOrDefault(server, Cell.NONE);
+        return hasExpired(cell) ? Cell.NONE : cell;
+    }
+
+    /** Returns what a repair sees, which leaves out a tombstone that may be purged. */
+    Cell validateOn(Server server) {
+        Cell cell = readOn(server);
+        return canPurge(cell) ? Cell.NONE : cell;
+    }
+
+    boolean differsAmong(List<Server> replicas) {
+        return replicas.stream().anyMatch(replica -> !validateOn(replica).equals(validateOn(replicas.get(0))));
+    }
+
+    boolean hasExpired(Cell cell) {
+        return cell.isValue() && table.hasTtl() && cell.isOlderThan(TTL);
+    }
+
+    boolean canPurge(Cell cell) {
+        return cell.kind() == Cell.Kind.TOMBSTONE && cell.isOlderThan(table.gcGrace());
+    }
+
+    @Override
+    public String toString() {
+        return "row " + token + " of " + table.keyspace() + "." + table.name();
+    }
+}

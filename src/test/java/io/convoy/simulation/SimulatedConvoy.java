@@ -1,0 +1,204 @@
+package io.convoy.simulation;
+
+import io.convoy.common.base.Actor;
+import io.convoy.common.base.Digest;
+import io.convoy.common.base.Refusal;
+import io.convoy.common.base.RunId;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.lease.LeaseKind;
+import io.convoy.migration.execution.lease.LeaseReconciler;
+import io.convoy.migration.execution.run.Attempt;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.runner.OneEngineHandlers;
+import io.convoy.migration.execution.runner.RestoredRuns;
+import io.convoy.migration.execution.runner.RunService;
+import io.convoy.migration.execution.runner.Runner;
+import io.convoy.migration.execution.store.RunPlanSource;
+import io.convoy.migration.execution.triggers.FiredTrigger;
+import io.convoy.program.rules.admission.Hold;
+import io.convoy.program.rules.admission.HoldScope;
+import io.convoy.program.rules.windows.OpenTimes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Convoy's server with one run: the production runner, admission, leases and drift checks on in-memory stores. To save
+ * processor time, the monitors run less often than in the server.
+ */
+public final class SimulatedConvoy {
+
+    public static final Actor OPERATOR = new Actor("operator");
+
+    private static final Duration LEASE_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration DRIFT_INTERVAL = Duration.ofHours(1);
+    private static final Duration DRIFT_CONFIRMATION_DELAY = Duration.ofSeconds(10);
+
+    final InMemoryRun tables;
+    final OpenTimes window;
+
+    private final Beans beans;
+    private final ConvoyLink link;
+    private Instant downUntil = Instant.MIN;
+    private Optional<Duration> pendingKill = Optional.empty();
+    private Optional<Backup> committedAtKill = Optional.empty();
+
+    /** Starts the run. */
+    SimulatedConvoy(Beans beans, LongMoveWorld world, String window) {
+        this.beans = beans;
+        this.link = beans.get(ConvoyLink.class);
+        this.tables = beans.get(InMemoryRun.class);
+        this.window = beans.get(InMemoryProgram.class).admit(world, window);
+        OneEngineHandlers.install(beans);
+        beans.get(RunService.class).start(world.cluster().name(), "all", 1, Digest.of("plan"), OPERATOR);
+        link.observeChanges(change -> pendingKill.ifPresent(this::dieInCall));
+        VirtualTime.every(LEASE_INTERVAL, this::checkLeases);
+        VirtualTime.every(DRIFT_INTERVAL, this::checkDrift);
+    }
+
+    /** Returns a bean of the current process. Callers must not keep it, because a kill replaces it. */
+    public <T> T get(Class<T> type) {
+        return beans.get(type);
+    }
+
+    public RunId id() {
+        return tables.current().id();
+    }
+
+    public RunState state() {
+        return tables.current().state();
+    }
+
+    public Cluster entry() {
+        return get(InMemoryProgram.class).find(tables.current().cluster()).orElseThrow();
+    }
+
+    public Position position() {
+        return Position.of(tables.current(), get(RunPlanSource.class).requirePlan(tables.current()));
+    }
+
+    public boolean isUp() {
+        return !VirtualTime.now().isBefore(downUntil);
+    }
+
+    /** Polls the run, and returns the attempt if its step was called and the outcome was stored. */
+    Optional<Attempt> poll() {
+        Position position = position();
+        long epoch = tables.current().epoch();
+        execute(() -> get(Runner.class).poll(new FiredTrigger(id(), "simulation")));
+        return tables
+                .listAttempts(id(), position.plan().steps().get(position.step()).id(), position.direction())
+                .stream()
+                .filter(attempt -> isUp() && attempt.epoch() > epoch)
+                .findFirst();
+    }
+
+    /** Ends the omission of idle polls and checks, because something has happened that the server would soon see. */
+    public void wakeUp() {
+        tables.wakeUp(id());
+        VirtualTime.after(Duration.ofSeconds(3), this::checkLeases);
+        VirtualTime.after(Duration.ofSeconds(30), this::checkDrift);
+    }
+
+    /** Sends a person's command as soon as the server is up. If it is refused, the person leaves it at that. */
+    public void submit(Runnable command) {
+        if (!isUp()) {
+            VirtualTime.schedule(downUntil, () -> submit(command));
+            return;
+        }
+        try {
+            execute(command);
+        } catch (Refusal refusal) {
+            get(Trace.class).record("refused: " + refusal.detail());
+        }
+    }
+
+    public void hold(Duration time) {
+        Instant now = VirtualTime.now();
+        get(InMemoryProgram.class)
+                .holds
+                .add(new Hold(new HoldScope("program"), "incident", Optional.of(now.plus(time)), OPERATOR.name(), now));
+    }
+
+    /** Kills the server between two polls. */
+    public void kill(Duration downtime) {
+        stayDown(downtime);
+        beans.restart();
+    }
+
+    /** Kills the server when its next change has reached the cluster, and before it can store anything more. */
+    public void killAfterNextChange(Duration downtime) {
+        pendingKill = Optional.of(downtime);
+    }
+
+    public Backup backUp() {
+        return beans.backUp();
+    }
+
+    /** Restores the database, and starts the server as the manual describes. */
+    public void restore(Backup backup, Duration downtime) {
+        kill(downtime);
+        backup.restore();
+        get(RestoredRuns.class).stopAll(backup.takenAt.toString());
+    }
+
+    private void stayDown(Duration downtime) {
+        downUntil = Collections.max(List.of(downUntil, VirtualTime.now().plus(downtime)));
+        VirtualTime.schedule(downUntil, this::wakeUp);
+    }
+
+    private void dieInCall(Duration downtime) {
+        pendingKill = Optional.empty();
+        committedAtKill = Optional.of(backUp());
+        link.isCallerDead = true;
+        stayDown(downtime);
+        get(Trace.class).record("Convoy dies");
+    }
+
+    /** Runs work of the server unless it is down. Whatever the work stores after a kill is discarded. */
+    private void execute(Runnable work) {
+        try {
+            if (isUp()) {
+                work.run();
+            }
+        } finally {
+            committedAtKill.ifPresent(committed -> {
+                committed.restore();
+                beans.restart();
+            });
+            committedAtKill = Optional.empty();
+            link.isCallerDead = false;
+        }
+    }
+
+    private void checkLeases() {
+        execute(() -> {
+            for (LeaseKind<?> kind : beans.list(LeaseKind.class)) {
+                if (!kind.listClusters().isEmpty()) {
+                    monitor(() -> get(LeaseReconciler.class).reconcile(kind, entry()));
+                }
+            }
+        });
+    }
+
+    private void checkDrift() {
+        Runnable check = () ->
+                execute(() -> monitor(() -> StandIns.call(get(beans.findType("DriftDetector")), "checkRun", id())));
+        check.run();
+        if (tables.hasUnconfirmedDrift()) {
+            VirtualTime.after(DRIFT_CONFIRMATION_DELAY, check);
+        }
+    }
+
+    /** The server logs a monitor's failure, and repeats the check later. */
+    private void monitor(Runnable check) {
+        try {
+            check.run();
+        } catch (RuntimeException e) {
+            get(Trace.class).record("a monitor fails: " + e);
+        }
+    }
+}

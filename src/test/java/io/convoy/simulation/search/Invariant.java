@@ -1,0 +1,22 @@
+package io.convoy.simulation.search;
+
+import java.util.Locale;
+
+/** What must hold in every move, whatever its strategy. */
+public enum Invariant {
+    /** An acknowledged write is readable where its clients are, unless the faults alone have destroyed it. */
+    DURABILITY,
+    /** Nothing is skipped or reordered, and deleted data stays deleted unless the plan names that risk. */
+    INTEGRITY,
+    /** No new replica is worse than its source, no permit overlaps a stream, and every lease is restored. */
+    PROTECTION,
+    /** When the faults end, the run ends, or names a remedy that works. */
+    LIVENESS,
+    /** A move without faults needs only answers. */
+    AUTONOMY;
+
+    /** Describes a breach. The symptom is a stable name, by which the shrinker recognises the same failure. */
+    public Violation violated(String symptom, String detail) {
+        return new Violation(name().toLowerCase(Locale.ROOT) + "/" + symptom, detail);
+    }
+}

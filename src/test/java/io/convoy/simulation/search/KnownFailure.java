@@ -1,0 +1,61 @@
+package io.convoy.simulation.search;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A fault of Convoy that is not fixed yet. Its file is a shrunk scenario, with a comment {@code # fails with PATTERN} that
+ * matches the beginning of the violation's message.
+ */
+record KnownFailure(String name, Pattern message, Scenario scenario) {
+
+    private static final Path DIRECTORY = Path.of("src/test/resources/simulation/known-failures");
+    private static final Pattern EXPECTATION = Pattern.compile("(?m)^# fails with (.+)$");
+
+    static List<KnownFailure> listAll() {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
+            List<KnownFailure> failures = new ArrayList<>();
+            for (Path file : files.sorted().toList()) {
+                String text = Files.readString(file);
+                Matcher expectation = EXPECTATION.matcher(text);
+                if (!expectation.find()) {
+                    throw new IllegalArgumentException(file + " has no line '# fails with PATTERN'");
+                }
+                failures.add(new KnownFailure(
+                        file.getFileName().toString(),
+                        Pattern.compile(expectation.group(1), Pattern.DOTALL),
+                        Scenario.parse(text)));
+            }
+            return failures;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns whether a move has this failure's message and kinds of fault, and fails differently or not at all without them. */
+    boolean explains(Simulation.Result result) {
+        Scenario other = result.scenario();
+        Set<String> faults = scenario.listFaults();
+        return hasMessageOf(result)
+                && other.strategy().name().equals(scenario.strategy().name())
+                && other.listFaults().containsAll(faults)
+                && (faults.isEmpty()
+                        || !hasMessageOf(Simulation.run(other.withEvents(other.events().stream()
+                                .filter(event -> !faults.contains(event.fault()))
+                                .toList()))));
+    }
+
+    boolean hasMessageOf(Simulation.Result result) {
+        return result.violation()
+                .filter(violation -> message.matcher(violation.getMessage()).lookingAt())
+                .isPresent();
+    }
+}

@@ -1,0 +1,73 @@
+package io.convoy.simulation.search;
+
+import static io.convoy.simulation.SimulatedConvoy.OPERATOR;
+import static io.convoy.simulation.VirtualTime.since;
+
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.runner.RunAbandonment;
+import io.convoy.migration.execution.runner.RunService;
+import io.convoy.simulation.SimulatedConvoy;
+import io.convoy.simulation.Trace;
+import io.convoy.simulation.VirtualTime;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * The person who looks after a run that makes no progress. This operator does what Convoy's message names and retries a
+ * stopped run, but never waives a check or accepts a loss, so no lost write is ever excused by a decision.
+ */
+final class OnCallOperator {
+
+    private static final Duration RESPONSE_TIME = Duration.ofMinutes(20);
+    private static final int RETRIES_BEFORE_ABANDONING = 3;
+
+    private final SimulatedConvoy convoy;
+    private final World world;
+    private Instant attendedAt = VirtualTime.now();
+    private int retriesAtStep;
+
+    OnCallOperator(SimulatedConvoy convoy, World world) {
+        this.convoy = convoy;
+        this.world = world;
+    }
+
+    void noticeProgress() {
+        attendedAt = VirtualTime.now();
+        retriesAtStep = 0;
+    }
+
+    /** Returns what {@code convoy explain} would show. */
+    String readMessage() {
+        return convoy.state().reason()
+                + convoy.get(RunService.class)
+                        .findRequest(
+                                convoy.get(RunService.class).find(convoy.id()).orElseThrow())
+                        .map(request -> " " + String.join(" ", request.instructions()))
+                        .orElse("");
+    }
+
+    /** Reads the run's message if it is time to, and returns whether it has called for an intervention. */
+    boolean attend() {
+        if (!convoy.isUp() || since(attendedAt).compareTo(RESPONSE_TIME) < 0) {
+            return false;
+        }
+        attendedAt = VirtualTime.now();
+        String message = readMessage();
+        boolean hasActed = world.followRemedy(message, convoy);
+        RunService runs = convoy.get(RunService.class);
+        if (message.contains("abandon") && retriesAtStep++ >= RETRIES_BEFORE_ABANDONING) {
+            command("abandons the run", () -> convoy.get(RunAbandonment.class)
+                    .abandon(convoy.id(), "as advised", OPERATOR));
+        } else if (convoy.state() instanceof RunState.NeedsAttention) {
+            command("retries", () -> runs.retry(convoy.id(), OPERATOR));
+        } else {
+            return hasActed;
+        }
+        return true;
+    }
+
+    private void command(String description, Runnable command) {
+        convoy.get(Trace.class).record("the operator " + description);
+        convoy.submit(command);
+    }
+}

@@ -1,0 +1,38 @@
+package io.convoy.simulation.search;
+
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.Step;
+import io.convoy.simulation.Beans;
+import io.convoy.simulation.LongMoveWorld;
+import io.convoy.simulation.SimulatedConvoy;
+import java.time.Duration;
+import java.util.List;
+
+/** A simulated cluster with its clients, its faults and its invariants. It judges its own state, never Convoy's notes. */
+public interface World extends LongMoveWorld {
+
+    Beans beans();
+
+    /** Starts the clients and jobs. */
+    void begin(SimulatedConvoy convoy);
+
+    List<Fault> listFaults(SimulatedConvoy convoy);
+
+    /** Returns how often faults are aimed at a step, where an unremarkable one has the weight 1. */
+    int weigh(Step step);
+
+    /** Does on the cluster what a message of Convoy asks for, and returns whether it has asked for anything possible. */
+    boolean followRemedy(String message, SimulatedConvoy convoy);
+
+    /** Throws a {@link Violation} if an invariant is broken. It is called after every event and poll, so it must be cheap. */
+    void checkInvariants(boolean isConvoyUp);
+
+    /** Checks what must hold once the run has ended and its leases have had time to be restored. */
+    void checkEnd(RunState end);
+
+    /** A search measures no durations, so it can poll less often than a benchmark. */
+    @Override
+    default Duration backOff(Duration waited) {
+        return waited;
+    }
+}
