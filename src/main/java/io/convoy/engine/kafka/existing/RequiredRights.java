@@ -1,6 +1,6 @@
 package io.convoy.engine.kafka.existing;
 
-import io.convoy.engine.kafka.twoclusters.TenantAcls;
+import io.convoy.engine.kafka.connection.Acls;
 import io.convoy.engine.kafka.twoclusters.TenantTopics;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,10 +31,10 @@ record RequiredRights(Set<AclBinding> acls) {
             List<AclBinding> matching = entries.stream()
                     .filter(acl ->
                             (acl.entry().operation() == operation || acl.entry().operation() == AclOperation.ALL)
-                                    && TenantAcls.covers(acl.pattern(), resource))
-                    .filter(acl -> TenantAcls.isGrant(acl) || acl.entry().host().equals("*"))
+                                    && Acls.covers(acl.pattern(), resource))
+                    .filter(acl -> Acls.isGrant(acl) || acl.entry().host().equals("*"))
                     .toList();
-            return !matching.isEmpty() && matching.stream().allMatch(TenantAcls::isGrant);
+            return !matching.isEmpty() && matching.stream().allMatch(Acls::isGrant);
         }
 
         String describe() {
@@ -77,8 +77,8 @@ record RequiredRights(Set<AclBinding> acls) {
 
     private List<AclBinding> listEntries(String principal) {
         return acls.stream()
-                .filter(acl -> List.of(principal, TenantAcls.EVERY_USER)
-                        .contains(acl.entry().principal()))
+                .filter(acl ->
+                        List.of(principal, Acls.EVERY_USER).contains(acl.entry().principal()))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.existing;
 
 import io.convoy.engine.kafka.connection.AccessRules;
+import io.convoy.engine.kafka.connection.Acls;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.twoclusters.TenantAcls;
 import io.convoy.inventory.model.ExistingTarget;
@@ -75,7 +76,7 @@ final class TenantAccessFindings {
                 "kept prefixes",
                 "These grants keep their prefixes, and so cover any group or transactional id of another tenant that Convoy cannot see or that comes later",
                 copies.stream()
-                        .filter(acl -> TenantAcls.isGrant(acl)
+                        .filter(acl -> Acls.isGrant(acl)
                                 && acl.pattern().patternType() == PatternType.PREFIXED
                                 && target.reservedPrefixes().stream()
                                         .noneMatch(acl.pattern().name()::startsWith))
@@ -85,9 +86,9 @@ final class TenantAccessFindings {
                 "existing grants",
                 "The destination's own ACLs already give these principals rights on moved topics",
                 destination.allAcls().stream()
-                        .filter(acl -> TenantAcls.isGrant(acl)
+                        .filter(acl -> Acls.isGrant(acl)
                                 && topics.stream()
-                                        .anyMatch(topic -> TenantAcls.covers(
+                                        .anyMatch(topic -> Acls.covers(
                                                 acl.pattern(),
                                                 new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL))))
                         .map(acl -> acl.entry().principal())
@@ -117,11 +118,11 @@ final class TenantAccessFindings {
                 "colliding principals",
                 "These principals would get rights on the moved topics, and may belong to another tenant in the destination",
                 source.allAcls().stream()
-                        .filter(TenantAcls::isGrant)
+                        .filter(Acls::isGrant)
                         .map(acl -> acl.entry().principal())
                         .distinct()
                         .filter(principal -> known.contains(principal)
-                                && !principal.equals(TenantAcls.EVERY_USER)
+                                && !principal.equals(Acls.EVERY_USER)
                                 && !target.principals().containsKey(principal)),
                 "Map each in target.principals: to its name in the destination, or to itself if it is the same client.");
     }

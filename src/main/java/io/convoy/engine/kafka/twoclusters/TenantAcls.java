@@ -1,6 +1,12 @@
 package io.convoy.engine.kafka.twoclusters;
 
+import static io.convoy.engine.kafka.connection.Acls.EVERY_USER;
+import static io.convoy.engine.kafka.connection.Acls.covers;
+import static io.convoy.engine.kafka.connection.Acls.isGrant;
+import static io.convoy.engine.kafka.connection.Acls.isWildcard;
+
 import io.convoy.engine.kafka.connection.AccessRules;
+import io.convoy.engine.kafka.connection.Acls;
 import io.convoy.engine.kafka.connection.ClientIdentities;
 import io.convoy.engine.kafka.connection.OwnedTopics;
 import io.convoy.inventory.model.ExistingTarget;
@@ -14,7 +20,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -33,8 +38,6 @@ import org.apache.kafka.common.resource.ResourceType;
  * ACLs on other resources, such as the cluster, are dropped. So are grants to every user, unless that principal is mapped.
  */
 public final class TenantAcls {
-
-    public static final String EVERY_USER = "User:*";
 
     private final ExistingTarget target;
     private final Set<AclBinding> sourceAcls;
@@ -88,7 +91,7 @@ public final class TenantAcls {
 
     private void addUncontestedPatterns(ResourceType type, Set<String> foreignNames) {
         sourceAcls.stream()
-                .filter(TenantAcls::isGrant)
+                .filter(Acls::isGrant)
                 .map(AclBinding::pattern)
                 .distinct()
                 .filter(pattern -> pattern.resourceType() == type && !isWildcard(pattern))
@@ -142,24 +145,7 @@ public final class TenantAcls {
         return !isWildcard(pattern) && ownPrefixes.stream().anyMatch(prefix -> covers(prefix, pattern));
     }
 
-    /** Returns whether the outer pattern matches every name that the inner one matches. */
-    public static boolean covers(ResourcePattern outer, ResourcePattern inner) {
-        return outer.resourceType() == inner.resourceType()
-                && (isWildcard(outer)
-                        || outer.equals(inner)
-                        || (outer.patternType() == PatternType.PREFIXED
-                                && inner.name().startsWith(outer.name())));
-    }
-
-    public static boolean isGrant(AclBinding acl) {
-        return acl.entry().permissionType() == AclPermissionType.ALLOW;
-    }
-
     public static String describe(AclBinding acl) {
         return new AccessEntry.Acl(acl).name();
-    }
-
-    private static boolean isWildcard(ResourcePattern pattern) {
-        return pattern.patternType() == PatternType.LITERAL && pattern.name().equals(ResourcePattern.WILDCARD_RESOURCE);
     }
 }
