@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
@@ -75,15 +77,23 @@ public final class AccessAdmin {
         }
     }
 
+    /** Adds the grants only after all denials have been added. */
     public void addAcls(Collection<AclBinding> acls) {
-        Batches.split(List.copyOf(acls), ACLS_PER_REQUEST)
+        splitInOrder(acls, acl -> !Acls.isGrant(acl))
                 .forEach(batch -> awaiter.await(admin.createAcls(batch).all(), "adding " + batch.size() + " ACLs"));
     }
 
     @NeedsNoProof("ACLs and quotas do not affect stored records.")
     public void removeAcls(Collection<AclBinding> acls) {
-        Batches.split(acls.stream().map(AclBinding::toFilter).toList(), ACLS_PER_REQUEST)
+        splitInOrder(acls, Acls::isGrant)
+                .map(batch -> batch.stream().map(AclBinding::toFilter).toList())
                 .forEach(batch -> awaiter.await(admin.deleteAcls(batch).all(), "removing " + batch.size() + " ACLs"));
+    }
+
+    /** A request can fail for some of its ACLs, so grants and denials never share one. */
+    private static Stream<List<AclBinding>> splitInOrder(Collection<AclBinding> acls, Predicate<AclBinding> isFirst) {
+        return Stream.of(isFirst, isFirst.negate())
+                .flatMap(part -> Batches.split(acls.stream().filter(part).toList(), ACLS_PER_REQUEST).stream());
     }
 
     @NeedsNoProof("ACLs and quotas do not affect stored records.")

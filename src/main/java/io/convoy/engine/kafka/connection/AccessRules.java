@@ -51,7 +51,7 @@ public record AccessRules(
 
     /**
      * Returns these rules with each read ACL on a topic, allowing or denying, duplicated for the topic's mirrored copy,
-     * whose name has the given prefix.
+     * whose name has the given prefix. So are the denials that limit these.
      */
     public AccessRules withMirroredTopicAcls(String prefix) {
         return prefix.isEmpty()
@@ -60,12 +60,18 @@ public record AccessRules(
                         acls.map(existing -> Stream.concat(
                                         existing.stream(),
                                         existing.stream()
-                                                .filter(AccessRules::isTopicReadAcl)
+                                                .filter(acl -> isTopicReadAcl(acl) || limitsTopicReadAcl(acl))
                                                 .map(acl -> prefixTopic(acl, prefix)))
                                 .collect(Collectors.toSet())),
                         quotas,
                         users,
                         unsupported);
+    }
+
+    private boolean limitsTopicReadAcl(AclBinding acl) {
+        return !Acls.isGrant(acl)
+                && !Acls.isWildcard(acl.pattern())
+                && allAcls().stream().anyMatch(grant -> isTopicReadAcl(grant) && Acls.limits(acl, grant));
     }
 
     private static boolean isTopicReadAcl(AclBinding acl) {

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.existing;
 
 import io.convoy.common.base.Plurals;
+import io.convoy.engine.kafka.connection.Acls;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.OwnedTopics;
 import io.convoy.engine.kafka.connection.TenantAdmin;
@@ -23,6 +24,9 @@ import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
 /** Deletes what a run has created in an existing destination. MirrorMaker's topics go after the copies, because the
  * guard needs them to tell copies from other records. ACLs go last, so that no topic is ever without them. */
@@ -44,7 +48,7 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
         return deleteOwnedTopics(connections, context, step.datacenter(), InternalTopics::isUserTopic)
                 .or(() -> deleteOwnedTopics(
                         connections, context, step.datacenter(), topic -> !InternalTopics.isUserTopic(topic)))
-                .or(() -> deleteAcls(destination, OwnedAcls.load(context.notes())))
+                .or(() -> deleteAcls(destination, OwnedAcls.load(context.notes()), owned.borrowed()))
                 .orElseGet(() -> buildEvidence(step, destination, owned));
     }
 
@@ -72,7 +76,7 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
         return Optional.of(Outcome.waiting("Deleting " + Plurals.format(topics.size(), "topic"), POLL_INTERVAL));
     }
 
-    private static Optional<Outcome> deleteAcls(TopicAndGroupAdmin destination, OwnedAcls owned) {
+    private static Optional<Outcome> deleteAcls(TopicAndGroupAdmin destination, OwnedAcls owned, Set<String> borrowed) {
         if (owned.names().isEmpty()) {
             return Optional.empty();
         }
@@ -83,6 +87,7 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
                         () -> new UnreachableKafkaException("The cluster no longer lists its ACLs to Convoy's login"))
                 .stream()
                 .filter(owned::contains)
+                .filter(acl -> !protectsAny(acl, borrowed))
                 .toList();
         if (acls.isEmpty()) {
             return Optional.empty();
@@ -91,12 +96,21 @@ public final class ClearDestinationHandler implements StatelessHandler<ClearDest
         return Optional.of(Outcome.waiting("Deleting " + Plurals.format(acls.size(), "ACL"), POLL_INTERVAL));
     }
 
+    /** A topic that the run did not create stays with its copies, which other grants may cover. */
+    private static boolean protectsAny(AclBinding acl, Set<String> topics) {
+        return !Acls.isGrant(acl)
+                && topics.stream()
+                        .anyMatch(topic -> Acls.covers(
+                                acl.pattern(), new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL)));
+    }
+
     private static Outcome buildEvidence(ClearDestination step, TopicAndGroupAdmin destination, OwnedTopics owned) {
         Set<String> names = new TreeSet<>(owned.ids().keySet());
         names.addAll(owned.pending());
         Set<String> left =
                 destination.withAdmin(TenantAdmin::new).describeTopics(names).keySet();
-        String deleted = "The topics and ACLs that this run created are gone from " + step.datacenter();
+        String deleted = "The topics and ACLs that this run created are gone from " + step.datacenter()
+                + (owned.borrowed().isEmpty() ? "" : ", except for denials on the topics that it took over");
         return left.isEmpty()
                 ? Outcome.done(deleted)
                 : Outcome.done(

@@ -50,6 +50,9 @@ public final class AccessDiff {
     /** The entries that only the destination has. */
     private final List<AccessEntry> surplus = new ArrayList<>();
 
+    /** The same by name, but including accepted ones and those of other tenants. */
+    private final Map<String, AccessEntry> onlyInDestination;
+
     private final boolean needsAuthorizer;
 
     /** Whether the destination is an existing cluster, whose other entries belong to other tenants. */
@@ -59,6 +62,8 @@ public final class AccessDiff {
         this.source = source;
         this.sourceEntries = AccessEntry.listIn(source);
         this.destinationEntries = AccessEntry.listIn(destination);
+        this.onlyInDestination = new HashMap<>(destinationEntries);
+        onlyInDestination.keySet().removeAll(sourceEntries.keySet());
         this.ledger = AccessLedger.find(context.notes());
         this.isTenant = ExistingTarget.of(context.cluster()).isPresent();
         if (isTenant) {
@@ -123,19 +128,33 @@ public final class AccessDiff {
      * Lists the entries that Convoy may create. It never restores one that an operator has removed from the destination.
      *
      * <p>Once clients use the destination, it only adds grants. Operators often lock moved clients out of the source,
-     * and copying that would stop them in the destination too.
+     * and copying that would stop them in the destination too. A grant waits for every denial that limits it, until an
+     * operator has added or waived that denial.
      */
     List<AccessEntry> listAdditions(boolean hasClients) {
+        Predicate<AccessEntry> mayAdd = entry -> ledger.isPresent()
+                && !(entry instanceof User)
+                && !isCopied(entry)
+                && (!hasClients || (entry instanceof Acl acl && acl.allows()));
+        List<AccessEntry> withheld = missing.stream().filter(mayAdd.negate()).toList();
         return missing.stream()
-                .filter(entry -> ledger.isPresent() && !(entry instanceof User) && !isCopied(entry))
-                .filter(entry -> !hasClients || (entry instanceof Acl acl && acl.allows()))
+                .filter(mayAdd)
+                .filter(entry -> withheld.stream().noneMatch(denial -> denial.limits(entry)))
                 .toList();
     }
 
-    /** Lists the entries that Convoy may remove: its own copies of revoked ones, while no client can depend on them. */
+    /**
+     * Lists the entries that Convoy may remove: its own copies of revoked ones, while no client can depend on them. A denial
+     * stays while it limits a remaining grant that the source does not have.
+     */
     List<AccessEntry> listRemovals(boolean hasClients) {
-        return surplus.stream()
+        List<AccessEntry> revoked = surplus.stream()
                 .filter(entry -> !hasClients && isCopied(entry) && isReportedBySource(entry))
+                .toList();
+        Map<String, AccessEntry> remaining = new HashMap<>(onlyInDestination);
+        revoked.forEach(entry -> remaining.remove(entry.name()));
+        return revoked.stream()
+                .filter(entry -> remaining.values().stream().noneMatch(entry::limits))
                 .toList();
     }
 
@@ -218,8 +237,17 @@ public final class AccessDiff {
                                     + Plurals.format(source.allAcls().size(), "ACL")
                                     + ". Set authorizer.class.name on them"));
         }
-        missing.forEach(entry ->
-                objections.add(new StepObjection(StepObjection.Kind.WAIVABLE, entry.name(), describeMissing(entry))));
+        List<AccessEntry> denials = missing.stream()
+                .filter(entry -> entry instanceof Acl acl && !acl.allows())
+                .toList();
+        missing.forEach(entry -> objections.add(new StepObjection(
+                StepObjection.Kind.WAIVABLE,
+                entry.name(),
+                denials.stream()
+                        .filter(denial -> denial.limits(entry))
+                        .findFirst()
+                        .map(denial -> "It would allow what the source denies. First add or waive " + denial.name())
+                        .orElseGet(() -> describeMissing(entry)))));
         surplus.forEach(entry -> objections.add(new StepObjection(
                 StepObjection.Kind.WAIVABLE,
                 entry.name(),

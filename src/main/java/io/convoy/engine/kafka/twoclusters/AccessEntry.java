@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.twoclusters;
 
 import io.convoy.engine.kafka.connection.AccessRules;
+import io.convoy.engine.kafka.connection.Acls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +10,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.resource.ResourcePattern;
 
@@ -24,6 +24,13 @@ sealed interface AccessEntry {
         return name();
     }
 
+    /** Returns whether this entry denies a request that the other allows. */
+    default boolean limits(AccessEntry other) {
+        return this instanceof Acl denial
+                && other instanceof Acl grant
+                && Acls.limits(denial.binding(), grant.binding());
+    }
+
     record Acl(AclBinding binding) implements AccessEntry {
         @Override
         public String name() {
@@ -35,7 +42,7 @@ sealed interface AccessEntry {
         }
 
         boolean allows() {
-            return binding.entry().permissionType() == AclPermissionType.ALLOW;
+            return Acls.isGrant(binding);
         }
     }
 

@@ -69,7 +69,7 @@ public final class FakeKafkaConnections {
         }
     }
 
-    private static LiveCluster toLiveCluster(Admin admin) {
+    static LiveCluster toLiveCluster(Admin admin) {
         // The fake completes every future before it returns, so no call has to wait.
         return new LiveCluster(admin, Duration.ZERO, new KafkaErrorTranslator(SHARED, () -> {}));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.common.base.StepId;
 import io.convoy.engine.kafka.connection.AccessRules;
+import io.convoy.engine.kafka.existing.TestAcls;
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -28,6 +29,8 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AccessDiffTest {
 
@@ -79,6 +82,56 @@ class AccessDiffTest {
 
         assertThat(diff.listAdditions(true)).extracting(AccessEntry::name).containsExactly(AUDIT_READS);
         assertThat(diff.listAdditions(false)).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ann DENY READ TOPIC pii.new, true",
+        "ann DENY ALL TOPIC pii*, true",
+        "* DENY READ TOPIC *, true",
+        "ann DENY DESCRIBE TOPIC pii.*, true",
+        "ann DENY WRITE TOPIC pii.new, false",
+        "bob DENY READ TOPIC pii.new, false",
+        "ann DENY READ GROUP pii.new, false",
+        "ann DENY READ TOPIC pii, false"
+    })
+    void aGrantIsWithheldWithTheDenialThatOverlapsIt(String denial, boolean isWithheld) {
+        AccessDiff diff =
+                compare(withAcls(TestAcls.acl("ann ALLOW READ TOPIC pii.*"), TestAcls.acl(denial)), withAcls());
+
+        assertThat(diff.listAdditions(true)).hasSize(isWithheld ? 0 : 1);
+        assertThat(diff.listAdditions(false)).hasSize(2);
+    }
+
+    @Test
+    void aGrantFollowsOnceItsDenialIsThereOrAccepted() {
+        AclBinding denial = acl("shop", AclPermissionType.DENY);
+        AccessRules source = withAcls(reads("shop"), denial);
+        new AccessLedger(Set.of(TenantAcls.describe(denial)), Set.of()).save(notes);
+        assertThat(compare(source, withAcls()).listAdditions(false)).isEmpty();
+        assertThat(compare(source, withAcls(denial)).listAdditions(true)).hasSize(1);
+
+        new AccessLedger(Set.of(), Set.of(TenantAcls.describe(denial))).save(notes);
+
+        assertThat(compare(source, withAcls()).listAdditions(true)).hasSize(1);
+    }
+
+    @Test
+    void aRevokedDenialStaysWhileItLimitsAGrantThatTheSourceLacks() {
+        AclBinding denial = acl("shop", AclPermissionType.DENY);
+        AccessRules destination = withAcls(reads("shop"), denial);
+        new AccessLedger(Set.of(TenantAcls.describe(denial)), Set.of()).save(notes);
+
+        assertThat(compare(withAcls(), destination).listRemovals(false)).isEmpty();
+        assertThat(compare(SOURCE, destination).listRemovals(false)).hasSize(1);
+    }
+
+    @Test
+    void aGrantOnARenamedCopyKeepsItsDenials() {
+        assertThat(withAcls(TestAcls.acl("ann ALLOW ALL TOPIC orders"), TestAcls.acl("ann DENY DELETE TOPIC orders"))
+                        .withMirroredTopicAcls("old.")
+                        .allAcls())
+                .contains(TestAcls.acl("ann DENY DELETE TOPIC old.orders"));
     }
 
     @Test

@@ -27,6 +27,8 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.TestLab;
 import io.convoy.migration.execution.guard.DeletionGuard;
+import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -103,6 +105,7 @@ class ExistingTargetIT {
                         "legacy ALLOW READ TOPIC shop*",
                         "legacy ALLOW READ GROUP *",
                         "legacy ALLOW ALL CLUSTER kafka-cluster",
+                        "legacy DENY ALL TOPIC shop.pii*",
                         "* DENY DELETE TOPIC *"))
                 .all()
                 .get();
@@ -199,6 +202,8 @@ class ExistingTargetIT {
                         new MakeTopicsHandler(move.connections), move.steps.findStep("make-topics", MakeTopics.class)))
                 .contains("Changed: retention.ms of shop.orders from 9000000 to 604800000");
 
+        createDeniedTopicAfterClientsHaveMoved(move);
+
         // Another tenant takes over a name, and a moved producer writes a record.
         deleteTopics(destination.admin(), "shop.returns");
         createInDestination("shop.returns");
@@ -217,7 +222,7 @@ class ExistingTargetIT {
                 .startsWith("Left alone")
                 .endsWith("shop.returns");
         deleteTopics(destination.admin(), "shop.returns");
-        deleteTopics(source, "shop.returns");
+        deleteTopics(source, "shop.returns", "shop.pii");
         assertThat(destination.describeAll()).isEqualTo(before);
     }
 
@@ -299,6 +304,40 @@ class ExistingTargetIT {
                         .toString())
                 .contains("existing-topic:shop.orders");
         assertThat(OwnedTopics.load(move.rig.notes()).ids()).isEmpty();
+
+        // After a waiver the topic outlasts a rollback, and so must its denials.
+        for (String topic : source.listTopics().names().get()) {
+            for (String type : List.of("existing-topic", "topic-settings")) {
+                Waiver.save(
+                        move.rig.notes(),
+                        new Waiver(StepObjection.waivable(type, topic, ""), "ours", "ann", Instant.now()));
+            }
+        }
+        move.rig.completeStep(handler, step);
+        move.rig.completeStep(
+                new CopyAccessHandler(move.connections), move.steps.findStep("copy-access", CopyAccess.class));
+        move.rig.completeStep(new ClearDestinationHandler(move.connections), new ClearDestination("dc_to"));
+        assertThat(destination.describeAll())
+                .contains("acl:User:shop/DENY/DELETE/TOPIC/LITERAL/shop.orders")
+                .doesNotContain("acl:User:shop/ALLOW/ALL/TOPIC/LITERAL/shop.orders");
+    }
+
+    private static void createDeniedTopicAfterClientsHaveMoved(Move move) throws Exception {
+        KafkaClusterPair.createTopic("shop.pii", 1, Map.of());
+        PlanPosition gate = move.at("switch-producers", Direction.FORWARD);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> gate.check(new TopicsProof(move.connections)).isEmpty()
+                        && OwnedTopics.load(move.rig.notes()).ids().containsKey("shop.pii"));
+
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(gate.listObjections(new AccessProof(move.connections)))
+                        .contains("acl:User:shop/DENY/ALL/TOPIC/LITERAL/shop.pii"));
+
+        try (Admin client = Admin.create(TenantCluster.loginAs("shop"))) {
+            assertThat(client.listTopics().names().get())
+                    .contains("shop.orders")
+                    .doesNotContain("shop.pii");
+        }
     }
 
     private static void lowerRetentionOfOldTopic(Move move) throws Exception {
