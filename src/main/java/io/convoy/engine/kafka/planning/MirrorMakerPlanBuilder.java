@@ -96,6 +96,7 @@ public final class MirrorMakerPlanBuilder {
                         + " record, unless compaction has removed the records around it.",
                 "Set isolation.level=read_committed in every consumer before it moves."));
         findings.addAll(TwoClusterFindings.forMirrorMaker(migration));
+        findings.addAll(CompressionFindings.of(migration));
         timestampFinding().ifPresent(findings::add);
         findings.addAll(migration.isIntoExisting() ? workers.findingsForOwnMachines() : workers.findings());
         if (!mirror.listRequiredSecrets().isEmpty()) {

@@ -179,7 +179,7 @@ public class MirrorMakerReconciler {
                 .filter(topic -> topic.startsWith(prefix))
                 .map(topic -> topic.substring(prefix.length()))
                 .toList());
-        return toOrders(context.cluster(), step);
+        return toOrders(context.cluster(), MirrorCodec.applyPlanned(step, context.notes()));
     }
 
     Optional<MirrorProblem> reconcile(Cluster cluster, Instant now) {

@@ -230,7 +230,11 @@ public record MirrorSettings(TwoClusterMigration migration) {
         // Let the operating system size the buffer. The default of 64 KiB allows only 1.3 MB/s at a round trip of 50
         // ms.
         properties.put(consumerPrefix + "receive.buffer.bytes", "-1");
-        properties.put(producerPrefix + "compression.type", compression());
+        properties.put(
+                MirrorCodec.propertyFor(migration.destination()),
+                MirrorCodec.findChosen(migration.nodes())
+                        .orElse(MirrorCodec.NONE)
+                        .name());
         // max.request.size can be this high because brokers accept requests of up to 100 MiB, and each topic still
         // enforces its own record size limit.
         properties.put(producerPrefix + "max.request.size", MEBIBYTE * 96 + "");
@@ -241,15 +245,6 @@ public record MirrorSettings(TwoClusterMigration migration) {
         properties.put(migration.destination() + ".exactly.once.source.support", "enabled");
         properties.put(flowPrefix + "transaction.boundary", "interval");
         properties.put(flowPrefix + "transaction.boundary.interval.ms", "2000");
-    }
-
-    /**
-     * Returns the compression codec for MirrorMaker's producer. Uncompressed copies could be larger than the originals
-     * and exceed {@code retention.bytes}. zstd is used only if the source runs Kafka 4 or later, where every supported
-     * client can read it.
-     */
-    private String compression() {
-        return migration.nodes().cluster().version().matches("[0-3]\\..*") ? "lz4" : "zstd";
     }
 
     private static void putOffsetSyncSettings(Map<String, String> properties) {

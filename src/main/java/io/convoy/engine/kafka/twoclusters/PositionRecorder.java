@@ -22,6 +22,7 @@ public final class PositionRecorder implements StepPrecondition {
     /** Other preconditions, proofs and watchers call this themselves, because they may run without {@link #check}. */
     public static void record(Position position, RunNotes notes) {
         if (position.completedSteps(MakeTopics.class).findAny().isPresent()) {
+            MirrorCodec.recordPlanned(position, notes);
             ReleasedTopics.record(position, notes);
         }
     }

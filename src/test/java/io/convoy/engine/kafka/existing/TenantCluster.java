@@ -12,6 +12,7 @@ import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.lab.nodes.LabNode;
 import io.convoy.lab.nodes.ServerPlugins;
 import io.convoy.lab.nodes.TestLab;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -153,6 +154,13 @@ public final class TenantCluster implements AutoCloseable {
 
     public Admin admin() {
         return admin;
+    }
+
+    /** Reads the codec of the topic's first batch from the broker's disk. It is in the low bits of the batch's attributes. */
+    public String readCodec(String topic) throws IOException {
+        Path segment =
+                broker.configurationDirectory().resolveSibling("data/log/" + topic + "-0/" + "0".repeat(20) + ".log");
+        return List.of("none", "gzip", "snappy", "lz4", "zstd").get(Files.readAllBytes(segment)[22] & 7);
     }
 
     private void runTenant() {

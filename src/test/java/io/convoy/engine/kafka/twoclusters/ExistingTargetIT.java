@@ -255,6 +255,8 @@ class ExistingTargetIT {
 
         assertThat(countRecords(move, "shop.late")).isEqualTo(1);
         assertThat(countRecords(move, "shopping")).isEqualTo(1);
+        assertThat(destination.readCodec("shop.late")).isEqualTo("none");
+        assertThat(destination.readCodec("shop.orders")).isEqualTo("gzip");
         lowerRetentionOfOldTopic(move);
         TestLab.lab().directory().findNode("ledger", "mirror-1").orElseThrow().retire();
         assertThat(move.rollBack(move.probe(new MirrorRollbackGuard(move.connections, PROVISIONERS))))
