@@ -12,6 +12,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.notes.CopyHistory;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.JsonNotes;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
@@ -159,8 +161,28 @@ class OnCallTest {
         retryAs("operator").then().statusCode(200);
     }
 
+    @Test
+    void onlyAnOperatorRollsBackARestoredRunAlsoAfterAPause() {
+        QuarkusTransaction.requiringNew().run(() -> {
+            JsonNotes opened = notes.open(id);
+            new RestoredRecord(Instant.EPOCH, false).saveTo(opened);
+            notes.save(id, opened);
+        });
+        postAs("on-call", "pause").then().statusCode(200);
+
+        assertThat(postAs("on-call", "rollback").<String>path("missing")).isEqualTo("move.start");
+        postAs("operator", "rollback").then().statusCode(200);
+        await().atMost(PATIENCE)
+                .until(() -> fleet.findRunState(new ClusterName(name)).equals(Optional.of(new RunState.RolledBack())));
+        assertThat(RestoredRecord.awaitsComparison(notes.open(id))).isFalse();
+    }
+
     private Response retryAs(String role) {
-        return withRole(role).contentType(ContentType.JSON).body("{}").post("/api/v1/runs/" + id + "/retry");
+        return postAs(role, "retry");
+    }
+
+    private Response postAs(String role, String command) {
+        return withRole(role).contentType(ContentType.JSON).body("{}").post("/api/v1/runs/" + id + "/" + command);
     }
 
     private static RequestSpecification withRole(String role) {

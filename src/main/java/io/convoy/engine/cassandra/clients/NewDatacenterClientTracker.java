@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.clients;
 
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
@@ -73,10 +74,13 @@ final class NewDatacenterClientTracker {
 
     /**
      * Returns whether the run is rolling back before the new datacenter's data was verified. Returns false for a run
-     * started by an earlier Convoy release, which did not record the verification.
+     * started by an earlier Convoy release, which did not record the verification, and for a restored run.
      */
     boolean isRolledBackUnverified() {
-        return context.direction() == RunState.Direction.BACK && findLog().isPresent() && !isVerified();
+        return context.direction() == RunState.Direction.BACK
+                && findLog().isPresent()
+                && !isVerified()
+                && !RestoredRecord.existsIn(context.notes());
     }
 
     void markVerified() {

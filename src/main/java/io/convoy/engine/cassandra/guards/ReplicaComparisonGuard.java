@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -103,7 +104,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
             List<Peer> downNodes,
             StepContext context) {
         int replicas = layout.countReplicas(removal.keyspace(), removal.remainingDatacenter());
-        if (replicas == 0 || !layout.hasNodes(removal.remainingDatacenter())) {
+        if (removal.removesOnlyCopy(layout)) {
             return raiseObjection(
                     removal,
                     context,
@@ -271,7 +272,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
      * could copy the rows of a truncated table back to the old datacenter.
      */
     private String explainIncompleteCopy(ReplicaRemoval removal, StepContext context) {
-        return removal.undoesLateCopy()
+        return removal.mayUndoIncompleteCopy(context.notes())
                         && findBaseline(removal, List.of(), context).isEmpty()
                 ? "The rollback may have interrupted its copy. Unless one of its tables was truncated since then, run"
                         + " 'nodetool repair --full " + removal.keyspace() + "' on every node of "
@@ -284,6 +285,8 @@ final class ReplicaComparisonGuard implements DeletionGuard {
         return baselines
                 .findOldestBaseline(
                         context.cluster().name(), removal.initialComparison().datacenter(), Set.of(removal.keyspace()))
+                // Writes leave no hints while a datacenter has no replicas, which may have been so since the backup.
+                .filter(snapshot -> !RestoredRecord.invalidates(snapshot.at(), context.notes()))
                 .map(snapshot -> withoutNodes(snapshot, downNodes));
     }
 

@@ -5,6 +5,8 @@ import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.DatacenterDependencies;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.notes.BegunDeletion;
+import io.convoy.migration.execution.notes.RestoredRecord;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -94,7 +96,8 @@ record ReplicaRemoval(
     /**
      * Lists the replica removals that the step has yet to make and that first need a check that the remaining
      * datacenter has all data. A rollback removes a new datacenter without that check if its data was never verified.
-     * Such a datacenter differs from the old one anyway, and no client was directed to it.
+     * Such a datacenter differs from the old one anyway, and no client was directed to it. The record of a restored run
+     * cannot show that, and no record excuses the removal of the only copy.
      */
     static List<ReplicaRemoval> listPending(
             Step step, Position position, StepContext context, GuardClusterAccess clusterAccess) {
@@ -102,19 +105,35 @@ record ReplicaRemoval(
                 ? clusterAccess.findFurthestStep(context.run())
                 : position.step();
         List<ReplicaRemoval> plannedRemovals = listPlanned(step, position).stream()
-                .filter(removal -> removal.wasOpenedToClients(position.plan(), furthestStep))
                 .filter(removal -> !DatacenterDependencies.isLossAccepted(
                         context.notes(), removal.keyspace, removal.leavingDatacenter))
                 .toList();
-        if (plannedRemovals.isEmpty() || BegunDeletion.exists(context.notes(), context.step())) {
+        if (plannedRemovals.isEmpty()) {
             return List.of();
         }
         GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
-        return plannedRemovals.stream()
+        List<ReplicaRemoval> pending = plannedRemovals.stream()
                 .filter(removal -> layout.hasNodes(removal.leavingDatacenter))
                 .filter(removal ->
                         layout.countReplicas(removal.keyspace, removal.leavingDatacenter) > removal.replicasLeft)
                 .toList();
+        if (!RestoredRecord.existsIn(context.notes())
+                && pending.stream()
+                        .anyMatch(removal -> removal.removesOnlyCopy(layout)
+                                && !removal.wasOpenedToClients(position.plan(), furthestStep))) {
+            // The cluster contradicts the record. Without the note, adding empty replicas would end the checks.
+            new RestoredRecord(context.now(), true).saveTo(context.notes());
+        }
+        boolean isRestored = RestoredRecord.existsIn(context.notes());
+        boolean hasBegun = BegunDeletion.exists(context.notes(), context.step());
+        return pending.stream()
+                .filter(removal -> removal.removesOnlyCopy(layout)
+                        || (!hasBegun && (isRestored || removal.wasOpenedToClients(position.plan(), furthestStep))))
+                .toList();
+    }
+
+    boolean removesOnlyCopy(GuardClusterAccess.ReplicaLayout layout) {
+        return layout.countReplicas(keyspace, remainingDatacenter) == 0 || !layout.hasNodes(remainingDatacenter);
     }
 
     /**
@@ -150,9 +169,10 @@ record ReplicaRemoval(
                         + " acknowledged or kept as hints, and that have not reached the datacenter that stays.");
     }
 
-    /** Returns whether this is the rollback of an amendment's copy, whose first comparison sets {@code again} to false. */
-    boolean undoesLateCopy() {
-        return initialComparison.again().isPresent() && leavingDatacenter.equals(initialComparison.datacenter());
+    /** Returns whether this rolls back a restored run, or an amendment's copy, whose first comparison sets {@code again} to false. */
+    boolean mayUndoIncompleteCopy(RunNotes notes) {
+        return (initialComparison.again().isPresent() || RestoredRecord.existsIn(notes))
+                && leavingDatacenter.equals(initialComparison.datacenter());
     }
 
     WriteFlow flow() {

@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.SchemaReader;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import java.time.Instant;
@@ -58,8 +59,10 @@ record ComparisonScopes(
 
     ComparisonScope determine(HintLossSnapshot current) {
         Optional<HintLossSnapshot> baseline = step.again().orElse(false)
-                ? baselines.findOldestBaseline(
-                        context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()))
+                ? baselines
+                        .findOldestBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()))
+                        // A full pass would prolong a downtime, and a partial one there does not renew the baseline.
+                        .filter(earlier -> isStandstill() || !RestoredRecord.invalidates(earlier.at(), context.notes()))
                 : Optional.empty();
         HintHistory history = HintHistory.record(context.notes(), baseline.orElse(current), current, snapshot.ring());
         ComparisonScope scope = baseline.flatMap(earlier ->

@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -94,7 +95,9 @@ public class ReturnedClientsGuard implements DeletionGuard {
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         LeaveClients cutover = findCutover(step, position).orElseThrow();
-        Optional<Clearance> clearance = context.notes().find(NOTE_KEY, Clearance.class);
+        Optional<Clearance> clearance = context.notes()
+                .find(NOTE_KEY, Clearance.class)
+                .filter(last -> !RestoredRecord.invalidates(last.at(), context.notes()));
         if (clearance
                 .filter(last -> last.at().plus(CLEARANCE_VALIDITY).isAfter(context.now()))
                 .isPresent()) {

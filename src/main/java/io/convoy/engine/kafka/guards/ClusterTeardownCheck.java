@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.guards;
 
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
@@ -73,7 +74,9 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
                 .map(Map.Entry::getKey)
                 .toList();
         String key = KEY_PREFIX + step.datacenter();
-        Optional<StoredProof> stored = context.notes().find(key, StoredProof.class);
+        Optional<StoredProof> stored = context.notes()
+                .find(key, StoredProof.class)
+                .filter(storedProof -> !RestoredRecord.invalidates(storedProof.at(), context.notes()));
         Optional<StoredProof> proofInUse = stored.filter(
                         storedProof -> !runningNodeNames.containsAll(storedProof.runningNodes()))
                 .filter(storedProof -> storedProof.wasUsed()

@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.twoclusters.AccessDiff;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
 import io.convoy.engine.kafka.twoclusters.MirrorSettings;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Position;
@@ -51,10 +52,11 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
     /**
      * Returns whether the new cluster may hold data. The run records this once it has seen the new cluster working.
      * Older Convoy releases did not record it, so the result is always true for their plans. Those plans have no {@code
-     * MeasureOffsets} step.
+     * MeasureOffsets} step. A restored run may have lost the note.
      */
     static boolean mayDestinationHoldData(ChangePlan plan, RunNotes notes) {
         return DestinationInUse.isRecordedIn(notes)
+                || RestoredRecord.existsIn(notes)
                 || findFirst(plan, KafkaStep.MeasureOffsets.class).isEmpty();
     }
 

@@ -6,6 +6,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.migration.execution.amendment.AmendmentService;
 import io.convoy.migration.execution.drift.DriftLedger.WatchedRun;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.replan.AmendmentDraft;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.DriftChecker;
@@ -56,6 +57,10 @@ class DriftDetector implements DriftChecker {
     }
 
     void checkRun(RunId run) {
+        if (RestoredRecord.awaitsComparison(notes.open(run))) {
+            // The run's own later steps would be taken for outside changes, and be offered for acceptance.
+            return;
+        }
         Optional<WatchedRun> watched = ledger.findWatchedRun(run);
         watched.ifPresentOrElse(this::checkAndRecord, () -> {
             // The change may have made a step fail before a check found it.

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.guard;
 
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
@@ -32,6 +33,10 @@ public class RunWatchers {
      * end the step or already alert the operator.
      */
     public Outcome addWarnings(Outcome outcome, Position position, StepContext context) {
+        if (RestoredRecord.awaitsComparison(context.notes())) {
+            // Some watchers change the cluster according to the position, which may be wrong.
+            return outcome;
+        }
         Outcome result = outcome;
         for (RunWatcher watcher : watchers) {
             Outcome observation = watchSafely(watcher, position, context).orElse(null);

@@ -2,7 +2,11 @@ package io.convoy.migration.execution.lease;
 
 import io.convoy.common.base.RunId;
 import io.convoy.migration.execution.lease.LeaseHolders.Holder;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.Run;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -18,8 +22,10 @@ class StoredLeaseHolders implements LeaseHolders {
 
     private final RunStore store;
     private final RunPlanSource plans;
+    private final NoteStore notes;
 
-    StoredLeaseHolders(RunStore store, RunPlanSource plans) {
+    StoredLeaseHolders(RunStore store, RunPlanSource plans, NoteStore notes) {
+        this.notes = notes;
         this.store = store;
         this.plans = plans;
     }
@@ -29,9 +35,16 @@ class StoredLeaseHolders implements LeaseHolders {
     public Optional<Holder> find(RunId id) {
         return store.findRun(id)
                 .map(run -> new Holder(
-                        run.state(),
+                        toEffectiveState(run),
                         run.state().isFinal()
                                 ? Optional.empty()
                                 : plans.findReadablePlan(run).map(plan -> Position.of(run, plan))));
+    }
+
+    /** A restored run counts as stopped until it has been compared with its cluster, even if it is polled or paused. */
+    private RunState toEffectiveState(Run run) {
+        return run.state() instanceof RunState.Active state && RestoredRecord.awaitsComparison(notes.open(run.id()))
+                ? state.stoppedByRestore(state.reason())
+                : run.state();
     }
 }

@@ -14,7 +14,9 @@ public record BegunDeletion(Instant at) {
     }
 
     public static boolean exists(RunNotes notes, StepId step) {
-        return notes.find(noteKey(step), BegunDeletion.class).isPresent();
+        return notes.find(noteKey(step), BegunDeletion.class)
+                .filter(begun -> !RestoredRecord.invalidates(begun.at, notes))
+                .isPresent();
     }
 
     private static String noteKey(StepId step) {

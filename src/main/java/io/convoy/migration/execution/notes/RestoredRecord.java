@@ -1,12 +1,16 @@
 package io.convoy.migration.execution.notes;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
 /**
  * Marks a run whose record comes from a backup. The run may have gone further before the restore, so for the rest of its
  * life its attempts and notes cannot show that something has not happened.
  *
+ * @param at when the record was found to be outdated
  * @param isCompared whether the cluster has been compared with the run's position since the latest restore
  */
-public record RestoredRecord(boolean isCompared) {
+public record RestoredRecord(Instant at, boolean isCompared) {
 
     private static final String KEY = "restored-record";
 
@@ -22,5 +26,25 @@ public record RestoredRecord(boolean isCompared) {
 
     public void saveTo(RunNotes notes) {
         notes.put(KEY, this);
+    }
+
+    public static void markCompared(RunNotes notes) {
+        notes.find(KEY, RestoredRecord.class).ifPresent(found -> new RestoredRecord(found.at, true).saveTo(notes));
+    }
+
+    /** Returns whether a proof of this time comes from the backup, and must therefore be made again. */
+    public static boolean invalidates(Instant provenAt, RunNotes notes) {
+        return notes.find(KEY, RestoredRecord.class)
+                .filter(found -> provenAt.isBefore(found.at))
+                .isPresent();
+    }
+
+    /** Names the failed comparison after the restore's time, so that a waiver does not cover a later restore. */
+    public static StepObjection toObjection(RunNotes notes) {
+        Instant restoredAt = notes.find(KEY, RestoredRecord.class).orElseThrow().at;
+        return StepObjection.waivable(
+                "restore",
+                restoredAt.truncatedTo(ChronoUnit.SECONDS).toString(),
+                "If it is waived, the run continues from its recorded step. The checks against data loss still apply.");
     }
 }

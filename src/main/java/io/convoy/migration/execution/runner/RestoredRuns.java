@@ -1,10 +1,14 @@
 package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.Actor;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Run;
+import io.convoy.migration.execution.store.JsonNotes;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
+import java.time.Clock;
 import java.util.List;
 
 /** Stops the runs of a restored database, because their clusters may have changed since the backup. */
@@ -13,8 +17,12 @@ public class RestoredRuns {
 
     private final RunStore store;
     private final RunCommands commands;
+    private final NoteStore noteStore;
+    private final Clock clock;
 
-    RestoredRuns(RunStore store, RunCommands commands) {
+    RestoredRuns(RunStore store, RunCommands commands, NoteStore noteStore, Clock clock) {
+        this.noteStore = noteStore;
+        this.clock = clock;
         this.store = store;
         this.commands = commands;
     }
@@ -33,8 +41,17 @@ public class RestoredRuns {
             store.findRequest(run.id()).ifPresent(request -> store.clearRequest(run.id(), request.kind()));
             commands.changeState(
                     run, ClaimDecision.activeState(run).stoppedByRestore(describe(run, backupTime)), Actor.CONVOY);
+            JsonNotes notes = noteStore.open(run.id());
+            new RestoredRecord(clock.instant(), false).saveTo(notes);
+            noteStore.save(run.id(), notes);
         }
         return runs.size();
+    }
+
+    /** Returns whether the run was ever restored, whatever state it has had since. */
+    @Transactional
+    public boolean wasRestored(Run run) {
+        return RestoredRecord.existsIn(noteStore.open(run.id()));
     }
 
     private static String describe(Run run, String backupTime) {

@@ -7,6 +7,7 @@ import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.identity.roles.Permission;
 import io.convoy.migration.execution.run.Run;
+import io.convoy.migration.execution.runner.RestoredRuns;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.web.api.http.CallerIdentity;
 import io.convoy.web.api.http.CallerPermissions;
@@ -29,6 +30,7 @@ public class CallerRunCommands {
     private final CallerPermissions permissions;
     private final TriageLoader triage;
     private final RunService runs;
+    private final RestoredRuns restoredRuns;
     private final CallerIdentity caller;
     private final FourEyesPolicy fourEyes;
 
@@ -38,7 +40,9 @@ public class CallerRunCommands {
             FourEyesPolicy fourEyes,
             TriageLoader triage,
             CallerPermissions permissions,
-            AuditLog audit) {
+            AuditLog audit,
+            RestoredRuns restoredRuns) {
+        this.restoredRuns = restoredRuns;
         this.audit = audit;
         this.permissions = permissions;
         this.triage = triage;
@@ -85,6 +89,14 @@ public class CallerRunCommands {
     }
 
     public Run rollBackRun(RunId run, String reason) {
+        if (runs.find(run)
+                .filter(restoredRuns::wasRestored)
+                .filter(found -> !permissions.hasPermission(Permission.MOVE_START, found.cluster()))
+                .isPresent()) {
+            throw new MissingPermissionException(
+                    Permission.MOVE_START,
+                    "This run was restored from a backup, and may have passed its point of no return: ask an operator");
+        }
         return applyTransition(runs::rollBack, run, reason);
     }
 

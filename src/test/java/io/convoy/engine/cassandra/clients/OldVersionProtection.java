@@ -12,6 +12,7 @@ import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import io.convoy.common.base.ClusterName;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.StorageService;
+import io.convoy.engine.cassandra.guards.FastClock;
 import io.convoy.engine.cassandra.leases.InMemoryLeases;
 import io.convoy.engine.cassandra.leases.RebuildStreamThrottle;
 import io.convoy.engine.cassandra.leases.WithdrawnReplicas;
@@ -91,6 +92,7 @@ abstract class OldVersionProtection {
     private LabCluster nodes;
     private CassandraRig rig;
     private NodeClientSampler sampler;
+    private boolean hasGateOpened;
 
     OldVersionProtection(String version, String nameOfJob) {
         this.version = version;
@@ -185,6 +187,29 @@ abstract class OldVersionProtection {
         assertThat(readNewNode())
                 .containsExactlyInAnyOrderElementsOf(
                         IntStream.range(5_000, 5_010).boxed().toList());
+
+        truncateAfterAGateHasOpened();
+    }
+
+    private void truncateAfterAGateHasOpened() {
+        hasGateOpened = true;
+        writeFiles("orders");
+        startSlowRebuild();
+        execute("TRUNCATE shop.orders");
+        limitStreams(200);
+        FastClock clock = new FastClock();
+        Outcome stop = rig.continueUntil(
+                clock.wrap(createRebuildHandler()),
+                rebuild(),
+                outcome -> readNewReplicas() == 0 || !(outcome instanceof Outcome.Waiting));
+
+        assertThat(StepObjections.listIn(stop)).extracting(StepObjection::name).containsExactly("table:shop.orders");
+        assertThat(readNewNode()).as("the rows that came back").isNotEmpty();
+        execute("TRUNCATE shop.orders");
+        writeRows("orders", 5_000, 5_010);
+        rig.continueUntil(clock.wrap(createRebuildHandler()), rebuild(), Outcome.Done.class::isInstance);
+        assertThat(readNewNode()).hasSize(10);
+        hasGateOpened = false;
     }
 
     @Test
@@ -332,7 +357,7 @@ abstract class OldVersionProtection {
                 RebuildSettings.DEFAULT,
                 new RebuildStreamThrottle(leases, rig.connections()),
                 new WithdrawnReplicas(leases),
-                anyRun -> false);
+                anyRun -> hasGateOpened);
     }
 
     private static RebuildDatacenter rebuild() {

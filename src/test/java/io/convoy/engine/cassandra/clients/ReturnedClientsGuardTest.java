@@ -11,9 +11,11 @@ import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Measurement;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.plan.model.CassandraStep.ProveNoClients;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -138,6 +140,16 @@ class ReturnedClientsGuardTest {
         cluster.startRollback();
 
         assertThat(check("replicate-shop", 5)).isEmpty();
+    }
+
+    @Test
+    void aRestoredRunLooksForClientsAlthoughItsRecordEndsAtTheRebuild() {
+        new EmptyDatacenterWatcher(cluster).watch(cluster.positionOf("rebuild-dc_new"), cluster.contextAfter(0));
+        new RestoredRecord(Instant.EPOCH, true).saveTo(cluster.contextAfter(0).notes());
+        cluster.newNode.serveReads("shop", GOCQL_DRIVER, 200);
+        cluster.startRollback();
+
+        assertThat(check("replicate-shop", 5)).isPresent();
     }
 
     private void prove(String datacenter) {

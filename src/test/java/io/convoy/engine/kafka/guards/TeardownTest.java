@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
@@ -44,6 +45,17 @@ class TeardownTest {
         assertThat(check(UNREADABLE)).isEmpty();
         now = now.plus(Duration.ofDays(1));
         assertThat(check(UNREADABLE)).isEmpty();
+    }
+
+    @Test
+    void aProofFromABackupDoesNotCount() {
+        check(HOLDS);
+        check(HOLDS);
+        now = now.plusSeconds(1);
+        new RestoredRecord(now, true).saveTo(notes);
+        nodes = new ProvisionState.Stopped("");
+
+        assertIsNotDeletedUnread();
     }
 
     @Test
