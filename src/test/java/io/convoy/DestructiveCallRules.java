@@ -22,6 +22,7 @@ final class DestructiveCallRules {
             "DeletionGuards",
             "NodeDeletionGuard",
             "LostNodeRemoval",
+            "KeyspaceResetCheck",
             "FullDiskCheck",
             "KeptNodeDeleter",
             "KeptVolumeDeleter");

@@ -185,7 +185,8 @@ public final class StorageService {
     }
 
     /** Starts to flush a keyspace and then to delete its data outside the ranges that the node replicates. */
-    public Future<Optional<String>> startCleanup(String keyspace) {
+    public Future<Optional<String>> startCleanup(String keyspace, String datacenter, DeletionProof proof) {
+        proof.require(new Deletable.Replicas(keyspace, datacenter));
         Object[] arguments = {keyspace, new String[0]};
         String[] signature = {STRING_TYPE, String[].class.getName()};
         return node.startOperation(beans -> {

@@ -1,11 +1,11 @@
 package io.convoy.engine.cassandra.rebuild;
 
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.NodeMetrics;
 import io.convoy.engine.cassandra.connection.NodeResponses;
-import io.convoy.engine.cassandra.model.Cql;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaAgreement;
@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -38,46 +39,48 @@ final class KeyspaceReset {
             CassandraConnections connections,
             ClusterConnections clusterConnections,
             RebuildDatacenter step,
-            RebuildClusterCache cache) {
+            Map<String, Future<Optional<String>>> cleanups) {
         this.connections = connections;
         this.clusterConnections = clusterConnections;
         this.step = step;
-        this.cleanups = cache.cleanups();
+        this.cleanups = cleanups;
     }
 
     /** Removes the new datacenter from the keyspace's replication, and deletes the keyspace's data on its nodes. */
-    Optional<String> withdrawAndClear(String keyspace) {
+    Optional<String> withdrawAndClear(String keyspace, DeletionProof proof) {
         Optional<String> wait = askNewNodes(this::findRunningRebuild)
-                .or(() -> setNewReplicas(keyspace, 0))
-                .or(() -> askNewNodes(address -> clearNode(address, keyspace)));
+                .or(() -> changeReplication(keyspace, current -> current.withoutDatacenter(step.datacenter()), proof))
+                .or(() -> askNewNodes(address -> clearNode(address, keyspace, proof)));
         if (wait.isEmpty()) {
             cleanups.clear();
         }
         return wait;
     }
 
+    /** Gives the new datacenter at least this many replicas. It keeps any more that an operator has added. */
+    Optional<String> restoreReplicas(String keyspace, int replicas) {
+        return changeReplication(
+                keyspace,
+                current -> current.withReplicas(
+                        step.datacenter(), Math.max(replicas, current.replicasIn(step.datacenter()))),
+                DeletionProof.NONE);
+    }
+
     /** Sets the number of replicas in the new datacenter, and waits until all nodes agree on the schema. */
-    Optional<String> setNewReplicas(String keyspace, int replicas) {
+    private Optional<String> changeReplication(
+            String keyspace, UnaryOperator<Replication> change, DeletionProof proof) {
         CqlNode node = clusterConnections.connectToAnyNode();
         Optional<String> disagreement = new SchemaAgreement(connections)
                 .findDisagreement(clusterConnections, Ring.of(clusterConnections, node));
         if (disagreement.isPresent()) {
             return disagreement;
         }
-        return SchemaReader.readReplication(node, keyspace)
-                .filter(replication -> replication.replicasIn(step.datacenter()) != replicas)
-                .map(replication -> alterKeyspace(
-                        node,
-                        keyspace,
-                        replicas == 0
-                                ? replication.withoutDatacenter(step.datacenter())
-                                : replication.withReplicas(step.datacenter(), replicas)));
-    }
-
-    private static String alterKeyspace(CqlNode node, String keyspace, Replication replication) {
-        node.executeSchemaChange("ALTER KEYSPACE " + Cql.quoteIdentifier(keyspace) + " WITH replication = "
-                + Cql.formatReplication(replication));
-        return "its replication is changing to " + replication;
+        Optional<Replication> current = SchemaReader.readReplication(node, keyspace);
+        Optional<Replication> target = current.map(change)
+                .filter(replication -> replication.replicasIn(step.datacenter())
+                        != current.get().replicasIn(step.datacenter()));
+        target.ifPresent(replication -> node.alterReplication(keyspace, current.get(), replication, proof));
+        return target.map(replication -> "its replication is changing to " + replication);
     }
 
     // A stream that ends after the cleanup would bring the deleted rows back once more.
@@ -88,9 +91,10 @@ final class KeyspaceReset {
                 .map(stream -> address + " first finishes its current streams");
     }
 
-    private Optional<String> clearNode(String address, String keyspace) {
+    private Optional<String> clearNode(String address, String keyspace, DeletionProof proof) {
         Future<Optional<String>> cleanup = cleanups.computeIfAbsent(
-                address, ignored -> clusterConnections.storageService(address).startCleanup(keyspace));
+                address,
+                ignored -> clusterConnections.storageService(address).startCleanup(keyspace, step.datacenter(), proof));
         if (!cleanup.isDone()) {
             return Optional.of(address + " is deleting its copy");
         }

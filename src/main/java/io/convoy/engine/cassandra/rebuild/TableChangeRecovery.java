@@ -21,6 +21,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepMemory;
 import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
+import io.convoy.migration.plan.model.Replication;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -239,15 +240,16 @@ final class TableChangeRecovery {
 
     private Outcome advanceReset(Reset reset, StepMemory<RebuildMemory> memory) {
         String keyspace = reset.cause().keyspace();
-        KeyspaceReset action = new KeyspaceReset(connections, clusterConnections, step, cache);
+        KeyspaceReset action = new KeyspaceReset(connections, clusterConnections, step, cache.cleanups());
         memory.set(memory.get().orElse(RebuildMemory.EMPTY).withoutProgressOf(keyspace));
         withdrawnReplicas.record(
                 context.cluster().name(), context.run(), keyspace, step.datacenter(), reset.replicas());
-        boolean exists = SchemaReader.readReplication(clusterConnections.connectToAnyNode(), keyspace)
-                .isPresent();
-        Optional<String> wait = reset.isCleared() || !exists
-                ? action.setNewReplicas(keyspace, reset.replicas())
-                : action.withdrawAndClear(keyspace);
+        Optional<Replication> replication =
+                SchemaReader.readReplication(clusterConnections.connectToAnyNode(), keyspace);
+        Optional<String> wait = reset.isCleared() || replication.isEmpty()
+                ? action.restoreReplicas(keyspace, reset.replicas())
+                : new KeyspaceResetCheck(gates, step, context)
+                        .runIfOnlyCopy(keyspace, replication.get(), proof -> action.withdrawAndClear(keyspace, proof));
         if (wait.isEmpty() && reset.isCleared()) {
             withdrawnReplicas.release(context.cluster().name(), keyspace);
         }

@@ -4,8 +4,10 @@ import static io.convoy.engine.cassandra.connection.FakeRing.NEW;
 import static io.convoy.engine.cassandra.connection.FakeRing.OLD;
 import static io.convoy.engine.cassandra.model.TestClusters.perDatacenter;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.convoy.ReadFaults;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.FakeCassandraConnections;
 import io.convoy.engine.cassandra.connection.FakeRing;
@@ -14,6 +16,8 @@ import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.GuardedStep;
 import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.execution.run.StepMemory;
 import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.migration.plan.model.CassandraStep.DeliverHints;
 import io.convoy.migration.plan.model.CassandraStep.LeaveDatacenter;
@@ -52,6 +56,18 @@ class NodeRemovalReadFaultsTest {
 
         ring.oldNode.answersJmx = false;
         ReadFaults.assertNeverAllowed(this::decommissions);
+    }
+
+    @Test
+    void aNodeDoesNotLeaveWithoutAProof() {
+        ring.keyspaces.put("shop", perDatacenter(NEW, 3));
+        StepContext unguarded = start(Direction.FORWARD).nextContext().withProof(DeletionProof.NONE);
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> new LeaveDatacenterHandler(connect(ReadFaults.none()))
+                        .advance(new LeaveDatacenter(OLD), unguarded, new StepMemory<>(Optional.empty())))
+                .withMessageContaining("the member " + ring.oldNode.address);
+        assertThat(ring.changes).isEmpty();
     }
 
     @Test
