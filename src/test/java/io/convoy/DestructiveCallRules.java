@@ -24,6 +24,7 @@ final class DestructiveCallRules {
             "LostNodeRemoval",
             "KeyspaceResetCheck",
             "FullDiskCheck",
+            "SettingAlignment",
             "KeptNodeDeleter",
             "KeptVolumeDeleter");
 

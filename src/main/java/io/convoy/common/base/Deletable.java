@@ -1,6 +1,7 @@
 package io.convoy.common.base;
 
 import java.util.List;
+import java.util.Map;
 
 /** Something that holds data, and that Convoy destroys only with a {@link DeletionProof}. */
 public sealed interface Deletable {
@@ -44,6 +45,14 @@ public sealed interface Deletable {
         @Override
         public String describe() {
             return "the new replicas of " + topic + "-" + partition;
+        }
+    }
+
+    /** The records that a topic may lose through new settings, such as a shorter retention. */
+    record RetainedRecords(String topic, Map<String, String> newSettings) implements Deletable {
+        @Override
+        public String describe() {
+            return "records of " + topic + " by changing " + newSettings.keySet();
         }
     }
 

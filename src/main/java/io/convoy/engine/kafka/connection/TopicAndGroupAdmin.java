@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.connection;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
 import io.convoy.engine.kafka.model.BrokerConfiguration;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
@@ -169,7 +171,9 @@ public final class TopicAndGroupAdmin implements LogReader {
         awaiter.await(admin.createPartitions(increases).all(), "adding partitions to " + partitions.keySet());
     }
 
-    public void configureTopics(Map<String, Map<String, String>> settings) {
+    /** Every change needs a proof, because only the present value tells whether it deletes records. */
+    public void configureTopics(Map<String, Map<String, String>> settings, DeletionProof proof) {
+        settings.forEach((topic, keys) -> proof.require(new Deletable.RetainedRecords(topic, keys)));
         Map<ConfigResource, Collection<AlterConfigOp>> changes = new HashMap<>();
         settings.forEach((topic, keys) -> changes.put(
                 toTopicResource(topic),

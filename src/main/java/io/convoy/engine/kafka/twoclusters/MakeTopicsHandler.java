@@ -3,7 +3,6 @@ package io.convoy.engine.kafka.twoclusters;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.connection.DestinationInUse;
 import io.convoy.engine.kafka.connection.KafkaConnections;
-import io.convoy.engine.kafka.connection.TenantAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.TopicDefinition;
@@ -60,31 +59,12 @@ class MakeTopicsHandler implements StatelessHandler<MakeTopics> {
                     .orElseGet(() ->
                             Outcome.done(buildEvidence(step, desiredTopics, actualTopics, diff, brokerCount, context)));
         }
-        applyChanges(diff, destination);
+        alignment.applyChanges();
         SettingChanges.record(diff.toConfigure(), actualTopics, context);
         return Outcome.waiting(
                 diff.toCreate().size() + " topics to create, " + diff.toGrow().size() + " to grow and "
                         + diff.toConfigure().size() + " to configure, of " + desiredTopics.size(),
                 POLL_INTERVAL);
-    }
-
-    static void applyChanges(TopicDiff diff, TopicAndGroupAdmin destination) {
-        if (!diff.toCreate().isEmpty()) {
-            destination.createTopics(diff.toCreate().stream()
-                    .limit(TenantAdmin.TOPICS_PER_REQUEST)
-                    .toList());
-            return;
-        }
-        updateTopics(diff, destination);
-    }
-
-    static void updateTopics(TopicDiff diff, TopicAndGroupAdmin destination) {
-        if (!diff.toGrow().isEmpty()) {
-            destination.increasePartitions(diff.toGrow());
-        }
-        if (!diff.toConfigure().isEmpty()) {
-            destination.configureTopics(diff.toConfigure());
-        }
     }
 
     /**

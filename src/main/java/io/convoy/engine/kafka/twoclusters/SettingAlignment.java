@@ -1,5 +1,8 @@
 package io.convoy.engine.kafka.twoclusters;
 
+import io.convoy.common.base.Deletable;
+import io.convoy.common.base.DeletionProof;
+import io.convoy.engine.kafka.connection.TenantAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.TopicDefinition;
@@ -48,7 +51,44 @@ final class SettingAlignment {
     }
 
     /** The changes that Convoy may make, and the objections to the others. */
-    record Result(TopicDiff diff, List<StepObjection> objections) {
+    final class Result {
+
+        private final TopicDiff diff;
+        private final List<StepObjection> objections;
+
+        private Result(TopicDiff diff, List<StepObjection> objections) {
+            this.diff = diff;
+            this.objections = objections;
+        }
+
+        TopicDiff diff() {
+            return diff;
+        }
+
+        List<StepObjection> objections() {
+            return objections;
+        }
+
+        /** Creates a batch of the missing topics, or updates the topics if none is missing. */
+        void applyChanges() {
+            if (diff.toCreate().isEmpty()) {
+                updateTopics();
+            } else {
+                destination.createTopics(diff.toCreate().stream()
+                        .limit(TenantAdmin.TOPICS_PER_REQUEST)
+                        .toList());
+            }
+        }
+
+        void updateTopics() {
+            if (!diff.toGrow().isEmpty()) {
+                destination.increasePartitions(diff.toGrow());
+            }
+            if (!diff.toConfigure().isEmpty()) {
+                configureTopics(diff.toConfigure());
+            }
+        }
+
         Optional<Outcome> raise(StepContext context) {
             return StepObjections.raise(
                     context,
@@ -101,6 +141,16 @@ final class SettingAlignment {
         return new Result(
                 new TopicDiff(all.toCreate(), all.toGrow(), allowed, all.conflicts(), all.unsupportedKeys()),
                 objections);
+    }
+
+    private void configureTopics(Map<String, Map<String, String>> allowed) {
+        DeletionProof.issue(
+                subject -> subject instanceof Deletable.RetainedRecords records
+                        && records.newSettings().equals(allowed.get(records.topic())),
+                proof -> {
+                    destination.configureTopics(allowed, proof);
+                    return allowed;
+                });
     }
 
     private Optional<Set<String>> findNames(String key) {

@@ -18,13 +18,12 @@ public final class SettingsSync {
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, step.destination());
         List<TopicDefinition> desired = TopicDiff.listDesiredTopics(
                 connections.getTopicAdminForSide(context, step.source()).listTopics(), step);
-        MakeTopicsHandler.updateTopics(
-                new SettingAlignment(step, Extent.BETWEEN_STEPS, context, destination)
-                        .compare(
-                                desired,
-                                destination.listTopics(),
-                                destination.readLiveBrokers().ids().size())
-                        .diff(),
-                destination);
+
+        new SettingAlignment(step, Extent.BETWEEN_STEPS, context, destination)
+                .compare(
+                        desired,
+                        destination.listTopics(),
+                        destination.readLiveBrokers().ids().size())
+                .updateTopics();
     }
 }

@@ -233,7 +233,7 @@ public final class TenantTopicAligner {
             return Optional.empty();
         }
         try {
-            MakeTopicsHandler.updateTopics(diff, destination);
+            alignment.updateTopics();
         } catch (UnreachableKafkaException e) {
             if (!(e.getCause() instanceof ApiException refusal) || refusal instanceof RetriableException) {
                 throw e;

@@ -84,7 +84,7 @@ final class TopicsProof implements ClientGateProof {
                             listLoweredFactors(desiredTopics, actualTopics, brokerCount),
                             BLOCKED_POLL_INTERVAL));
         }
-        MakeTopicsHandler.applyChanges(diff, destination);
+        alignment.applyChanges();
         return Optional.of(Outcome.waiting(
                 "Creating the topics, partitions and settings that " + step.destination() + " lacks: "
                         + MigrationBlocker.abbreviateList(names),

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.convoy.common.base.StepId;
+import io.convoy.common.base.TestProofs;
 import io.convoy.engine.kafka.connection.GroupOffsetAdmin;
 import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.connection.MirrorStateReader;
@@ -91,13 +92,13 @@ record ExactOffsetScenarios(KafkaRig rig) {
                         Optional.of(end)::equals));
         SOURCE.call(admin -> admin.deleteRecords(Map.of(EMPTIED, RecordsToDelete.beforeOffset(51)))
                 .all());
-        source.configureTopics(Map.of(COMPACTED.topic(), Map.of("segment.ms", "1000")));
+        source.configureTopics(Map.of(COMPACTED.topic(), Map.of("segment.ms", "1000")), TestProofs.EVERYTHING);
         await().atMost(Duration.ofMinutes(1)).until(() -> source.listTopics().stream()
                 .anyMatch(topic -> "1000".equals(topic.settings().get("segment.ms"))));
         try (KafkaProducer<String, String> producer = SOURCE.createProducer(GROUP)) {
             TextRecords.write(producer, true, numbers(COMPACTED, 15, 1));
         }
-        source.configureTopics(Map.of(COMPACTED.topic(), Map.of("segment.ms", "604800000")));
+        source.configureTopics(Map.of(COMPACTED.topic(), Map.of("segment.ms", "604800000")), TestProofs.EVERYTHING);
     }
 
     void awaitCompaction() {

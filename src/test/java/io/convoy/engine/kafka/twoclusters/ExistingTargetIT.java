@@ -5,6 +5,7 @@ import static io.convoy.engine.kafka.existing.TestAcls.acls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.convoy.common.base.TestProofs;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.connection.OwnedTopics;
@@ -195,7 +196,7 @@ class ExistingTargetIT {
 
         move.connections
                 .getTopicAdminForSide(move.rig.cluster(), "dc_to")
-                .configureTopics(Map.of("shop.orders", Map.of("retention.ms", "9000000")));
+                .configureTopics(Map.of("shop.orders", Map.of("retention.ms", "9000000")), TestProofs.EVERYTHING);
         await().atMost(Duration.ofMinutes(1))
                 .until(() -> destination.describeAll().toString().contains("retention.ms=9000000"));
         assertThat(move.rig.completeStep(

@@ -4,6 +4,7 @@ import static io.convoy.engine.kafka.connection.KafkaRig.reportsProgress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.convoy.common.base.TestProofs;
 import io.convoy.engine.kafka.brokers.AwaitNewClusterHandler;
 import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.connection.MirrorFailure;
@@ -114,7 +115,7 @@ class MirrorMakerIT {
                 .withAccess(KafkaClusterPair.LISTENERS.scramAccess(SecuredListeners.LOGIN), Optional.of(everybody()))
                 .withMirrorWorkers(2)
                 .withTargetSettings(KafkaClusterPair.targetSettings(KafkaClusterPair.AUTHORIZER));
-        side(FROM).configureTopics(TIMESTAMP_SETTINGS);
+        side(FROM).configureTopics(TIMESTAMP_SETTINGS, TestProofs.EVERYTHING);
         TwoClusterMigration migration = TwoClusterMigration.observe(MigrationNodes.of(rig.cluster()), side(FROM));
         plan = MirrorMakerPlanBuilder.build("lab", migration);
         steps = new LabSteps(plan, rig.cluster());
@@ -213,7 +214,7 @@ class MirrorMakerIT {
         assertThat(failure.orElseThrow().worker()).matches("127.22.2.[12]:8083.*");
         rig.pollUntil(mirror(), step, reportsProgress("RecordTooLargeException"));
 
-        side(FROM).configureTopics(Map.of(LARGE, Map.of("retention.ms", "86400000")));
+        side(FROM).configureTopics(Map.of(LARGE, Map.of("retention.ms", "86400000")), TestProofs.EVERYTHING);
         PlanPosition at =
                 PlanPosition.at(plan, "still-mirroring", Direction.FORWARD, rig.cluster(), rig.notes(), Instant.now());
         NewTopicWatcher watcher = new NewTopicWatcher(rig.connections(), reconciler());
@@ -228,7 +229,7 @@ class MirrorMakerIT {
                 .containsEntry("retention.ms", "604800000");
         assertThat(side(TO).mirrorReader(FROM).readConnectorSetting(MirrorSettings.SETTINGS_SYNC))
                 .contains("false");
-        side(FROM).configureTopics(Map.of(LARGE, Map.of("retention.ms", "604800000")));
+        side(FROM).configureTopics(Map.of(LARGE, Map.of("retention.ms", "604800000")), TestProofs.EVERYTHING);
     }
 
     @Test
@@ -291,7 +292,7 @@ class MirrorMakerIT {
                 PlanPosition.at(plan, "switch-producers", Direction.FORWARD, rig.cluster(), rig.notes(), Instant.now())
                         .position(),
                 rig.notes());
-        side(TO).configureTopics(Map.of("fresh", Map.of("retention.ms", "-1")));
+        side(TO).configureTopics(Map.of("fresh", Map.of("retention.ms", "-1")), TestProofs.EVERYTHING);
         witness.switchProducerTo(DESTINATION.bootstrapServers());
         rig.completeStep(new AwaitQuietHandler(rig.connections()), new AwaitQuiet(FROM, Duration.ofSeconds(3)));
 
@@ -363,7 +364,7 @@ class MirrorMakerIT {
     }
 
     private static void sendRecordThatTheDestinationRefuses() throws Exception {
-        side(TO).configureTopics(Map.of(LARGE, Map.of("max.message.bytes", "1000")));
+        side(TO).configureTopics(Map.of(LARGE, Map.of("max.message.bytes", "1000")), TestProofs.EVERYTHING);
         sendLarge();
     }
 
