@@ -187,6 +187,13 @@ class ArchitectureTest {
     }
 
     @Test
+    void destructiveCallsRequireAProofOrGiveAReason() {
+        assertThat(DestructiveCallRules.findViolations(CONVOY.stream().filter(type -> !isIn(type, "lab"))))
+                .as("violations of docs/development/destructive-calls.md")
+                .isEmpty();
+    }
+
+    @Test
     void packagesHaveNoCyclesAtAnyDepth() {
         int maxDepth = CONVOY.stream()
                 .mapToInt(type -> type.getPackageName().split("[.]", -1).length)
