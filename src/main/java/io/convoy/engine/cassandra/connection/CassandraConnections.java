@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Holds Convoy's connections to all Cassandra clusters, in one {@link ClusterConnections} for each cluster. */
 public class CassandraConnections implements AutoCloseable {
@@ -28,6 +29,7 @@ public class CassandraConnections implements AutoCloseable {
     private final Map<String, JumpCommand> jumpCommands;
     private final TlsContexts tlsContexts;
     private final CqlSessions sessions;
+    private final Function<ClusterName, List<Endpoint>> storedMembers;
     private final ExecutorService executor = Executors.newCachedThreadPool(DaemonThreads.named("convoy-cassandra"));
     private final Map<ClusterName, ClusterConnections> connectionsByCluster = new ConcurrentHashMap<>();
 
@@ -37,12 +39,21 @@ public class CassandraConnections implements AutoCloseable {
      * @param jumpCommands the commands that open a tunnel to a node's JMX port, keyed by the name with which an
      *     inventory refers to each
      */
-    public CassandraConnections(CassandraLogins logins, Timeouts timeouts, Map<String, JumpCommand> jumpCommands) {
+    public CassandraConnections(
+            CassandraLogins logins,
+            Timeouts timeouts,
+            Map<String, JumpCommand> jumpCommands,
+            Function<ClusterName, List<Endpoint>> storedMembers) {
+        this.storedMembers = storedMembers;
         this.logins = logins;
         this.timeouts = timeouts;
         this.jumpCommands = Map.copyOf(jumpCommands);
         this.tlsContexts = new TlsContexts(logins.credentials()::findSecret);
         this.sessions = new CqlSessions(timeouts);
+    }
+
+    public CassandraConnections(CassandraLogins logins, Timeouts timeouts, Map<String, JumpCommand> jumpCommands) {
+        this(logins, timeouts, jumpCommands, cluster -> List.of());
     }
 
     public CassandraConnections(CassandraLogins logins, Timeouts timeouts) {
@@ -61,7 +72,7 @@ public class CassandraConnections implements AutoCloseable {
             if (existing != null) {
                 existing.close();
             }
-            return openConnections(cluster, logins::listCqlLogins);
+            return openConnections(cluster, logins::listCqlLogins, () -> storedMembers.apply(name));
         });
     }
 
@@ -70,7 +81,7 @@ public class CassandraConnections implements AutoCloseable {
      * superuser, so that its password cannot leak to that address. The caller must close them.
      */
     public ClusterConnections openForDiscovery(Cluster cluster) {
-        return openConnections(cluster, logins::listUntrustedLogins);
+        return openConnections(cluster, logins::listUntrustedLogins, List::of);
     }
 
     /**
@@ -111,7 +122,8 @@ public class CassandraConnections implements AutoCloseable {
                 timeouts.connect());
     }
 
-    private ClusterConnections openConnections(Cluster cluster, Function<Cluster, List<Login>> loginCandidates) {
+    private ClusterConnections openConnections(
+            Cluster cluster, Function<Cluster, List<Login>> loginCandidates, Supplier<List<Endpoint>> members) {
         NodeConnectionSettings settings = createConnectionSettings(cluster);
         return new ClusterConnections(
                 cluster,
@@ -119,7 +131,8 @@ public class CassandraConnections implements AutoCloseable {
                         requireAllowedRoute(settings.createCqlSockets(endpoint)), loginCandidates.apply(cluster)),
                 address -> new JmxNode(
                         createJmxTarget(cluster, address, settings.createJmxSockets(address)), executor, timeouts),
-                () -> logins.platforms().listEndpoints(cluster));
+                () -> logins.platforms().listEndpoints(cluster),
+                members);
     }
 
     private static NodeSockets requireAllowedRoute(NodeSockets sockets) {

@@ -43,18 +43,20 @@ public final class ClusterConnections implements AutoCloseable {
      *
      * @param platformEndpoints supplies the nodes that the cluster's platform, such as Kubernetes, lists; used only if
      *     no other node responds
+     * @param storedMembers supplies the members that the run has stored; used until the ring has been read
      */
     ClusterConnections(
             Cluster cluster,
             Function<Endpoint, CqlNode> openCql,
             Function<String, JmxNode> openJmx,
-            Supplier<List<Endpoint>> platformEndpoints) {
+            Supplier<List<Endpoint>> platformEndpoints,
+            Supplier<List<Endpoint>> storedMembers) {
         this.cluster = cluster;
         this.openCql = openCql;
         this.openJmx = openJmx;
         this.platformEndpoints = platformEndpoints;
         this.directory = new NodeDirectory(cluster, HostResolver.SYSTEM.withLastKnownAnswers());
-        this.contactPoints = new ContactPoints(cluster, directory);
+        this.contactPoints = new ContactPoints(cluster, directory, storedMembers);
     }
 
     Cluster cluster() {
@@ -68,6 +70,10 @@ public final class ClusterConnections implements AutoCloseable {
     /** Returns the broadcast addresses in the ring that was read last, without contacting the cluster. */
     public Set<String> listKnownMembers() {
         return contactPoints.listMembers();
+    }
+
+    public List<Endpoint> listKnownEndpoints() {
+        return listKnownMembers().stream().map(this::endpointOf).toList();
     }
 
     /**

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the endpoints at which a cluster may accept CQL connections, the most likely one first. */
@@ -21,10 +22,12 @@ public final class ContactPoints {
 
     private final Cluster cluster;
     private final NodeDirectory directory;
+    private final Supplier<List<Endpoint>> storedMembers;
     private final Map<String, Endpoint> members = new ConcurrentHashMap<>();
     private volatile @Nullable Endpoint lastResponsive;
 
-    ContactPoints(Cluster cluster, NodeDirectory directory) {
+    ContactPoints(Cluster cluster, NodeDirectory directory, Supplier<List<Endpoint>> storedMembers) {
+        this.storedMembers = storedMembers;
         this.cluster = cluster;
         this.directory = directory;
     }
@@ -52,7 +55,7 @@ public final class ContactPoints {
         Optional.ofNullable(lastResponsive)
                 .filter(endpoint -> members.isEmpty() || members.containsValue(endpoint))
                 .ifPresent(candidates::add);
-        candidates.addAll(members.values());
+        candidates.addAll(members.isEmpty() ? storedMembers.get() : members.values());
         candidates.addAll(cluster.access().map(Access::contactPoints).orElse(List.of()));
         directory.entries().stream()
                 .map(NodeDirectory.Entry::address)

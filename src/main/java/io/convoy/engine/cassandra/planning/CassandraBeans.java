@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.connection.CredentialResolver;
 import io.convoy.engine.cassandra.connection.PlatformDirectories;
 import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.preflight.PreflightChecks;
+import io.convoy.migration.execution.store.StoredMembers;
 import io.convoy.migration.plan.review.PlanService;
 import io.convoy.migration.provision.PlatformNodeDirectory;
 import io.quarkus.arc.All;
@@ -26,6 +27,7 @@ final class CassandraBeans {
             PlanningSettings planningSettings,
             CassandraSettings settings,
             PlanService plans,
+            StoredMembers members,
             @All List<PlatformNodeDirectory> directories) {
         PlanningPolicy policy = planningSettings.policy();
         CassandraLogins.OwnRole ownRole = new CassandraLogins.OwnRole(policy.superuser(), policy.password());
@@ -35,7 +37,7 @@ final class CassandraBeans {
                 ownRole,
                 cluster -> !plans.listApprovals(cluster).isEmpty(),
                 new PlatformDirectories(directories));
-        return new CassandraConnections(logins, settings.timeouts(), settings.jumpCommands());
+        return new CassandraConnections(logins, settings.timeouts(), settings.jumpCommands(), members::list);
     }
 
     void closeConnections(@Disposes CassandraConnections connections) {

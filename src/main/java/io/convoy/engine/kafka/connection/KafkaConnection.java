@@ -99,6 +99,15 @@ public record KafkaConnection(
                 .map(address -> new Endpoint(address, nodes.clientPort()).toString());
     }
 
+    KafkaConnection withBrokers(List<Endpoint> brokers) {
+        return new KafkaConnection(
+                section,
+                Stream.concat(Stream.of(bootstrap), brokers.stream().map(Endpoint::toString))
+                        .collect(Collectors.joining(",")),
+                credentials,
+                security);
+    }
+
     private KafkaConnection requireBootstrap(String subject) {
         if (bootstrap.isEmpty()) {
             throw new UnreachableKafkaException("The inventory does not say how to reach " + subject);

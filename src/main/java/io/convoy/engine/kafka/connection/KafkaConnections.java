@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.connection;
 
+import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.HostResolver;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.model.Cluster;
@@ -8,7 +9,9 @@ import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.inventory.model.NodeDirectory;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.execution.store.StoredMembers;
 import jakarta.annotation.PreDestroy;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +58,13 @@ public class KafkaConnections implements KafkaConnector {
 
     private final Map<String, CachedClient> clients = new ConcurrentHashMap<>();
     private final ClientSettings settings;
+    private final Function<ClusterName, List<Endpoint>> storedMembers;
     private final HostResolver resolver = HostResolver.SYSTEM.withLastKnownAnswers();
+
+    @Inject
+    KafkaConnections(StoredMembers members) {
+        this(System.getenv(), members::list);
+    }
 
     KafkaConnections() {
         this(System.getenv());
@@ -67,6 +76,11 @@ public class KafkaConnections implements KafkaConnector {
      * @param environment the variables in which {@code env:} references to secrets are looked up
      */
     KafkaConnections(Map<String, String> environment) {
+        this(environment, cluster -> List.of());
+    }
+
+    KafkaConnections(Map<String, String> environment, Function<ClusterName, List<Endpoint>> storedMembers) {
+        this.storedMembers = storedMembers;
         this.settings = new ClientSettings(environment);
     }
 
@@ -74,16 +88,14 @@ public class KafkaConnections implements KafkaConnector {
 
     @Override
     public LiveCluster getCluster(Cluster cluster) {
-        return getOrOpen(cluster.name().value(), KafkaConnection.forCluster(cluster))
-                .cluster()
-                .withDirectory(new NodeDirectory(cluster, resolver));
+        return getOrOpen(cluster).cluster().withDirectory(new NodeDirectory(cluster, resolver));
     }
 
     /**
      * Returns the topic and group operations for an inventory cluster, on the same connection as {@link #getCluster}.
      */
     public TopicAndGroupAdmin getTopicAdmin(Cluster cluster) {
-        return toTopicAdmin(cluster, getOrOpen(cluster.name().value(), KafkaConnection.forCluster(cluster)));
+        return toTopicAdmin(cluster, getOrOpen(cluster));
     }
 
     /**
@@ -93,7 +105,10 @@ public class KafkaConnections implements KafkaConnector {
     public TopicAndGroupAdmin getTopicAdminForSide(Cluster cluster, String datacenter) {
         TopicAndGroupAdmin admin = toTopicAdmin(
                 cluster,
-                getOrOpen(cluster.name() + " " + datacenter, KafkaConnection.forDatacenter(cluster, datacenter)));
+                getOrOpen(
+                        cluster.name() + " " + datacenter,
+                        KafkaConnection.forDatacenter(cluster, datacenter),
+                        List::of));
         return limitToTenant(admin, cluster, datacenter, Optional.empty());
     }
 
@@ -120,7 +135,7 @@ public class KafkaConnections implements KafkaConnector {
 
     @Override
     public <T> T withTemporaryConnection(KafkaConnection connection, Function<LiveCluster, T> action) {
-        CachedClient client = openClient(connection.section(), connection);
+        CachedClient client = openClient(connection.section(), connection, List.of());
         try {
             return action.apply(client.cluster());
         } finally {
@@ -128,7 +143,12 @@ public class KafkaConnections implements KafkaConnector {
         }
     }
 
-    private CachedClient getOrOpen(String cacheKey, KafkaConnection connection) {
+    private CachedClient getOrOpen(Cluster cluster) {
+        return getOrOpen(
+                cluster.name().value(), KafkaConnection.forCluster(cluster), () -> storedMembers.apply(cluster.name()));
+    }
+
+    private CachedClient getOrOpen(String cacheKey, KafkaConnection connection, Supplier<List<Endpoint>> members) {
         return clients.compute(cacheKey, (key, cached) -> {
             if (cached != null && cached.connection().equals(connection)) {
                 return cached;
@@ -136,7 +156,7 @@ public class KafkaConnections implements KafkaConnector {
             if (cached != null) {
                 cached.admin().close(CLOSE_TIMEOUT);
             }
-            return openClient(key, connection);
+            return openClient(key, connection, members.get());
         });
     }
 
@@ -178,8 +198,8 @@ public class KafkaConnections implements KafkaConnector {
         return createClient(connection, () -> openProducer(properties));
     }
 
-    private CachedClient openClient(String cacheKey, KafkaConnection connection) {
-        Map<String, Object> properties = settings.buildProperties(connection);
+    private CachedClient openClient(String cacheKey, KafkaConnection connection, List<Endpoint> members) {
+        Map<String, Object> properties = settings.buildProperties(connection.withBrokers(members));
         properties.put(AdminClientConfig.REQUEST_TIMEOUT_MS_CONFIG, (int) REQUEST_TIMEOUT.toMillis());
         properties.put(AdminClientConfig.DEFAULT_API_TIMEOUT_MS_CONFIG, (int) API_TIMEOUT.toMillis());
         Admin admin = createClient(connection, () -> openAdmin(properties));

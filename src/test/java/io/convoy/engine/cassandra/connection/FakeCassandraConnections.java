@@ -62,6 +62,7 @@ public final class FakeCassandraConnections extends CassandraConnections {
                 cluster,
                 endpoint -> openCql(ring, endpoint, faults),
                 address -> openJmx(ring, address, faults),
+                List::of,
                 List::of);
         connections.readFromAnyNode(node -> Optional.of(node)
                 .filter(candidate -> candidate.endpoint().host().equals(firstNode.address))

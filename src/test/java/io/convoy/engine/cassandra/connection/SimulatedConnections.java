@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.connection;
 
+import io.convoy.common.base.ClusterName;
 import io.convoy.common.jmx.HostSockets;
 import io.convoy.engine.cassandra.access.NodeListener;
 import io.convoy.engine.cassandra.access.NodeSockets;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 
@@ -31,21 +33,29 @@ public final class SimulatedConnections extends CassandraConnections {
     private static final String LOGIN = "operator:simulated";
 
     private final SimulatedCluster simulated;
+    private final Function<ClusterName, List<Endpoint>> storedMembers;
     private final IdentityHashMap<Cluster, ClusterConnections> byEntry = new IdentityHashMap<>();
 
     public SimulatedConnections(SimulatedCluster simulated) {
+        this(simulated, cluster -> List.of());
+    }
+
+    public SimulatedConnections(SimulatedCluster simulated, Function<ClusterName, List<Endpoint>> storedMembers) {
         super(
                 new CassandraLogins(
                         new CredentialResolver(name -> LOGIN, Set.of(TestClusters.POLICY.password())),
                         new CassandraLogins.OwnRole(TestClusters.POLICY.superuser(), TestClusters.POLICY.password())),
                 Timeouts.DEFAULT);
         this.simulated = simulated;
+        this.storedMembers = storedMembers;
     }
 
     @Override
     public ClusterConnections forCluster(Cluster cluster) {
         return byEntry.computeIfAbsent(
-                cluster, entry -> new ClusterConnections(entry, this::openCql, this::openJmx, List::of));
+                cluster,
+                entry -> new ClusterConnections(
+                        entry, this::openCql, this::openJmx, List::of, () -> storedMembers.apply(entry.name())));
     }
 
     @Override

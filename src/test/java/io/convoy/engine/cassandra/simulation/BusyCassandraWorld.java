@@ -13,6 +13,7 @@ import io.convoy.inventory.store.InventoryStore;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunRig;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.store.StoredMembers;
 import io.convoy.migration.nodestatus.StatusProbe;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -65,7 +66,9 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
         createOldDatacenters(shape);
         data.load(simulated);
         Provisioner provisioner = new SimulatedProvisioner(simulated);
-        beans.putPerProcess(CassandraConnections.class, () -> new SimulatedConnections(simulated));
+        beans.putPerProcess(
+                CassandraConnections.class,
+                () -> new SimulatedConnections(simulated, beans.get(StoredMembers.class)::list));
         beans.put(ProvisionerSelector.class, new ProvisionerSelector(() -> provisioner));
         beans.put(PortProbe.class, (address, port) -> simulated.probe(address));
         if (shape.isSampled()) {
