@@ -80,16 +80,22 @@ final class LateSteps {
     void insertCopy(String target, String source, List<String> keyspaces, List<SetReplication> additions) {
         String names = Texts.abbreviateList(keyspaces, 3);
         List<StepDraft> drafts = new ArrayList<>();
-        Duration quiet =
-                cluster.target().flatMap(move -> move.clients().quiet()).orElse(SHORT);
+        Duration quiet = cluster.target()
+                .filter(move -> !additions.isEmpty())
+                .flatMap(move -> move.clients().quiet())
+                .orElse(SHORT);
         // Replicas that exist may be empty too. The additions lead, because the first of them repeats the check.
-        List<String> checked = Stream.concat(additions.stream().map(SetReplication::keyspace), keyspaces.stream())
-                .distinct()
-                .toList();
+        List<String> added = additions.stream().map(SetReplication::keyspace).toList();
+        List<String> replicated =
+                keyspaces.stream().filter(keyspace -> !added.contains(keyspace)).toList();
         drafts.add(draft(
                 "check-unused-" + target,
                 "Check that no client uses " + names + " through " + target,
-                new CheckUnusedKeyspaces(target, checked, quiet),
+                new CheckUnusedKeyspaces(
+                        target,
+                        Stream.concat(added.stream(), replicated.stream()).toList(),
+                        quiet,
+                        Optional.of(replicated).filter(any -> !replicated.isEmpty())),
                 quiet,
                 "Until the copy ends, the new replicas answer \"not found\" without an error."));
         // The freeze comes next, because it may wait for hours, during which the new replicas would be empty.

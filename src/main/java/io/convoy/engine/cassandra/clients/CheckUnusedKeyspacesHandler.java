@@ -17,6 +17,7 @@ import io.convoy.migration.plan.model.CassandraStep.ReleaseSchema;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import jakarta.inject.Singleton;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -51,7 +52,11 @@ final class CheckUnusedKeyspacesHandler
         return findObstacle(step, context)
                 .orElseGet(() -> Outcome.done("The nodes of " + step.datacenter() + " counted no request for "
                         + String.join(", ", step.keyspaces()) + " in " + DurationText.format(step.apart())
-                        + ", except for waived keyspaces"));
+                        + ", except for waived keyspaces"
+                        + step.replicated()
+                                .map(names ->
+                                        " and for " + String.join(", ", names) + ", whose clients are only reported")
+                                .orElse("")));
     }
 
     @Override
@@ -101,11 +106,13 @@ final class CheckUnusedKeyspacesHandler
         }
         Usage usage = update(step, sample, context);
         Instant start = context.now().minus(step.apart());
+        Map<String, Instant> exposed = new TreeMap<>(usage.lastUse());
+        exposed.keySet().retainAll(step.replicated().orElse(List.of()));
         Optional<Outcome> obstacle = raise(
                 "Clients send requests to " + step.datacenter() + " for keyspaces that are not copied yet. Stop them,"
                         + " or point them at the old datacenter, until the copy has ended",
                 usage.lastUse().entrySet().stream()
-                        .filter(use -> use.getValue().isAfter(start))
+                        .filter(use -> use.getValue().isAfter(start) && !exposed.containsKey(use.getKey()))
                         .map(Map.Entry::getKey),
                 context);
         if (obstacle.isPresent()) {
@@ -117,7 +124,7 @@ final class CheckUnusedKeyspacesHandler
                             + DurationText.format(step.apart()),
                     ClientCheckIntervals.POLL_INTERVAL));
         }
-        context.notes().put(noteKey(step), new Usage(usage.since(), usage.at(), usage.counts(), Map.of()));
+        context.notes().put(noteKey(step), new Usage(usage.since(), usage.at(), usage.counts(), exposed));
         return Optional.empty();
     }
 

@@ -161,7 +161,11 @@ final class CassandraStepDescriptions {
             new StepDescription<>(
                     CheckUnusedKeyspaces.class,
                     s -> "No node of " + code(s.datacenter()) + " counts requests for "
-                            + code(String.join(", ", s.keyspaces())) + " for " + DurationText.format(s.apart()) + ".",
+                            + code(String.join(", ", s.keyspaces())) + " for " + DurationText.format(s.apart()) + "."
+                            + s.replicated()
+                                    .map(names -> " Requests for " + code(String.join(", ", names))
+                                            + " cause only a warning, because the replicas exist.")
+                                    .orElse(""),
                     s -> "SELECT * FROM system_views.coordinator_read_latency, twice, on every node of "
                             + s.datacenter(),
                     ClientImpact.NONE,

@@ -253,8 +253,15 @@ public sealed interface CassandraStep extends Step {
     record CheckEmptyDatacenter(String datacenter, boolean followsLoginRepair, boolean followsComparison)
             implements CassandraStep {}
 
-    /** Checks that no client uses these keyspaces through a datacenter that is about to get empty replicas of them. */
-    record CheckUnusedKeyspaces(String datacenter, List<String> keyspaces, Duration apart) implements CassandraStep {
+    /**
+     * Checks that no client uses these keyspaces through a datacenter that is about to get empty replicas of them.
+     *
+     * @param replicated those of the keyspaces that have their replicas already. Their clients cause only a warning,
+     *     because waiting would keep them on incomplete replicas for longer.
+     */
+    record CheckUnusedKeyspaces(
+            String datacenter, List<String> keyspaces, Duration apart, Optional<List<String>> replicated)
+            implements CassandraStep {
         public CheckUnusedKeyspaces {
             keyspaces = List.copyOf(keyspaces);
         }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class UnusedKeyspacesTest {
 
     private static final CheckUnusedKeyspaces CHECK =
-            new CheckUnusedKeyspaces("dc_new", List.of("shop"), Duration.ofSeconds(10));
+            new CheckUnusedKeyspaces("dc_new", List.of("shop"), Duration.ofSeconds(10), Optional.empty());
     private static final ChangePlan PLAN = RunRig.plan(
             new ClusterName("orders"),
             Stream.<Step>of(
@@ -73,6 +73,19 @@ class UnusedKeyspacesTest {
         assertThat(handler.watch(copy, cluster.contextAfter(10))).isEmpty();
         cluster.newNode.countReads(1);
         assertThat(handler.watch(copy, cluster.contextAfter(10))).containsInstanceOf(Outcome.NeedsOperator.class);
+    }
+
+    @Test
+    void clientsOfExistingReplicasAreReportedWithoutDelayingTheCopy() {
+        CheckUnusedKeyspaces check =
+                new CheckUnusedKeyspaces("dc_new", CHECK.keyspaces(), CHECK.apart(), Optional.of(CHECK.keyspaces()));
+        handler.advance(check, cluster.contextAfter(0));
+        cluster.newNode.countReads(1);
+
+        assertThat(handler.advance(check, cluster.contextAfter(10))).isInstanceOf(Outcome.Done.class);
+        assertThat(handler.watch(new Position(PLAN, 2, RunState.Direction.FORWARD), cluster.contextAfter(10))
+                        .map(FakeClients::objectionNames))
+                .contains(List.of("early-reads:shop"));
     }
 
     private Outcome poll(long afterSeconds) {
