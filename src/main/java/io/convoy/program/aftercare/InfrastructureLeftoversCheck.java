@@ -3,6 +3,7 @@ package io.convoy.program.aftercare;
 import io.convoy.common.base.Plurals;
 import io.convoy.common.base.Texts;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.aftercare.AftercareCheck;
@@ -63,17 +64,15 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
                             + describe(nodes.retired()) + ".",
                     dueAfter,
                     ItemDefinition.Start.MANUAL));
-            List<String> names = listOldNames(cluster);
+
             items.add(new ItemDefinition(
                     "dns-names",
                     "No DNS name leads to an old node",
-                    precondition
-                            + (names.isEmpty()
-                                    ? "The inventory has no host name of the old side. Delete or change any DNS record that has an old node's address."
-                                    : "Delete these names, or point them at the new nodes: " + String.join(", ", names)
-                                            + "."),
+                    precondition + describeDnsTask(listOldNames(cluster)),
                     dueAfter,
-                    names.isEmpty() ? ItemDefinition.Start.MANUAL : ItemDefinition.Start.AUTOMATIC));
+                    listNamesToCheck(cluster).isEmpty()
+                            ? ItemDefinition.Start.MANUAL
+                            : ItemDefinition.Start.AUTOMATIC));
         }
         cluster.listSteps(KubernetesStep.ReportReleases.class)
                 .filter(step -> !step.releases().isEmpty())
@@ -92,13 +91,11 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
     @Override
     public CheckResult poll(ItemContext context) {
         MovedCluster cluster = context.cluster();
-        Stream<String> currentHosts = cluster.after().datacenters().stream()
-                .flatMap(datacenter -> datacenter.nodes(cluster.name()).stream())
-                .flatMap(node -> node.address().stream());
+        Stream<String> currentHosts = listHosts(cluster.after().datacenters(), cluster);
         Stream<String> contactAddresses = listContactHosts(cluster.after())
                 .filter(host -> !isHostName(host) || ExistingTarget.isTenant(cluster.after()));
         return checkNames(
-                listOldNames(cluster),
+                listNamesToCheck(cluster),
                 Stream.concat(currentHosts, contactAddresses).toList(),
                 InetAddress::getAllByName);
     }
@@ -153,13 +150,56 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
         }
     }
 
+    private static String describeDnsTask(List<String> names) {
+        return names.isEmpty()
+                ? "The inventory has no host name of an old node. Delete or change any DNS record that has an old node's address."
+                : "Delete these names, or point them at the new nodes: " + String.join(", ", names) + ".";
+    }
+
+    /** Lists the names that surely belong to the old side. While a datacenter stays, a contact point may be one of its nodes. */
     private static List<String> listOldNames(MovedCluster cluster) {
+        return listStayingDatacenters(cluster).isEmpty()
+                ? listNamesToCheck(cluster)
+                : listRetiredNames(cluster).toList();
+    }
+
+    /** Adds the former contact points, of which only a lookup shows where they lead. */
+    private static List<String> listNamesToCheck(MovedCluster cluster) {
+        Set<String> staying =
+                listHosts(listStayingDatacenters(cluster), cluster).collect(Collectors.toSet());
         return Stream.concat(
-                        listContactHosts(cluster.before()),
-                        MovedNodes.of(cluster).retired().stream().flatMap(node -> node.address().stream()))
-                .filter(InfrastructureLeftoversCheck::isHostName)
+                        listContactHosts(cluster.before()).filter(host -> isHostName(host) && !staying.contains(host)),
+                        listRetiredNames(cluster))
                 .distinct()
                 .toList();
+    }
+
+    /** The plan may have a node's IP address where the inventory has its name, and may lack a lost node. */
+    private static Stream<String> listRetiredNames(MovedCluster cluster) {
+        return Stream.concat(
+                        MovedNodes.of(cluster).retired().stream().flatMap(node -> node.address().stream()),
+                        listHosts(listRetiredDatacenters(cluster), cluster))
+                .filter(InfrastructureLeftoversCheck::isHostName)
+                .distinct();
+    }
+
+    private static List<Datacenter> listRetiredDatacenters(MovedCluster cluster) {
+        Set<String> retired = MovedNodes.of(cluster).retiredDatacenters();
+        return cluster.before().datacenters().stream()
+                .filter(datacenter -> retired.contains(datacenter.name()))
+                .toList();
+    }
+
+    private static List<Datacenter> listStayingDatacenters(MovedCluster cluster) {
+        List<Datacenter> staying = new ArrayList<>(cluster.before().datacenters());
+        staying.removeAll(listRetiredDatacenters(cluster));
+        return staying;
+    }
+
+    private static Stream<String> listHosts(List<Datacenter> datacenters, MovedCluster cluster) {
+        return datacenters.stream()
+                .flatMap(datacenter -> datacenter.nodes(cluster.name()).stream())
+                .flatMap(node -> node.address().stream());
     }
 
     private static Stream<String> listContactHosts(Cluster cluster) {

@@ -2,10 +2,25 @@ package io.convoy.program.aftercare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.common.base.RunId;
+import io.convoy.engine.cassandra.model.TestClusters;
+import io.convoy.inventory.model.Access;
+import io.convoy.inventory.model.CassandraCluster;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.Endpoint;
+import io.convoy.inventory.model.NamedNodes;
+import io.convoy.inventory.model.Node;
 import io.convoy.migration.aftercare.CheckResult;
+import io.convoy.migration.aftercare.MovedCluster;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.PlannedNode;
+import io.convoy.migration.plan.model.Step;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class InfrastructureLeftoversCheckTest {
@@ -34,5 +49,40 @@ class InfrastructureLeftoversCheckTest {
     @Test
     void aFailedLookupDoesNotCountAsADeletedName() {
         assertThat(check("timeout.example")).isInstanceOf(CheckResult.Open.class);
+    }
+
+    @Test
+    void onlyTheNamesOfRetiredNodesAreToBeDeleted() {
+        CassandraCluster sample = TestClusters.orders();
+        List<Endpoint> contactPoints = Stream.of("stays.example", "alias.example", "old.example")
+                .map(host -> new Endpoint(host, 9042))
+                .toList();
+        Cluster before = new CassandraCluster(
+                sample.profile(),
+                List.of(
+                        createDatacenter("dc_old", "old.example", "lost.example"),
+                        createDatacenter("analytics", "stays.example")),
+                Optional.of(new Access(contactPoints, Optional.empty(), Optional.empty())),
+                sample.target());
+        Step retirement = new GeneralStep.RetireNodes(
+                "dc_old",
+                "cassandra",
+                "5.0.9",
+                List.of(new PlannedNode("old", "r1", Optional.of("127.0.1.1"), Optional.empty(), Optional.empty())));
+        MovedCluster moved = new InMemoryItemContext(RunId.random(), before, sample, List.of(retirement)).cluster();
+
+        assertThat(new InfrastructureLeftoversCheck().defineItems(moved).toString())
+                .contains("old.example", "lost.example")
+                .doesNotContain("stays.example", "alias.example");
+    }
+
+    private static Datacenter createDatacenter(String name, String... hosts) {
+        return new Datacenter(
+                name,
+                "lab",
+                "local",
+                new NamedNodes(Stream.of(hosts)
+                        .map(host -> new Node(host.replace(".example", ""), Optional.of(host), "r1", Optional.empty()))
+                        .toList()));
     }
 }
