@@ -192,6 +192,10 @@ final class InMemoryRun implements RunTriggers {
         return Optional.ofNullable(answers.get(gate));
     }
 
+    Optional<Instant> findAnswerTime(ConfirmationStore.GateId gate) {
+        return findComment(gate).map(comment -> VirtualTime.START);
+    }
+
     void confirm(ConfirmationStore.GateId gate, String comment, Actor actor, Instant now) {
         answers.putIfAbsent(gate, comment);
     }

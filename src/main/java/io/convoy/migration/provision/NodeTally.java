@@ -1,7 +1,6 @@
 package io.convoy.migration.provision;
 
 import io.convoy.migration.execution.run.OperatorRequest;
-import io.convoy.migration.execution.run.OperatorRequest.Need;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.plan.model.PlannedNode;
@@ -22,6 +21,29 @@ import java.util.stream.Stream;
  */
 final class NodeTally {
 
+    /** The state that a step wants its nodes in, with the step's words for it. */
+    enum Goal {
+        RUNNING(ProvisionState.Present.class, "run", "Start nodes", "Are these nodes running?"),
+        STOPPED(
+                ProvisionState.Stopped.class,
+                "are stopped with their data",
+                "Stop nodes",
+                "Are these nodes stopped with their data, and kept from starting again?"),
+        DELETED(ProvisionState.Absent.class, "are gone", "Delete nodes", "Are these nodes deleted, with their data?");
+
+        private final Class<? extends ProvisionState> state;
+        private final String verb;
+        private final String title;
+        private final String question;
+
+        Goal(Class<? extends ProvisionState> state, String verb, String title, String question) {
+            this.state = state;
+            this.verb = verb;
+            this.title = title;
+            this.question = question;
+        }
+    }
+
     private final Map<PlannedNode, ProvisionState> states = new LinkedHashMap<>();
 
     void add(PlannedNode node, ProvisionState state) {
@@ -31,22 +53,20 @@ final class NodeTally {
     /**
      * Returns the result of one poll of the step: done if every node is in the desired state, a retry if any node has
      * failed, and otherwise a wait for the nodes or for an operator.
-     *
-     * @param verb the words that complete the summary "2 of 3 nodes", such as {@code run} or {@code are gone}
      */
-    Outcome toOutcome(Class<? extends ProvisionState> desiredState, String verb, Duration pollInterval) {
+    Outcome toOutcome(Goal goal, Duration pollInterval) {
         String failures = describeFailures();
         if (!failures.isEmpty()) {
             return Outcome.retry(failures);
         }
         long reachedCount =
-                states.values().stream().filter(desiredState::isInstance).count();
-        String summary = reachedCount + " of " + states.size() + " nodes " + verb;
+                states.values().stream().filter(goal.state::isInstance).count();
+        String summary = reachedCount + " of " + states.size() + " nodes " + goal.verb;
         if (reachedCount == states.size()) {
             return new Outcome.Done(Stream.concat(Stream.of(summary + ": " + joinNodeNames()), diagnostics())
                     .toList());
         }
-        Progress progress = Progress.of(summary, (double) reachedCount / states.size(), toProgressParts(desiredState));
+        Progress progress = Progress.of(summary, (double) reachedCount / states.size(), toProgressParts(goal.state));
         List<ActionRequired> actions = states.values().stream()
                 .filter(ActionRequired.class::isInstance)
                 .map(ActionRequired.class::cast)
@@ -54,10 +74,13 @@ final class NodeTally {
         if (actions.isEmpty()) {
             return new Outcome.Waiting(progress, pollInterval);
         }
-        Need need = actions.stream().anyMatch(ActionRequired::confirmable) ? Need.CONFIRMATION : Need.ACTION;
+
         List<String> instructions =
                 actions.stream().map(ActionRequired::instruction).toList();
-        return new Outcome.NeedsOperator(progress, new OperatorRequest(need, instructions), pollInterval);
+        OperatorRequest request = actions.stream().anyMatch(ActionRequired::confirmable)
+                ? OperatorRequest.ofConfirmation(goal.title, goal.question, instructions)
+                : OperatorRequest.ofAction(goal.title, instructions);
+        return new Outcome.NeedsOperator(progress, request, pollInterval);
     }
 
     private String describeFailures() {

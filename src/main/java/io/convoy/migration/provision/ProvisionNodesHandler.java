@@ -50,6 +50,6 @@ class ProvisionNodesHandler implements StatelessHandler<ProvisionNodes> {
         for (PlannedNode node : step.nodes()) {
             tally.add(node, provisioner.provide(NodeOrder.of(context.cluster(), step, node)));
         }
-        return tally.toOutcome(ProvisionState.Present.class, "run", settings.askAgain());
+        return tally.toOutcome(NodeTally.Goal.RUNNING, settings.askAgain());
     }
 }

@@ -102,9 +102,8 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
             }
             tally.add(node, stateAfter);
         }
-        Outcome outcome = keepsData
-                ? tally.toOutcome(ProvisionState.Stopped.class, "are stopped with their data", settings.askAgain())
-                : tally.toOutcome(ProvisionState.Absent.class, "are gone", settings.askAgain());
+        Outcome outcome =
+                tally.toOutcome(keepsData ? NodeTally.Goal.STOPPED : NodeTally.Goal.DELETED, settings.askAgain());
         if (outcome instanceof Outcome.NeedsOperator needsOperator) {
             // Poll less often, because each poll's safety check reads the whole cluster and the operator may take
             // hours. The operator's confirmation triggers an immediate poll anyway.

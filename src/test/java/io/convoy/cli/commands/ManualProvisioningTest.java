@@ -81,6 +81,7 @@ class ManualProvisioningTest {
                 "Start mirror-maker 3.9.2 as gcp-1 (127.94.2.1) in datacenter gcp, rack b, provider gcp",
                 "${env:KEY_PASSWORD}",
                 "port 18583.");
+        assertThat(run("today")).contains("Start nodes of " + cluster);
         assertThat(run("explain", cluster)).contains("waits for the operator").doesNotContain("It is moving");
         assertThat(CliRunner.run("answer", cluster, "020-delete").err())
                 .as("a deletion is not confirmed in advance")
@@ -90,6 +91,8 @@ class ManualProvisioningTest {
             assertThat(started.isBound()).isTrue();
             awaitEverywhere("on aws-1 (127.94.1.1) and delete its data", "does not show that it is deleted");
         }
+        assertThat(run("today")).contains("Delete nodes of " + cluster);
+        assertThat(run("explain", cluster)).contains("Are these nodes deleted");
         run("answer", cluster, "--comment", "disk wiped");
         awaitSuccesses(1);
 

@@ -123,6 +123,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
                 + "; waits for " + DurationText.format(quietPeriod) + " without any";
         return hasUnknownSender
                 ? Outcome.NeedsOperator.of(
+                        "Find the unnamed client",
                         "A client that Convoy cannot name has used " + datacenter + ". " + message,
                         List.of(
                                 "Find the sender by its tables, and move or stop it: "

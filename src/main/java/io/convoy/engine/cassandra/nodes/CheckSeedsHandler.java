@@ -44,6 +44,7 @@ import java.util.stream.Stream;
 @Singleton
 final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
 
+    private static final String REQUEST_TITLE = "Edit the seed lists";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
     private static final String CLEARANCE_KEY = "cassandra/seeds";
     private static final int SEEDS_PER_DATACENTER = 3;
@@ -127,8 +128,9 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         }
         return Optional.of(new Outcome.NeedsOperator(
                 Progress.unmeasured("No old node leaves yet, because Convoy sees no seed that stays on " + nodes),
-                new OperatorRequest(
-                        OperatorRequest.Need.CONFIRMATION,
+                OperatorRequest.ofConfirmation(
+                        REQUEST_TITLE,
+                        "Does each of these nodes have a seed that stays?",
                         List.of(
                                 "On " + nodes + ", " + describeSeedChange(staying)
                                         + ". Convoy has the nodes reload the list, and continues by itself.",
@@ -179,6 +181,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         List<String> nodesWithoutBootstrap = selectAddresses(nodes, node -> !node.autoBootstrap());
         if (!nodesWithoutValidSeed.isEmpty() && acceptance.reason().isEmpty()) {
             return Outcome.NeedsOperator.of(
+                    REQUEST_TITLE,
                     "No seed of " + String.join(", ", nodesWithoutValidSeed) + " is still in the ring",
                     List.of(
                             "On " + String.join(", ", nodesWithoutValidSeed) + ", " + advice

@@ -38,6 +38,7 @@ final class LostNodeWatcher implements RunWatcher {
                         .noneMatch(member -> member.address().equals(address)))
                 .findFirst()
                 .map(address -> Outcome.NeedsOperator.of(
+                        "Check the lost node",
                         "The lost node " + cluster.directory().describeNode(address) + " is still in the ring",
                         List.of(
                                 "Convoy removes a lost node only while it is down, its datacenter is to go, and a quorum of every keyspace remains. Otherwise replace it (replace_address_first_boot) and repair the replacement. Convoy then proposes an amendment (convoy amend)."),

@@ -108,6 +108,7 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
      */
     private static Outcome askForStoppedNodes(String description, List<Peer> stoppedNodes) {
         return Outcome.NeedsOperator.of(
+                "Attend to the stopped nodes",
                 description + " is refused while a node that was shut down is in the ring",
                 stoppedNodes.stream()
                         .map(peer -> "Start " + peer.address() + " of " + peer.datacenter()

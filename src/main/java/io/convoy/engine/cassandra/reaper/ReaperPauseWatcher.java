@@ -75,6 +75,7 @@ final class ReaperPauseWatcher implements RunWatcher {
             return Optional.empty();
         }
         return Optional.of(Outcome.NeedsOperator.of(
+                "Check the paused repairs",
                 "Reaper has been paused since " + DurationText.formatInstant(pause.pausedSince())
                         + ", which is near or beyond the gc_grace_seconds of "
                         + Texts.abbreviateList(pause.tables(), MAX_LISTED_TABLES),

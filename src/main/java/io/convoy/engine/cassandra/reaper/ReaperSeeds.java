@@ -90,6 +90,7 @@ record ReaperSeeds(ReaperClient reaper, String clusterName, Optional<KubernetesA
 
     private Outcome askToReplace(List<String> seeds, String newSeed) {
         return Outcome.NeedsOperator.of(
+                "Update Reaper's seeds",
                 (seeds.isEmpty()
                                 ? "Reaper reaches none of its seeds of " + clusterName
                                 : "Reaper looks for " + clusterName + " at " + String.join(", ", seeds)

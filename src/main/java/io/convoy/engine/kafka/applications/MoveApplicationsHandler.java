@@ -187,12 +187,15 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
             instructions.add(
                     "Answer this step when the applications that write may move. Consumers that have not moved by then are asked again after the point of no return.");
         }
-        return new Outcome.NeedsOperator(
-                progress,
-                new OperatorRequest(
-                        needsConfirmation ? OperatorRequest.Need.CONFIRMATION : OperatorRequest.Need.CORRECTION,
-                        instructions,
-                        Optional.of(overdue).filter(found -> !found.isEmpty())),
-                interval);
+        OperatorRequest correction = new OperatorRequest(
+                OperatorRequest.Need.CORRECTION,
+                instructions,
+                Optional.of(overdue).filter(found -> !found.isEmpty()));
+        OperatorRequest request = needsConfirmation
+                ? OperatorRequest.ofConfirmation(
+                                "Move the consumers", "May the applications that write move now?", List.of())
+                        .withObjectionsOf(correction)
+                : correction;
+        return new Outcome.NeedsOperator(progress, request, interval);
     }
 }

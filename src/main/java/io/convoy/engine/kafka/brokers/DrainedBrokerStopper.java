@@ -44,7 +44,8 @@ record DrainedBrokerStopper(ProvisionerSelector provisioners) {
         }
         String summary = "Brokers stop, and keep their disks until this step is done. " + String.join("; ", details);
         if (!instructions.isEmpty()) {
-            return Optional.of(Outcome.NeedsOperator.of(summary, instructions, OPERATOR_POLL_DELAY));
+            return Optional.of(
+                    Outcome.NeedsOperator.of("Stop the drained brokers", summary, instructions, OPERATOR_POLL_DELAY));
         }
         return details.isEmpty() ? Optional.empty() : Optional.of(Outcome.waiting(summary, POLL_DELAY));
     }

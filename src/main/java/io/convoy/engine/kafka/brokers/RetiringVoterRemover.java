@@ -95,6 +95,7 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
         String summary = "Controller " + id + " stops, before it loses its vote";
         if (state instanceof ProvisionState.ActionRequired action) {
             return Optional.of(Outcome.NeedsOperator.of(
+                    "Stop controller " + id,
                     "Controller " + id + " must stop before it loses its vote",
                     List.of(action.instruction()),
                     BLOCKED_POLL_DELAY));

@@ -57,7 +57,11 @@ record CutoverStatus(
                     + ClientObservation.describeAll(remaining) + describeFailures()
                     + ". Restart them with the new bootstrap servers, waive them, or answer this step if all may stay"
                     + describeProducerSearch();
-            return askOperator(context, OperatorRequest.Need.ACTION, summary, checkAgainAfter);
+            return askOperator(
+                    context,
+                    OperatorRequest.ofAction("Restart the remaining clients", List.of()),
+                    summary,
+                    checkAgainAfter);
         }
         if (watch.requestFailures().isEmpty() && !isQuietTimeOver()) {
             return Outcome.waiting(
@@ -69,21 +73,23 @@ record CutoverStatus(
         String summary = "No client is seen at " + step.datacenter() + " now" + describeRemainingClients()
                 + describeInconclusive() + describeFailures()
                 + ". Check the clients' bootstrap.servers, then answer this step" + describeProducerSearch();
-        return askOperator(context, OperatorRequest.Need.CONFIRMATION, summary, checkAgainAfter);
+        return askOperator(
+                context,
+                OperatorRequest.ofConfirmation(
+                        "Check the clients", "Do all clients have the new bootstrap servers?", List.of()),
+                summary,
+                checkAgainAfter);
     }
 
     /**
      * Builds an outcome that asks the operator to act. It also offers to exempt each client that still uses the old
      * brokers from the check.
      */
-    private Outcome askOperator(StepContext context, OperatorRequest.Need need, String summary, Duration retryDelay) {
+    private Outcome askOperator(StepContext context, OperatorRequest task, String summary, Duration retryDelay) {
         Optional<OperatorRequest> waiverRequest = StepObjections.raise(
                         context, summary, ClientObservation.toObjections(remaining), retryDelay)
                 .map(outcome -> ((Outcome.NeedsOperator) outcome).request());
-        OperatorRequest request = new OperatorRequest(
-                need,
-                waiverRequest.map(OperatorRequest::instructions).orElse(List.of()),
-                waiverRequest.flatMap(OperatorRequest::objections));
+        OperatorRequest request = waiverRequest.map(task::withObjectionsOf).orElse(task);
         return new Outcome.NeedsOperator(Progress.unmeasured(summary), request, retryDelay);
     }
 

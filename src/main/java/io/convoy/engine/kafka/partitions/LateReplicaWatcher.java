@@ -111,6 +111,7 @@ public final class LateReplicaWatcher implements RunWatcher {
     private static Optional<Outcome> toOutcome(Drain drain) {
         if (drain.obstacle().isPresent()) {
             return Optional.of(Outcome.NeedsOperator.of(
+                    "Check the new topics",
                     "New topics have replicas on the old brokers",
                     List.of(drain.obstacle().get()),
                     MIN_INTERVAL));

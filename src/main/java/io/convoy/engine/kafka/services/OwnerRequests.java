@@ -17,6 +17,7 @@ record OwnerRequests(PlannedService service, StepContext context) {
     /** Waits for an action whose result Convoy detects by itself. */
     Outcome awaitAction(String instruction, String observation) {
         return Outcome.NeedsOperator.of(
+                title(),
                 "Waiting for " + service.owner() + ": " + observation,
                 List.of(address(instruction)),
                 ServiceBaseline.POLL_INTERVAL);
@@ -29,11 +30,19 @@ record OwnerRequests(PlannedService service, StepContext context) {
                 : Optional.of(new Outcome.NeedsOperator(
                         Progress.unmeasured(
                                 "Waiting for " + service.owner() + ": Convoy cannot check the " + service.describe()),
-                        new OperatorRequest(OperatorRequest.Need.CONFIRMATION, List.of(address(instruction))),
+                        OperatorRequest.ofConfirmation(
+                                title(),
+                                "Has " + service.owner() + " followed the instruction for the " + service.describe()
+                                        + "?",
+                                List.of(address(instruction))),
                         ServiceBaseline.POLL_INTERVAL));
     }
 
     private String address(String instruction) {
         return service.owner() + ": " + instruction;
+    }
+
+    private String title() {
+        return "Contact " + service.owner() + " about the " + service.describe();
     }
 }

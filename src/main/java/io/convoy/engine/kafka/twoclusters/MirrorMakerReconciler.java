@@ -98,7 +98,8 @@ public class MirrorMakerReconciler {
         Outcome toOutcome(Progress progress, Duration checkAgainAfter) {
             return instructions.isEmpty()
                     ? new Outcome.Waiting(progress, checkAgainAfter)
-                    : Outcome.NeedsOperator.of(progress.detail(), instructions, checkAgainAfter);
+                    : Outcome.NeedsOperator.of(
+                            "Attend to the MirrorMaker workers", progress.detail(), instructions, checkAgainAfter);
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
  */
 record ForkInstructions(ForkMetadata step, StepContext context) {
 
+    private static final String TITLE = "Reconfigure the ZooKeeper servers";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
@@ -69,6 +70,7 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
 
     private Outcome askToRestart(String summary, List<PlannedServer> servers) {
         return Outcome.NeedsOperator.of(
+                TITLE,
                 summary,
                 servers.stream()
                         .map(server -> describeConfigReplacement(server) + " Then restart it.")
@@ -84,7 +86,7 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
     }
 
     private static Outcome askOperator(String summary, String... instructions) {
-        return Outcome.NeedsOperator.of(summary, List.of(instructions), POLL_INTERVAL);
+        return Outcome.NeedsOperator.of(TITLE, summary, List.of(instructions), POLL_INTERVAL);
     }
 
     private static String joinNames(List<PlannedServer> servers) {

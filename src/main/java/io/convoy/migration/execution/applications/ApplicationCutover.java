@@ -177,7 +177,8 @@ public final class ApplicationCutover {
                 .collect(Collectors.joining(
                         "; ", (all.size() - unfinished.size()) + " of " + all.size() + " applications are done; ", ""));
         return unfinished.stream().anyMatch(status -> status.state() == State.ASKED)
-                ? Outcome.NeedsOperator.of(summary, listTasks(unfinished, context), pollInterval)
+                ? Outcome.NeedsOperator.of(
+                        "Switch the applications", summary, listTasks(unfinished, context), pollInterval)
                 : Outcome.waiting(summary, pollInterval);
     }
 

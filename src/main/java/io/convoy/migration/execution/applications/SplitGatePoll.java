@@ -7,7 +7,6 @@ import io.convoy.migration.execution.applications.ApplicationProbe.Verdict;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.StepObjection;
-import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
@@ -198,14 +197,7 @@ record SplitGatePoll(
                 && StepObjections.raise(context, "", objections, interval).orElse(null)
                         instanceof Outcome.NeedsOperator objecting) {
             return new Outcome.NeedsOperator(
-                    asking.progress(),
-                    new OperatorRequest(
-                            OperatorRequest.Need.ACTION,
-                            concat(
-                                    asking.request().instructions(),
-                                    objecting.request().instructions()),
-                            objecting.request().objections()),
-                    interval);
+                    asking.progress(), asking.request().withObjectionsOf(objecting.request()), interval);
         }
         return summary;
     }

@@ -124,12 +124,19 @@ public class ClientGates {
             return needsOperator;
         }
         if (obstacle instanceof Outcome.Blocked blocked) {
-            return Outcome.NeedsOperator.of(blocked.reason(), List.of(), blocked.checkAgainAfter());
+            return requestCorrection(blocked.reason(), blocked.checkAgainAfter());
         }
         String reason =
                 obstacle instanceof Outcome.Failed failed ? failed.reason() : ((Outcome.PollFailed) obstacle).reason();
-        return Outcome.NeedsOperator.of(
-                "The check '" + closure.proof() + "' failed and is repeated: " + reason, List.of(), RETRY_INTERVAL);
+        return requestCorrection(
+                "The check '" + closure.proof() + "' failed and is repeated: " + reason, RETRY_INTERVAL);
+    }
+
+    private static Outcome.NeedsOperator requestCorrection(String reason, Duration checkAgainAfter) {
+        return new Outcome.NeedsOperator(
+                Progress.unmeasured(reason),
+                new OperatorRequest(OperatorRequest.Need.CORRECTION, List.of()),
+                checkAgainAfter);
     }
 
     private static Progress markClosed(Progress progress, GateClosure closure) {

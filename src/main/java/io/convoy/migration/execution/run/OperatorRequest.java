@@ -1,16 +1,26 @@
 package io.convoy.migration.execution.run;
 
+import io.convoy.common.base.ClusterName;
 import io.convoy.migration.execution.notes.StepObjection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a step needs from the operator before it can continue.
  *
  * @param instructions self-contained instructions; empty if the step's progress message says enough
  * @param objections the named reasons for stopping that the operator can overrule individually
+ * @param title the task as an imperative that "of CLUSTER" can follow, such as "Edit the seed lists"; empty for a
+ *     correction, and in requests that earlier releases have stored
+ * @param question what the operator asserts by confirming the step
  */
-public record OperatorRequest(Need need, List<String> instructions, Optional<List<StepObjection>> objections) {
+public record OperatorRequest(
+        Need need,
+        List<String> instructions,
+        Optional<List<StepObjection>> objections,
+        Optional<String> title,
+        Optional<String> question) {
 
     /** What the operator must do so that the step can continue. */
     public enum Need {
@@ -32,5 +42,40 @@ public record OperatorRequest(Need need, List<String> instructions, Optional<Lis
 
     public OperatorRequest(Need need, List<String> instructions) {
         this(need, instructions, Optional.empty());
+    }
+
+    public OperatorRequest(Need need, List<String> instructions, Optional<List<StepObjection>> objections) {
+        this(need, instructions, objections, Optional.empty(), Optional.empty());
+    }
+
+    public static OperatorRequest ofAction(String title, List<String> instructions) {
+        return new OperatorRequest(Need.ACTION, instructions, Optional.empty(), Optional.of(title), Optional.empty());
+    }
+
+    public static OperatorRequest ofConfirmation(String title, String question, List<String> instructions) {
+        return new OperatorRequest(
+                Need.CONFIRMATION, instructions, Optional.empty(), Optional.of(title), Optional.of(question));
+    }
+
+    /** Returns a copy that also has the other request's instructions, and its objections. */
+    public OperatorRequest withObjectionsOf(OperatorRequest other) {
+        return new OperatorRequest(
+                need,
+                Stream.concat(instructions.stream(), other.instructions.stream())
+                        .toList(),
+                other.objections,
+                title,
+                question);
+    }
+
+    /** Returns the headline. Without a title it is neutral, because the need does not tell what the task is. */
+    public String describeTask(ClusterName cluster) {
+        return title.map(task -> task + " of ")
+                        .orElse(need == Need.CORRECTION ? "Correct what blocks " : "Follow the instructions for ")
+                + cluster;
+    }
+
+    public String describeQuestion() {
+        return question.orElse("Have you followed the step's instructions?");
     }
 }

@@ -17,8 +17,16 @@ public sealed interface Outcome {
         }
     }
 
-    /** A long operation is in progress on the cluster, or a condition is not met yet. */
-    record Waiting(Progress progress, Duration checkAgainAfter) implements Outcome {}
+    /**
+     * A long operation is in progress on the cluster, or a condition is not met yet.
+     *
+     * @param suspendsTimeLimit whether the wait has an end of its own, and does not count against the step's time limit
+     */
+    record Waiting(Progress progress, Duration checkAgainAfter, boolean suspendsTimeLimit) implements Outcome {
+        public Waiting(Progress progress, Duration checkAgainAfter) {
+            this(progress, checkAgainAfter, false);
+        }
+    }
 
     /**
      * Only an operator can unblock the step, for example by confirming it or by fixing the cause of a failed preflight
@@ -35,11 +43,10 @@ public sealed interface Outcome {
          * Creates an outcome that waits for the operator to follow the instructions. No confirmation is needed, because
          * the step detects the result by itself.
          */
-        public static NeedsOperator of(String summary, List<String> instructions, Duration checkAgainAfter) {
+        public static NeedsOperator of(
+                String title, String summary, List<String> instructions, Duration checkAgainAfter) {
             return new NeedsOperator(
-                    Progress.unmeasured(summary),
-                    new OperatorRequest(OperatorRequest.Need.ACTION, instructions),
-                    checkAgainAfter);
+                    Progress.unmeasured(summary), OperatorRequest.ofAction(title, instructions), checkAgainAfter);
         }
     }
 

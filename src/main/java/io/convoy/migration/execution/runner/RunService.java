@@ -166,15 +166,23 @@ public class RunService {
     @Transactional
     public RunReport createReport(RunId id) {
         Run run = requireRun(id);
-        return RunReport.of(run, plans.requirePlan(run), store.listAttempts(id));
+        return createReport(run, plans.requirePlan(run));
+    }
+
+    private RunReport createReport(Run run, ChangePlan plan) {
+        return RunReport.of(
+                run,
+                plan,
+                store.listAttempts(run.id()),
+                step -> confirmations.findAnswerTime(
+                        new ConfirmationStore.GateId(run.id(), step, run.state().currentDirection())));
     }
 
     /** Returns the run's planned steps, or an empty list if its plan cannot be read. */
     @Transactional
     public List<RunReport.StepReport> listSteps(Run run) {
         return plans.findReadablePlan(run)
-                .map(plan ->
-                        RunReport.of(run, plan, store.listAttempts(run.id())).steps())
+                .map(plan -> createReport(run, plan).steps())
                 .orElse(List.of());
     }
 

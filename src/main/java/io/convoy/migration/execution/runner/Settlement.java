@@ -46,18 +46,20 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
             return settleDone(claimedStep, done, now);
         }
         if (outcome instanceof Outcome.Waiting waiting) {
-            return settleWaiting(claimedStep, waiting, now);
+            return waiting.suspendsTimeLimit()
+                    ? waitWithoutLimit(claimedStep, waiting.progress(), waiting.checkAgainAfter(), now)
+                    : settleWaiting(claimedStep, waiting, now);
         }
         if (outcome instanceof Outcome.Blocked blocked) {
             OperatorRequest correction = new OperatorRequest(OperatorRequest.Need.CORRECTION, List.of());
-            return awaitOperator(
+            return waitWithoutLimit(
                     claimedStep,
                     Progress.unmeasured(blocked.reason()).withRequest(correction),
                     blocked.checkAgainAfter(),
                     now);
         }
         if (outcome instanceof Outcome.NeedsOperator needsOperator) {
-            return awaitOperator(
+            return waitWithoutLimit(
                     claimedStep,
                     needsOperator.progress().withRequest(needsOperator.request()),
                     needsOperator.checkAgainAfter(),
@@ -70,10 +72,10 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
     }
 
     /**
-     * Keeps polling a step that waits for an operator. The clock of the step's time limit restarts, so that the wait
+     * Keeps polling a step that waits for others. The clock of the step's time limit restarts, so that the wait
      * does not count against it.
      */
-    private static Settlement awaitOperator(
+    private static Settlement waitWithoutLimit(
             ClaimedStep claimedStep, Progress progress, Duration checkAgainAfter, Instant now) {
         Attempt attempt = claimedStep.attempt().withProgress(progress, now);
         return new Settlement(

@@ -33,7 +33,7 @@ class GateHandler implements StatelessHandler<GeneralStep.Gate> {
                 ? new Outcome.Blocked(question, POLL_INTERVAL)
                 : new Outcome.NeedsOperator(
                         Progress.unmeasured(question),
-                        new OperatorRequest(OperatorRequest.Need.CONFIRMATION, briefing),
+                        OperatorRequest.ofConfirmation("Answer the question", step.question(), briefing),
                         POLL_INTERVAL);
     }
 }

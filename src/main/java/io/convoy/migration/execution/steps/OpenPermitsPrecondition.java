@@ -4,6 +4,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.schema.freeze.FreezeProgress;
 import io.convoy.migration.schema.freeze.SchemaFreezes;
@@ -57,14 +58,10 @@ class OpenPermitsPrecondition implements StepPrecondition {
         if (openPermits.isEmpty()) {
             return gaps.beginFreeze(position, context);
         }
-        // A client's permit to change the schema may last longer than the step's time limit. The outcome is
-        // NeedsOperator rather than Waiting, because time spent in NeedsOperator does not count against that limit.
-        return Optional.of(Outcome.NeedsOperator.of(
-                new FreezeProgress.WaitingForPermits(openPermits).describe(),
-                List.of(
-                        "The run continues by itself. To end a permit whose job has stopped, send DELETE /api/v1/clusters/"
-                                + cluster + "/schema-permits/"
-                                + openPermits.get(0).id()),
-                FreezeSchemaHandler.POLL_INTERVAL));
+        // A client's permit to change the schema may last longer than the step's time limit.
+        String detail = new FreezeProgress.WaitingForPermits(openPermits).describe()
+                + ". The run continues by itself. To end a permit whose job has stopped, send DELETE /api/v1/clusters/"
+                + cluster + "/schema-permits/" + openPermits.get(0).id();
+        return Optional.of(new Outcome.Waiting(Progress.unmeasured(detail), FreezeSchemaHandler.POLL_INTERVAL, true));
     }
 }

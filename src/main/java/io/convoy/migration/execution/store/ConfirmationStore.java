@@ -17,6 +17,10 @@ public class ConfirmationStore implements PanacheRepositoryBase<ConfirmationRow,
         return findByIdOptional(toRowKey(gate)).map(row -> row.comment + " (" + row.confirmedBy + ")");
     }
 
+    public Optional<Instant> findAnswerTime(GateId gate) {
+        return findByIdOptional(toRowKey(gate)).map(row -> row.confirmedAt);
+    }
+
     /** Stores an operator's confirmation of a step. Only the first confirmation counts; later ones are ignored. */
     public void confirm(GateId gate, String comment, Actor actor, Instant now) {
         ConfirmationRow.Key key = toRowKey(gate);

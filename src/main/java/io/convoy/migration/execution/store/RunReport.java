@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.store;
 
+import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Progress;
@@ -10,9 +11,11 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** A run with the status and attempts of each step of its plan, for display. */
 public record RunReport(Run run, List<StepReport> steps) {
@@ -27,10 +30,29 @@ public record RunReport(Run run, List<StepReport> steps) {
         UNDONE
     }
 
-    /** One step with its attempts, the forward attempts first. */
-    public record StepReport(PlannedStep planned, StepStatus status, List<Attempt> attempts) {
+    /**
+     * One step with its attempts, the forward attempts first.
+     *
+     * @param answeredAt when an operator answered the step in the run's direction; known only for the current step
+     */
+    public record StepReport(
+            PlannedStep planned, StepStatus status, List<Attempt> attempts, Optional<Instant> answeredAt) {
         public StepReport {
             attempts = List.copyOf(attempts);
+        }
+
+        public StepReport(PlannedStep planned, StepStatus status, List<Attempt> attempts) {
+            this(planned, status, attempts, Optional.empty());
+        }
+
+        /** Returns whether the latest request is older than the answer, so that the next poll must tell what remains of it. */
+        public boolean hasUnreadAnswer() {
+            if (answeredAt.isEmpty() || attempts.isEmpty()) {
+                return false;
+            }
+            Attempt latest = attempts.get(attempts.size() - 1);
+            // Every poll that makes a request restarts the time limit.
+            return latest.setbacks().timeLimitStart(latest.startedAt()).isBefore(answeredAt.get());
         }
 
         /**
@@ -51,7 +73,7 @@ public record RunReport(Run run, List<StepReport> steps) {
 
         /** Returns what the step needs from the operator, given the state of its run. */
         public Optional<OperatorRequest> findRequest(RunState state) {
-            return attempts.isEmpty()
+            return attempts.isEmpty() || hasUnreadAnswer()
                     ? Optional.empty()
                     : attempts.get(attempts.size() - 1).findRequest(state);
         }
@@ -61,7 +83,11 @@ public record RunReport(Run run, List<StepReport> steps) {
          * poll has found it open.
          */
         public boolean isAsking(Direction direction) {
-            return direction.selectStep(planned).filter(Step::waitsForOperator).isPresent()
+            return answeredAt.isEmpty()
+                    && direction
+                            .selectStep(planned)
+                            .filter(Step::waitsForOperator)
+                            .isPresent()
                     && (direction.selectClientGate(planned).isEmpty() || isGateOpen(direction));
         }
 
@@ -77,16 +103,33 @@ public record RunReport(Run run, List<StepReport> steps) {
         steps = List.copyOf(steps);
     }
 
-    public static RunReport of(Run run, ChangePlan plan, List<Attempt> attempts) {
+    public static RunReport of(
+            Run run, ChangePlan plan, List<Attempt> attempts, Function<StepId, Optional<Instant>> answerTimes) {
         List<StepReport> steps = new ArrayList<>();
         for (int i = 0; i < plan.steps().size(); i++) {
             PlannedStep planned = plan.steps().get(i);
             List<Attempt> stepAttempts = attempts.stream()
                     .filter(attempt -> attempt.step().equals(planned.id()))
                     .toList();
-            steps.add(new StepReport(planned, determineStatus(run, i, stepAttempts), stepAttempts));
+            boolean isCurrent = run.state() instanceof Active state && state.step() == i;
+            Optional<Instant> answeredAt = isCurrent && mayHaveAsked(run, planned, stepAttempts)
+                    ? answerTimes.apply(planned.id())
+                    : Optional.empty();
+            steps.add(new StepReport(planned, determineStatus(run, i, stepAttempts), stepAttempts, answeredAt));
         }
         return new RunReport(run, steps);
+    }
+
+    /** Saves the query for an answer while a step only works. */
+    private static boolean mayHaveAsked(Run run, PlannedStep planned, List<Attempt> attempts) {
+        return run.state()
+                        .currentDirection()
+                        .selectStep(planned)
+                        .filter(Step::waitsForOperator)
+                        .isPresent()
+                || attempts.stream()
+                        .anyMatch(attempt ->
+                                attempt.progress().flatMap(Progress::request).isPresent());
     }
 
     private static StepStatus determineStatus(Run run, int index, List<Attempt> attempts) {

@@ -151,7 +151,11 @@ final class RunExplainer {
                 case ACTION -> askOperator("OPERATOR", waits, "", request);
                 case CONFIRMATION ->
                     askOperator(
-                            "OPERATOR", waits, "when that is done, convoy answer " + cluster + " confirms it", request);
+                            "OPERATOR",
+                            waits,
+                            "when that is done, convoy answer " + cluster + " says yes to: "
+                                    + request.get().describeQuestion(),
+                            request);
             };
         }
         boolean begun = step.filter(stepReport -> stepReport.status() != StepStatus.PENDING)

@@ -58,13 +58,11 @@ final class RunActionItems {
             return createItem(status, Remedy.ANSWER_GATE, "Answer the question of " + cluster, "answer");
         }
         if (status.request().isPresent()) {
+            String task = status.request().get().describeTask(cluster);
             return switch (status.request().get().need()) {
-                case CORRECTION ->
-                    createItem(status, Remedy.REMOVE_OBSTACLE, "Correct what blocks " + cluster, "explain");
-                case ACTION -> createItem(status, Remedy.WORK_ON_NODES, "Work on the nodes of " + cluster, "watch");
-                case CONFIRMATION ->
-                    createItem(
-                            status, Remedy.WORK_ON_NODES, "Delete nodes of " + cluster + ", then confirm it", "answer");
+                case CORRECTION -> createItem(status, Remedy.REMOVE_OBSTACLE, task, "explain");
+                case ACTION -> createItem(status, Remedy.WORK_ON_NODES, task, "watch");
+                case CONFIRMATION -> createItem(status, Remedy.WORK_ON_NODES, task, "answer");
             };
         }
         if (status.hasUnreadablePlan()) {

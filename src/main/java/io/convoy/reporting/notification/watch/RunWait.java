@@ -49,7 +49,8 @@ public record RunWait(Need need, StepId step, RunState.Direction direction, Stri
         return report.attempts().stream()
                 .filter(attempt -> attempt.direction() == direction && attempt.isOpen())
                 .flatMap(attempt -> attempt.progress().stream())
-                .filter(progress -> question.isPresent() || progress.request().isPresent())
+                .filter(progress ->
+                        question.isPresent() || (progress.request().isPresent() && !report.hasUnreadAnswer()))
                 .findFirst()
                 .map(progress -> new RunWait(
                         question.isPresent() ? Need.ANSWER : Need.ACTION,

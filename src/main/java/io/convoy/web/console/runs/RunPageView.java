@@ -93,20 +93,20 @@ record RunPageView(
     }
 
     /**
-     * Returns the question that the current step asks an operator, if any. A step that waits for nodes to be deleted by
-     * hand has no question in the plan, so this method supplies one.
+     * Returns the question that the current step asks an operator, if any. A step that is not a gate words it in its
+     * request.
      */
     private static Optional<GateQuestion> findQuestion(Run run, StepReport currentStep) {
-        if (currentStep
+        Optional<OperatorRequest> confirmation = currentStep
                 .findRequest(run.state())
                 .filter(request -> request.need() == OperatorRequest.Need.CONFIRMATION)
-                .filter(request -> !currentStep.planned().apply().waitsForOperator())
-                .isPresent()) {
+                .filter(request -> !currentStep.isAsking(run.state().currentDirection()));
+        if (confirmation.isPresent()) {
             return Optional.of(new GateQuestion(
                     currentStep.planned().id().value(),
-                    "Are these nodes deleted, with their data?",
+                    confirmation.get().describeQuestion(),
                     "",
-                    "Convoy sees only whether their ports are closed."));
+                    "Convoy cannot see this, and relies on your answer."));
         }
         boolean isRollingBack = run.state().currentDirection() == RunState.Direction.BACK;
         Optional<Step> step = run.state().currentDirection().selectStep(currentStep.planned());

@@ -152,7 +152,11 @@ class NewNodeChecksTest {
 
         assertThat(List.of(Map.of("127.0.2.1", bothSides, "127.0.2.2", oldSeed), Map.of("127.0.2.1", bothSides)))
                 .allSatisfy(seeds -> assertThat(CheckSeedsHandler.requestStayingSeeds(staying, seeds, "answer"))
-                        .containsInstanceOf(Outcome.NeedsOperator.class));
+                        .get()
+                        .isInstanceOfSatisfying(Outcome.NeedsOperator.class, asking -> assertThat(List.of(
+                                        asking.request().title().orElseThrow(),
+                                        asking.request().describeQuestion()))
+                                .allMatch(text -> text.contains("seed"))));
         assertThat(CheckSeedsHandler.requestStayingSeeds(
                         staying, Map.of("127.0.2.1", bothSides, "127.0.2.2", bothSides), "answer"))
                 .isEmpty();

@@ -135,6 +135,24 @@ class ClientGateTest {
                 .contains("proof:data");
     }
 
+    @Test
+    void anAnsweredGateAsksNoMoreButShowsALaterObstacle() {
+        rig.scripts.scriptOutcomes("Moved?", QUESTION, Outcome.waiting("Repairing", Duration.ofSeconds(1)), MISSING);
+        rig.pollOnce();
+        answer();
+        rig.pollOnce();
+
+        assertThat(isAsking()).isFalse();
+        assertThat(RunWait.find(
+                        rig.state(),
+                        inTransaction(
+                                () -> rig.runs.listSteps(rig.runs.find(rig.run).orElseThrow()))))
+                .isEmpty();
+
+        rig.pollOnce();
+        assertThat(findWait().need()).isEqualTo(RunWait.Need.ACTION);
+    }
+
     private void answer() {
         rig.sendCommand(runs -> runs.confirmStep(rig.run, CUTOVER, "yes", ANN));
     }

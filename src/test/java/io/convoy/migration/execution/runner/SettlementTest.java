@@ -96,6 +96,17 @@ class SettlementTest {
     }
 
     @Test
+    void aWaitForAPermitExceedsTheLimitWithoutAskingTheOperator() {
+        Settlement settlement = settle(
+                0,
+                new Outcome.Waiting(Progress.unmeasured("a permit is open"), Duration.ZERO, true),
+                NOON.plusSeconds(900));
+
+        assertThat(settlement.state()).isInstanceOf(RunState.Waiting.class);
+        assertThat(settlement.attempt().findRequest(settlement.state())).isEmpty();
+    }
+
+    @Test
     void aProgressingStepMayExceedItsLimitAndReportsItsEstimatedDuration() {
         Outcome half = new Outcome.Waiting(Progress.of("half of it", 0.5, List.of()), Duration.ofSeconds(2));
 

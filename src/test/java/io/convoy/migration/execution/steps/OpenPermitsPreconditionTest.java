@@ -66,6 +66,7 @@ class OpenPermitsPreconditionTest {
 
         assertThat(check("shrink-system_auth")).isEmpty();
         assertThat(check("decommission-127.1.1.1"))
+                .containsInstanceOf(Outcome.Waiting.class)
                 .get()
                 .asString()
                 .contains("nightly-load", permit.id().toString());

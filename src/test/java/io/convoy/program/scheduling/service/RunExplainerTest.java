@@ -2,12 +2,14 @@ package io.convoy.program.scheduling.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
 import io.convoy.migration.execution.notes.NetworkFault;
 import io.convoy.migration.execution.run.Attempt;
+import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
@@ -20,10 +22,12 @@ import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.SamplePlans;
 import io.convoy.migration.plan.model.Undo;
 import io.convoy.program.rules.admission.WithholdReason;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class RunExplainerTest {
@@ -72,6 +76,28 @@ class RunExplainerTest {
         assertThat(why.reason()).contains("020-gate", "Ready?", "convoy answer orders");
         assertThat(why.text()).contains("020-gate", "Ready?").doesNotContain("convoy answer");
         assertThat(why.remedy()).get().asString().startsWith("convoy answer orders");
+    }
+
+    @Test
+    void aRequestOfAnEarlierReleaseIsNeutralAndEndsWithItsAnswer() throws IOException {
+        OperatorRequest stored = JsonMapper.builder()
+                .findAndAddModules()
+                .build()
+                .readValue(
+                        "{\"need\": \"CONFIRMATION\", \"instructions\": [\"Edit the seeds\"]}", OperatorRequest.class);
+        Run run = run(RunState.inProgressAt(0, Direction.FORWARD));
+        List<Attempt> attempts = List.of(Attempt.begin(WORK.id(), Direction.FORWARD, 1, 0, NOW)
+                .withProgress(Progress.unmeasured("No seed stays").withRequest(stored), NOW));
+        Function<Optional<Instant>, Explanation> explain = answeredAt -> RunExplainer.explain(
+                run,
+                Optional.of(new StepReport(WORK, StepStatus.UNDER_WAY, attempts, answeredAt)),
+                Optional.empty(),
+                List.of());
+
+        assertThat(stored.describeTask(run.cluster()) + stored.describeQuestion())
+                .doesNotContainIgnoringCase("delete");
+        assertThat(explain.apply(Optional.empty()).reason()).contains(stored.describeQuestion());
+        assertThat(explain.apply(Optional.of(NOW.plusSeconds(1))).keptBy()).isEmpty();
     }
 
     @Test
