@@ -7,10 +7,14 @@ import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.twoclusters.ReleasedTopics;
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ClientPatterns;
+import io.convoy.migration.execution.applications.ApplicationCutover;
+import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.CutoverRestriction;
+import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +35,7 @@ final class CutoverPoll {
     private final Map<String, ClientPatterns> patterns;
     private final ApplicationGraph graph;
     private final List<Application> declared;
+    private final List<StepObjection> removals = new ArrayList<>();
 
     CutoverPoll(MoveApplications step, StepContext context, ClusterPair clusters, List<Application> declared) {
         this.step = step;
@@ -53,11 +58,26 @@ final class CutoverPoll {
             }
             if (move.isReturning() || move.hasReached(Stage.STOPPED)) {
                 move.patterns().ifPresent(fixed -> patterns.put(move.name(), fixed));
+            } else if (!patterns.containsKey(move.name())) {
+                move.patterns().ifPresent(last -> keepUnlessWaived(move.name(), last));
             }
         }
         this.graph = new ApplicationResolver(step, patterns, movedGroups)
                 .resolve(clusters.listTopics(step.source()), List.copyOf(groups.values()));
         recordReleases();
+    }
+
+    /** A removed application keeps its question and its place in the order. */
+    private void keepUnlessWaived(String name, ClientPatterns lastPatterns) {
+        StepObjection objection = ApplicationCutover.objectToRemoval(name);
+        if (!StepObjections.isWaived(context, objection.name())) {
+            patterns.put(name, lastPatterns);
+            removals.add(objection);
+        }
+    }
+
+    List<StepObjection> listRemovalObjections() {
+        return step.scope() == Scope.BACK ? List.of() : removals;
     }
 
     private static GroupState toExpiredGroup(String name, Set<String> topics) {
@@ -89,7 +109,7 @@ final class CutoverPoll {
         return Optional.ofNullable(patterns.get(application.name()));
     }
 
-    /** Lists the applications that were asked, but have since been deleted or lost their last group or topic. */
+    /** Lists the applications that were asked, but have since been deleted and waived, or lost their last group or topic. */
     List<String> listVanished() {
         Set<String> names = new TreeSet<>(moves.keySet());
         graph.applications().forEach(application -> names.remove(application.name()));

@@ -125,9 +125,11 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         if (outcome instanceof Outcome.Done) {
             outcome = findReasonToContinue(poll).orElse(outcome);
         }
-        List<StepObjection> overdue = Stream.concat(
+        List<StepObjection> overdue = Stream.of(
                         poll.findGateClosure().stream().flatMap(closure -> closure.objections().stream()),
+                        poll.listRemovalObjections().stream(),
                         movers.stream().flatMap(mover -> mover.listOverdueObjections().stream()))
+                .flatMap(Function.identity())
                 .distinct()
                 .toList();
         boolean needsConfirmation = step.scope() == Scope.READERS && !mayEndEarly;

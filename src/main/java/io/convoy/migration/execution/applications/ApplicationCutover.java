@@ -3,6 +3,7 @@ package io.convoy.migration.execution.applications;
 import io.convoy.common.base.Actor;
 import io.convoy.migration.execution.applications.ApplicationAnswer.Kind;
 import io.convoy.migration.execution.applications.ApplicationStatus.State;
+import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
@@ -20,6 +21,8 @@ import java.util.stream.Collectors;
  * notices and the board follow from that state.
  */
 public final class ApplicationCutover {
+
+    static final String WAIVER_TYPE = "application";
 
     private static final int MAX_LISTED = 10;
 
@@ -50,6 +53,14 @@ public final class ApplicationCutover {
                     .saveTo(context.notes());
         }
         return new ApplicationCutover(context, application);
+    }
+
+    /** Returns what an operator must waive so that a step continues without an unfinished application. */
+    public static StepObjection objectToRemoval(String application) {
+        return StepObjection.waivable(
+                WAIVER_TYPE,
+                application,
+                "It was removed from the cluster's applications before it was done. Declare it again, or waive it");
     }
 
     public ApplicationStatus status() {

@@ -38,28 +38,43 @@ record SplitGatePoll(
     private static final String FIRST = "first";
     private static final String BACK = "back";
     private static final String AGAIN = "again";
-    private static final String WAIVER_TYPE = "application";
+
     private static final Duration PROOF_INTERVAL = Duration.ofSeconds(5);
     private static final int MAX_LISTED_CLIENTS = 10;
 
     /** {@code ownCheck} is the outcome of the step's handler, if that checks all clients instead of only asking. */
     Outcome poll(List<Application> applications, Optional<Outcome> ownCheck) {
-        List<String> names = applications.stream().map(Application::name).toList();
-        ApplicationStatus.listOfStep(context).stream()
-                .map(ApplicationStatus::application)
-                .filter(name -> !names.contains(name) && !Application.isReserved(name))
-                .forEach(this::closeRemoved);
+        List<String> names =
+                new ArrayList<>(applications.stream().map(Application::name).toList());
         List<StepObjection> objections = new ArrayList<>();
+        List<String> closed = new ArrayList<>();
+        for (String name : listRemoved(names)) {
+            if (closeRemoved(name)) {
+                closed.add(name);
+            } else {
+                names.add(name);
+                objections.add(ApplicationCutover.objectToRemoval(name));
+            }
+        }
         applications.forEach(application -> advance(application).ifPresent(objections::add));
-        advanceUnclaimed(applications, ownCheck);
+        // An earlier answer did not cover the clients of the applications that were removed since.
+        boolean asksUnclaimed = ownCheck.isEmpty()
+                || (!closed.isEmpty() && context.confirmation().isPresent());
+        if (asksUnclaimed) {
+            askUnclaimed(applications, closed);
+        } else {
+            reportUnclaimed(applications, ownCheck.get());
+        }
+        List<String> withUnclaimed = concat(names, List.of(Application.UNCLAIMED));
         if (ownCheck.isPresent()
-                && ApplicationCutover.summarize(context, names, Duration.ZERO) instanceof Outcome.Done done) {
+                && ApplicationCutover.summarize(context, asksUnclaimed ? withUnclaimed : names, Duration.ZERO)
+                        instanceof Outcome.Done done) {
             return ownCheck.get() instanceof Outcome.Done checked
                     ? new Outcome.Done(concat(done.evidence(), checked.evidence()))
                     : ownCheck.get();
         }
         ownCheck.map(StepObjections::listIn).ifPresent(objections::addAll);
-        return addBriefing(summarize(concat(names, List.of(Application.UNCLAIMED)), objections));
+        return addBriefing(summarize(withUnclaimed, objections));
     }
 
     /** Keeps what the gate shows with its question, such as the expected downtime. */
@@ -76,25 +91,43 @@ record SplitGatePoll(
         return outcome instanceof Outcome.Done done ? new Outcome.Done(concat(done.evidence(), lines)) : outcome;
     }
 
-    private void closeRemoved(String name) {
+    private List<String> listRemoved(List<String> declared) {
+        return ApplicationStatus.listOfStep(context).stream()
+                .map(ApplicationStatus::application)
+                .filter(name -> !declared.contains(name) && !Application.isReserved(name))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns false if the application is unfinished and not waived. It then keeps its question, in case it is declared again. */
+    private boolean closeRemoved(String name) {
         ApplicationCutover cutover = ApplicationCutover.of(context, name);
+        StepObjection objection = ApplicationCutover.objectToRemoval(name);
+        boolean isFinished = cutover.status().state().isDone()
+                && ApplicationAnswer.find(context.notes(), cutover.status(), ApplicationAnswer.Kind.GO_BACK)
+                        .isEmpty();
+        if (!isFinished && !StepObjections.isWaived(context, objection.name())) {
+            cutover.observe(objection.detail());
+            return false;
+        }
         String reason = "It was removed from the cluster's applications, so its clients count as unclaimed";
         cutover.takeGoBackRequest();
         cutover.refuseGoBack(reason);
         cutover.markAccepted(reason);
+        return true;
     }
 
     private Optional<StepObjection> advance(Application application) {
         ApplicationCutover cutover = ApplicationCutover.of(context, application.name());
-        boolean isWaived = StepObjections.isWaived(context, WAIVER_TYPE + ":" + application.name());
+        boolean isWaived = StepObjections.isWaived(context, ApplicationCutover.WAIVER_TYPE + ":" + application.name());
         Optional<String> obstacle = ApplicationAnswer.find(
                         context.notes(), cutover.status(), ApplicationAnswer.Kind.GO_BACK)
                 .filter(request -> !isWaived)
                 .flatMap(request -> returnObstacle.get());
         if (obstacle.isPresent()) {
             cutover.waitFor(obstacle.get());
-            return Optional.of(
-                    StepObjection.waivable(WAIVER_TYPE, application.name(), "It waits to go back. " + obstacle.get()));
+            return Optional.of(StepObjection.waivable(
+                    ApplicationCutover.WAIVER_TYPE, application.name(), "It waits to go back. " + obstacle.get()));
         }
         String key = cutover.takeGoBackRequest()
                 ? BACK
@@ -116,7 +149,8 @@ record SplitGatePoll(
         }
         findGoBackRefusal(key).ifPresentOrElse(cutover::refuseGoBack, cutover::offerGoBack);
         return isAnswered && verdict.result() == Verdict.Result.CONTRADICTED
-                ? Optional.of(StepObjection.waivable(WAIVER_TYPE, application.name(), verdict.detail()))
+                ? Optional.of(
+                        StepObjection.waivable(ApplicationCutover.WAIVER_TYPE, application.name(), verdict.detail()))
                 : Optional.empty();
     }
 
@@ -158,23 +192,31 @@ record SplitGatePoll(
     }
 
     /** The question is asked even if no unclaimed client is seen, because one may be switched off. */
-    private void advanceUnclaimed(List<Application> applications, Optional<Outcome> ownCheck) {
+    private void askUnclaimed(List<Application> applications, List<String> removed) {
         ApplicationCutover cutover = ApplicationCutover.of(context, Application.UNCLAIMED);
+        String key = removed.isEmpty() ? FIRST : "with " + String.join(",", removed);
+        if (ask(cutover, key, describeTask(key), gate.step() instanceof GeneralStep.Webhook)) {
+            cutover.markAccepted(describeUnclaimed(applications));
+        } else {
+            cutover.observe(describeUnclaimed(applications));
+        }
+    }
+
+    private String describeUnclaimed(List<Application> applications) {
         List<String> clients = reading.remaining().stream()
                 .filter(client -> client.isUnclaimed(applications))
                 .map(ObservedClient::description)
                 .toList();
-        String seen = clients.isEmpty()
+        return clients.isEmpty()
                 ? "Convoy knows of no unclaimed client on " + reading.origin()
                 : Plurals.format(clients.size(), "unclaimed client") + " on " + reading.origin() + ": "
                         + clients.stream().limit(MAX_LISTED_CLIENTS).collect(Collectors.joining("; "));
-        if (ownCheck.isEmpty()) {
-            if (ask(cutover, FIRST, describeTask(FIRST), gate.step() instanceof GeneralStep.Webhook)) {
-                cutover.markAccepted(seen);
-            } else {
-                cutover.observe(seen);
-            }
-        } else if (!(ownCheck.get() instanceof Outcome.Done)) {
+    }
+
+    private void reportUnclaimed(List<Application> applications, Outcome ownCheck) {
+        ApplicationCutover cutover = ApplicationCutover.of(context, Application.UNCLAIMED);
+        String seen = describeUnclaimed(applications);
+        if (!(ownCheck instanceof Outcome.Done)) {
             cutover.waitFor(seen);
         } else if (context.confirmation().isPresent()) {
             cutover.markAccepted(seen);

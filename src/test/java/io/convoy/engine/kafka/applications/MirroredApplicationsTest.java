@@ -337,4 +337,17 @@ class MirroredApplicationsTest {
 
         assertThat(rig.questions()).containsExactly("shop STOP");
     }
+
+    @Test
+    void aRemovedApplicationKeepsItsQuestionUntilItIsWaived() {
+        assertThat(rig.questions()).containsExactly("mail STOP");
+        rig.declare(SHOP);
+
+        assertThat(rig.objections()).containsExactly("application:mail");
+        assertThat(rig.status("mail").findOpenQuestion()).isPresent();
+
+        rig.waive("application", "mail");
+        assertThat(rig.objections()).isEmpty();
+        assertThat(rig.questions()).containsExactly("unclaimed STOP");
+    }
 }

@@ -11,7 +11,10 @@ import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.migration.execution.applications.ApplicationProbe.Verdict.Result;
 import io.convoy.migration.execution.applications.ApplicationStatus.State;
 import io.convoy.migration.execution.guard.ClientGateProof;
+import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.GateBriefing;
+import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -58,6 +61,31 @@ class ApplicationGatesTest {
                     Duration.ofMinutes(1),
                     (application, isGoingBack) -> Result.PROVEN.because("seen"));
         }
+    }
+
+    @Test
+    void removingAnApplicationThatIsGoingBackNeedsAWaiverAndANewAnswerForUnclaimedClients() {
+        confirmation = Optional.of("all have moved");
+        poll();
+        gate.answer("billing");
+        poll();
+        gate.goBack("billing");
+        gate.answer("search");
+        Application billing = gate.applications.remove(0);
+
+        List<StepObjection> objections = StepObjections.listIn(pollTwice());
+        assertThat(objections).extracting(StepObjection::name).containsExactly("application:billing");
+
+        gate.applications.add(billing);
+        assertThat(StepObjections.listIn(poll())).isEmpty();
+        assertThat(gate.openQuestionOf("billing")).isEqualTo("move clients from new to old");
+
+        gate.applications.remove(billing);
+        Waiver.save(notes, new Waiver(objections.get(0), "shut down", "bob", now));
+        assertThat(pollTwice()).isInstanceOf(Outcome.NeedsOperator.class);
+        assertThat(gate.stateOf(Application.UNCLAIMED)).isEqualTo(State.ASKED);
+        gate.answer(Application.UNCLAIMED);
+        assertThat(poll()).isInstanceOf(Outcome.Done.class);
     }
 
     @Test
@@ -192,6 +220,11 @@ class ApplicationGatesTest {
 
         assertThat(pollTwice()).isInstanceOf(Outcome.NeedsOperator.class);
         assertThat(gate.calls).isEmpty();
+        gate.answer(Application.UNCLAIMED);
+        assertThat(StepObjections.listIn(poll()))
+                .hasSize(2)
+                .allSatisfy(objection -> Waiver.save(notes, new Waiver(objection, "shut down", "bob", now)));
+        poll();
         gate.answer(Application.UNCLAIMED);
         assertThat(poll()).isInstanceOf(Outcome.Done.class);
     }
