@@ -2,12 +2,14 @@ package io.convoy.program.monitoring;
 
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
+import io.convoy.program.rules.admission.HealthResult;
 import io.convoy.program.rules.admission.HealthState;
 import io.convoy.program.rules.model.HealthCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * How a health check would have behaved in the last seven days, sampled once a minute.
@@ -35,7 +37,8 @@ public record Backtest(String name, Optional<HoldTotals> lastWeek, Optional<Stri
         int missingSteps = 0;
         for (Instant at = from.plus(STEP); !at.isAfter(until); at = at.plus(STEP)) {
             boolean wasHeld = state.failure().isPresent();
-            state = state.withResult(results.getOrDefault(at, false) ? Optional.empty() : Optional.of("failed"), at);
+            Optional<String> failure = results.getOrDefault(at, false) ? Optional.empty() : Optional.of("failed");
+            state = state.withResult(new HealthResult(failure, Set.of(), Set.of()), at);
             if (state.failure().isPresent()) {
                 holds += wasHeld ? 0 : 1;
                 heldSteps++;

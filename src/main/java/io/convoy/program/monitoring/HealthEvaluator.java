@@ -1,6 +1,7 @@
 package io.convoy.program.monitoring;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.program.rules.admission.HealthResult;
 import io.convoy.program.rules.model.HealthCheck;
 import io.convoy.program.rules.model.HealthQuery;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Asks Prometheus whether a health check passes now, and how it would have behaved last week. Call it outside transactions. */
 @ApplicationScoped
@@ -26,36 +28,44 @@ public class HealthEvaluator {
         this.clock = clock;
     }
 
-    /** Returns why the check fails. It passes only if there is a series, and every series is 1. */
-    Optional<String> findProblem(HealthCheck check) {
+    /** An evaluation passes only if there is a series, and every series is 1. */
+    HealthResult evaluate(HealthCheck check) {
         try {
             return judge(servers.createClient().evaluate(HealthQuery.toCondition(check.query())));
         } catch (RuntimeException e) {
-            return Optional.of(describe(e));
+            return HealthResult.withoutData(describe(e));
         }
     }
 
-    private static Optional<String> judge(JsonNode data) {
-        List<String> values =
-                switch (data.path("resultType").asText()) {
-                    case "scalar" -> List.of(data.at("/result/1").asText());
-                    case "vector" ->
-                        data.path("result")
-                                .valueStream()
-                                .map(series -> series.at("/value/1").asText())
-                                .toList();
-                    default -> throw new IllegalStateException("its query must return an instant vector or a scalar");
-                };
-        List<String> failed =
-                values.stream().filter(value -> !value.equals("1")).toList();
-        if (values.isEmpty()) {
-            return Optional.of("its query returns no data");
+    private static HealthResult judge(JsonNode data) {
+        Map<String, String> values = new TreeMap<>();
+        switch (data.path("resultType").asText()) {
+            case "scalar" -> values.put("{}", data.at("/result/1").asText());
+            case "vector" ->
+                data.path("result")
+                        .forEach(series -> values.merge(
+                                identify(series),
+                                series.at("/value/1").asText(),
+                                (one, other) -> one.equals("1") ? other : one));
+            default -> throw new IllegalStateException("its query must return an instant vector or a scalar");
         }
-        return failed.stream()
+        if (values.isEmpty()) {
+            return HealthResult.withoutData("its query returns no data");
+        }
+        Map<String, String> failed = new TreeMap<>(values);
+        failed.values().removeIf("1"::equals);
+        Optional<String> problem = failed.values().stream()
                 .findFirst()
                 .map(value -> value.equals("0")
                         ? "its condition is false for " + failed.size() + " of " + values.size() + " series"
                         : shorten("its query returns " + value + " instead of 1 or 0: compare it with a limit"));
+        return new HealthResult(problem, values.keySet(), failed.keySet());
+    }
+
+    private static String identify(JsonNode series) {
+        return new TreeMap<>(PrometheusClient.toLabels(series.path("metric")))
+                .toString()
+                .replaceAll("\\p{Cntrl}", " ");
     }
 
     public List<Backtest> backtest(List<HealthCheck> checks) {
@@ -68,7 +78,7 @@ public class HealthEvaluator {
             PrometheusClient prometheus = servers.createClient();
             String condition = HealthQuery.toCondition(check.query());
             JsonNode current = prometheus.evaluate(condition);
-            Optional<String> problem = judge(current);
+            Optional<String> problem = judge(current).problem();
             String vector = (current.path("resultType").asText().equals("scalar") ? "vector(" : "(") + condition + ")";
             Map<Instant, Boolean> results = new HashMap<>();
             prometheus

@@ -33,6 +33,6 @@ class HealthMonitor {
                 .filter(state -> state.isDue(now))
                 .map(HealthState::check)
                 .forEach(check -> tasks.submitIfIdle(
-                        check.name(), () -> ledger.recordResult(check, evaluator.findProblem(check), now)));
+                        check.name(), () -> ledger.recordResult(check, evaluator.evaluate(check), now)));
     }
 }

@@ -156,7 +156,10 @@ final class PrometheusClient {
     }
 
     private JsonNode post(String path, Map<String, String> form) {
-        return readData(http.postForm(URI.create(apiUrl + path), form, headers));
+        // Thanos would otherwise answer from the stores that it reaches. Prometheus ignores the parameter.
+        Map<String, String> strictForm = new HashMap<>(form);
+        strictForm.put("partial_response", "false");
+        return readData(http.postForm(URI.create(apiUrl + path), strictForm, headers));
     }
 
     private static JsonNode readData(HookReply reply) {
@@ -175,10 +178,16 @@ final class PrometheusClient {
             throw new IllegalStateException("Prometheus answered with the status " + response.status()
                     + " and no result: check the settings in convoy.monitoring");
         }
+        // Only this prefix tells advice on the query from a storage's failure, whose text may contain a URL.
+        if (body.path("warnings").valueStream().anyMatch(warning -> !warning.asText()
+                .startsWith("PromQL "))) {
+            throw new IllegalStateException(
+                    "Prometheus warns that its answer may be incomplete: run the query there to see which storage fails");
+        }
         return body.path("data");
     }
 
-    private static Map<String, String> toLabels(JsonNode labels) {
+    static Map<String, String> toLabels(JsonNode labels) {
         return labels.propertyStream().collect(Collectors.toMap(Map.Entry::getKey, label -> label.getValue()
                 .asText()));
     }

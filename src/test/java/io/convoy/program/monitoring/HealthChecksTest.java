@@ -80,10 +80,21 @@ class HealthChecksTest {
             get("/ui/program").then().body(containsString("is failing"), containsString("A health check holds"));
             get("/api/v1/program/timeline").then().statusCode(200);
 
+            prometheus.setMetrics("127.0.0.1", "errors{app=\"a\"} 0\n");
+            await().atMost(PATIENCE)
+                    .until(
+                            () -> run("get", "checks", "-o", "json"),
+                            checks -> checks.contains("HEALTHY") || checks.contains("vanished"));
+            assertThat(run("get", "checks", "-o", "json")).contains("FAILING", "app=b");
+
             prometheus.setMetrics("127.0.0.1", formatMetrics(0));
             awaitReason(cluster, "creating the new nodes");
+
+            prometheus.addFailingRemoteStorage();
+            awaitReason(cluster, "may be incomplete");
         }
-        awaitReason(cluster, "The request to Prometheus failed");
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(run("get", "checks", "-o", "json"))
+                .contains("FAILING", "The request to Prometheus failed"));
         run("rollback", cluster.value());
         awaitReason(cluster, "undoing creating the new nodes");
 

@@ -17,6 +17,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -151,6 +152,15 @@ public final class PrometheusForTests implements AutoCloseable {
                             .allMatch(target -> target.health().equals("up")
                                     && hasData("up{instance='" + target.instance() + "'} == 1"));
         });
+    }
+
+    /** Makes every query also read from a path of this server that does not exist. */
+    void addFailingRemoteStorage() throws IOException, InterruptedException {
+        Files.writeString(
+                directory.resolve("prometheus.yml"),
+                "remote_read: [{url: '" + url + "/missing', read_recent: true}]\n",
+                StandardOpenOption.APPEND);
+        send("POST", "/-/reload");
     }
 
     boolean hasData(String expression) {

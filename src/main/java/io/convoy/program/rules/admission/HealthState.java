@@ -2,10 +2,14 @@ package io.convoy.program.rules.admission;
 
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.DurationText;
+import io.convoy.common.base.Texts;
 import io.convoy.program.rules.model.HealthCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What Convoy knows about one health check. A check holds its clusters unless a recent evaluation has shown them to be healthy.
@@ -15,6 +19,7 @@ import java.util.Optional;
  * @param failure the failure whose hold has not ended
  * @param healthySince since when every evaluation has passed
  * @param ignoredUntil the end of an operator's override
+ * @param failedSeries the series that have failed since the last recovery or override; the check fails while one is missing
  */
 public record HealthState(
         HealthCheck check,
@@ -22,12 +27,14 @@ public record HealthState(
         Optional<String> problem,
         Optional<Failure> failure,
         Optional<Instant> healthySince,
-        Optional<Instant> ignoredUntil) {
+        Optional<Instant> ignoredUntil,
+        Set<String> failedSeries) {
 
     private static final Duration OVERRIDE_DURATION = Duration.ofHours(1);
     /** How long a result outlasts its interval. It covers the timeout of the next query. */
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(45);
 
+    private static final int MAX_SERIES_LENGTH = 200;
     private static final String NO_RESULT = "it has no recent result";
 
     /** The beginning of a hold, and the problem that caused it. */
@@ -35,15 +42,15 @@ public record HealthState(
 
     public static HealthState unevaluated(HealthCheck check, Instant now) {
         return new HealthState(
-                check, now, Optional.of(NO_RESULT), Optional.empty(), Optional.empty(), Optional.empty());
+                check, now, Optional.of(NO_RESULT), Optional.empty(), Optional.empty(), Optional.empty(), Set.of());
     }
 
     public boolean isDue(Instant now) {
         return problem.equals(Optional.of(NO_RESULT)) || !now.isBefore(checkedAt.plus(check.intervalOrDefault()));
     }
 
-    /** Returns the state after an evaluation, which has passed if {@code newProblem} is empty. */
-    public HealthState withResult(Optional<String> newProblem, Instant now) {
+    public HealthState withResult(HealthResult result, Instant now) {
+        Optional<String> newProblem = result.problem().or(() -> describeVanishedSeries(result));
         if (newProblem.isPresent()) {
             // The clusters were unobserved since an expired result, so a soak that ended meanwhile does not count.
             Failure current = failure.orElse(new Failure(isExpired(now) ? checkedAt : now, newProblem.get()));
@@ -53,7 +60,9 @@ public record HealthState(
                     newProblem,
                     isIgnored(now) ? Optional.empty() : Optional.of(current),
                     Optional.empty(),
-                    ignoredUntil);
+                    ignoredUntil,
+                    Stream.concat(failedSeries.stream(), result.failedSeries().stream())
+                            .collect(Collectors.toSet()));
         }
         Instant since = healthySince.filter(time -> !isExpired(now)).orElse(now);
         boolean hasRecovered = !now.isBefore(since.plus(check.healthyForOrDefault()));
@@ -63,20 +72,38 @@ public record HealthState(
                 Optional.empty(),
                 hasRecovered ? Optional.empty() : failure,
                 Optional.of(since),
-                hasRecovered ? Optional.empty() : ignoredUntil);
+                hasRecovered ? Optional.empty() : ignoredUntil,
+                hasRecovered ? Set.of() : failedSeries);
+    }
+
+    private Optional<String> describeVanishedSeries(HealthResult result) {
+        return failedSeries.stream()
+                .filter(series -> !result.series().contains(series))
+                .sorted()
+                .findFirst()
+                .map(series -> "the series " + Texts.truncate(series, MAX_SERIES_LENGTH)
+                        + " failed and has vanished. If it is gone for good: convoy release "
+                        + HoldScope.of(check).value());
     }
 
     /** Ends the hold. Failures are then ignored for an hour, or until the check has recovered. */
     public HealthState withOverride(Instant now) {
         return new HealthState(
-                check, checkedAt, problem, Optional.empty(), healthySince, Optional.of(now.plus(OVERRIDE_DURATION)));
+                check,
+                checkedAt,
+                problem,
+                Optional.empty(),
+                healthySince,
+                Optional.of(now.plus(OVERRIDE_DURATION)),
+                Set.of());
     }
 
     /** Returns the state of an edited check. Its hold stays, but the results of another query do not count. */
     public HealthState withCheck(HealthCheck edited, Instant now) {
         return edited.query().equals(check.query())
-                ? new HealthState(edited, checkedAt, problem, failure, healthySince, ignoredUntil)
-                : new HealthState(edited, now, Optional.of(NO_RESULT), failure, Optional.empty(), Optional.empty());
+                ? new HealthState(edited, checkedAt, problem, failure, healthySince, ignoredUntil, failedSeries)
+                : new HealthState(
+                        edited, now, Optional.of(NO_RESULT), failure, Optional.empty(), Optional.empty(), Set.of());
     }
 
     public Optional<String> findProblem(Instant now) {

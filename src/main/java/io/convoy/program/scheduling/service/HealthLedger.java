@@ -4,6 +4,7 @@ import io.convoy.audit.log.AuditLog;
 import io.convoy.common.base.Actor;
 import io.convoy.common.database.SandboxMode;
 import io.convoy.migration.execution.runner.AdmissionLocks;
+import io.convoy.program.rules.admission.HealthResult;
 import io.convoy.program.rules.admission.HealthState;
 import io.convoy.program.rules.admission.Hold;
 import io.convoy.program.rules.admission.HoldScope;
@@ -50,10 +51,10 @@ public class HealthLedger {
     }
 
     /** Stores a result, unless the query has changed or another instance has stored a later result. */
-    public void recordResult(HealthCheck check, Optional<String> problem, Instant startedAt) {
+    public void recordResult(HealthCheck check, HealthResult result, Instant startedAt) {
         lockAndFind(HoldScope.of(check))
                 .filter(state -> state.check().query().equals(check.query()) && !startedAt.isBefore(state.checkedAt()))
-                .ifPresent(state -> update(state, state.withResult(problem, startedAt), Actor.CONVOY));
+                .ifPresent(state -> update(state, state.withResult(result, startedAt), Actor.CONVOY));
     }
 
     /** Adopts the checks of a program that is being saved. A sandbox reaches no Prometheus, so it ignores them. */

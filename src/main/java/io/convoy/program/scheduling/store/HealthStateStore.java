@@ -1,5 +1,7 @@
 package io.convoy.program.scheduling.store;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.convoy.common.base.Json;
 import io.convoy.common.database.Sql;
 import io.convoy.program.rules.admission.HealthState;
 import io.convoy.program.rules.model.HealthCheck;
@@ -10,6 +12,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 
 /** Stores the states of the health checks in the caller's transaction. Writers must hold the program's lock. */
@@ -31,7 +34,7 @@ public class HealthStateStore {
         remove(check.name());
         sql.execute(
                 "insert into health_check (name, selector, query, healthy_millis, every_millis, checked_at, problem, held_since,"
-                        + " held_because, healthy_since, ignored_until) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        + " held_because, healthy_since, ignored_until, failed_series) values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 check.name(),
                 check.select().map(Selector::text).orElse(null),
                 check.query(),
@@ -42,7 +45,8 @@ public class HealthStateStore {
                 state.failure().map(HealthState.Failure::since).orElse(null),
                 state.failure().map(HealthState.Failure::problem).orElse(null),
                 state.healthySince().orElse(null),
-                state.ignoredUntil().orElse(null));
+                state.ignoredUntil().orElse(null),
+                Json.write(state.failedSeries()));
     }
 
     public void remove(String name) {
@@ -62,6 +66,10 @@ public class HealthStateStore {
                 Optional.ofNullable(row.getString("problem")),
                 Sql.readInstant(row, "held_since").map(since -> new HealthState.Failure(since, heldBecause)),
                 Sql.readInstant(row, "healthy_since"),
-                Sql.readInstant(row, "ignored_until"));
+                Sql.readInstant(row, "ignored_until"),
+                Json.parse(row.getString("failed_series"))
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .collect(Collectors.toSet()));
     }
 }

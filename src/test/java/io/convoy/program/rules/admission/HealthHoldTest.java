@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,8 +24,30 @@ class HealthHoldTest {
             "errors < 1",
             Optional.of(Duration.ofSeconds(30)),
             Optional.empty());
-    private static final Optional<String> PASSED = Optional.empty();
-    private static final Optional<String> FAILED = Optional.of("no data");
+    private static final HealthResult PASSED = new HealthResult(Optional.empty(), Set.of("a"), Set.of());
+    private static final HealthResult FAILED = HealthResult.withoutData("no data");
+
+    @Test
+    void aFailedSeriesMustPassAgainOrBeReleased() {
+        HealthResult both = new HealthResult(Optional.empty(), Set.of("a", "b"), Set.of());
+        HealthState vanished = HealthState.unevaluated(CHECK, NOON)
+                .withResult(new HealthResult(Optional.of("false"), both.series(), Set.of("b")), NOON)
+                .withResult(FAILED, after(5))
+                .withResult(both, after(10))
+                .withResult(PASSED, after(20))
+                .withResult(PASSED, after(60));
+
+        assertThat(vanished.findHold(after(60))).isPresent();
+        assertThat(vanished.withResult(both, after(70))
+                        .withResult(both, after(100))
+                        .withResult(PASSED, after(110))
+                        .findHold(after(110)))
+                .isEmpty();
+        assertThat(vanished.withOverride(after(60))
+                        .withResult(PASSED, after(4000))
+                        .findHold(after(4000)))
+                .isEmpty();
+    }
 
     @Test
     void aCheckWithoutARecentResultHolds() {
