@@ -12,6 +12,7 @@ import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.ImportReport;
 import io.convoy.cli.output.LineDifference;
 import io.convoy.cli.output.PlanDifferenceFormatter;
+import io.convoy.program.rules.document.ProgramFile;
 import io.convoy.program.rules.document.ProgramSerializer;
 import io.convoy.program.scheduling.service.ProgramVersions;
 import io.convoy.web.api.inventory.ImportBody;
@@ -101,9 +102,13 @@ final class DiffCommand {
             @Mixin CommandSession session)
             throws IOException {
         ConvoyClient client = session.client();
-        List<String> currentLines = splitLines(client.getAs("/program", YAML));
+        ProgramFile current =
+                ProgramSerializer.parseDownload(client.get("/program").toString());
+        List<String> currentLines = splitLines(ProgramSerializer.toYaml(current.program()));
         if (one != null && !isVersion(one)) {
-            String fileYaml = ProgramSerializer.toYaml(ProgramSerializer.parse(Files.readString(requireReadable(one))));
+            String fileYaml =
+                    ProgramSerializer.toYaml(ProgramSerializer.parseFile(Files.readString(requireReadable(one)))
+                            .applyTo(current));
             return showDifferences(session, LineDifference.diff(currentLines, splitLines(fileYaml)));
         }
         List<String> earlierLines = fetchVersionLines(client, one == null ? findPreviousVersion(client) : one);

@@ -4,8 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.convoy.cli.client.ConvoyClient;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.Launcher;
+import io.convoy.cli.output.LineDifference;
 import io.convoy.cli.output.Listing;
+import io.convoy.program.rules.document.ProgramSerializer;
 import io.convoy.program.rules.document.Selection;
+import io.convoy.program.rules.model.Program;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,8 +30,12 @@ import picocli.CommandLine.Parameters;
  */
 @Command(
         name = "program",
-        description = "Show the program (limits, windows, waves), or replace it with FILE, YAML or JSON.",
-        footer = {"", "To see first what FILE would change, use convoy diff program FILE."},
+        description = "Show the program (limits, windows, waves), or apply FILE, YAML or JSON.",
+        footer = {
+            "",
+            "The deadline, cutover dates and calendars that FILE never had are kept.",
+            "To see first what FILE would change, use convoy diff program FILE."
+        },
         mixinStandardHelpOptions = true)
 final class ProgramCommand implements Callable<Integer> {
 
@@ -66,6 +74,7 @@ final class ProgramCommand implements Callable<Integer> {
                             : results.findValuesAsText("summary"));
             return 0;
         }
+        List<String> before = file == null ? List.of() : toLines(client.get("/program"));
         Optional<JsonNode> saved = file == null
                 ? Optional.empty()
                 : Optional.of(
@@ -80,6 +89,12 @@ final class ProgramCommand implements Callable<Integer> {
         } else {
             session.printMessages(formatProgram(client));
         }
+        // The first program has nothing to be compared with.
+        if (saved.isPresent()
+                && !before.equals(
+                        ProgramSerializer.toYaml(Program.EMPTY).lines().toList())) {
+            session.printWarnings(describeChanges(before, toLines(saved.get())));
+        }
         saved.filter(program -> program.has("healthChecks"))
                 .ifPresent(program -> session.printWarnings(
                         runBacktest(client, program.toString().getBytes(StandardCharsets.UTF_8))
@@ -88,6 +103,21 @@ final class ProgramCommand implements Callable<Integer> {
                                 .map("# "::concat)
                                 .toList()));
         return 0;
+    }
+
+    private static List<String> toLines(JsonNode program) {
+        return ProgramSerializer.toYaml(
+                        ProgramSerializer.parseDownload(program.toString()).program())
+                .lines()
+                .toList();
+    }
+
+    /** Returns the difference as comments, so that the output remains a program. */
+    private static List<String> describeChanges(List<String> before, List<String> after) {
+        List<String> difference = LineDifference.diff(before, after);
+        return Stream.concat(Stream.of(difference.isEmpty() ? "No changes" : "Changes:"), difference.stream())
+                .map("# "::concat)
+                .toList();
     }
 
     private static JsonNode runBacktest(ConvoyClient client, byte[] program) {

@@ -143,6 +143,28 @@ class DailyCommandsTest {
     }
 
     @Test
+    void aProgramFileRemovesOnlyADeadlineThatItHad() throws IOException {
+        String waves = "waves: [{name: daily, clusters: [" + shop + "]}]\n";
+        Path file = directory.resolve("own.yaml");
+        done("program", Files.writeString(file, waves + "deadline: 2098-01-01").toString());
+        assertThat(done("program", Files.writeString(file, waves).toString()).lines())
+                .noneMatch(line -> line.startsWith("deadline"));
+        done("schedule", "deadline", "2099-01-31");
+
+        assertThat(done(
+                        "program",
+                        Files.writeString(file, waves + "limits: {clusters: 7}").toString()))
+                .contains("\ndeadline: \"2099-01-31\"", "# +   clusters: 7");
+        assertThat(done("diff", "program", file.toString())).contains("No differences");
+
+        done(
+                "program",
+                Files.writeString(file, done("program").replaceAll("(?m)^deadline.*", ""))
+                        .toString());
+        assertThat(done("program")).doesNotContain("deadline");
+    }
+
+    @Test
     void diffExitsWithCodeTwoWhenThereAreDifferences() throws IOException {
         Path other =
                 Files.writeString(directory.resolve("other.yaml"), "waves: [{name: daily, clusters: [" + shop + "]}]");

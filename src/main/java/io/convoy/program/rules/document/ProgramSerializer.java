@@ -2,6 +2,7 @@ package io.convoy.program.rules.document;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
@@ -80,6 +81,10 @@ public final class ProgramSerializer {
      * of each problem.
      */
     public static Program parse(String text) {
+        return parseFile(text).program();
+    }
+
+    public static ProgramFile parseFile(String text) {
         checkLength(text);
         return ProgramProblemLocator.withProblemLocations(text, () -> parseAndValidate(text));
     }
@@ -92,7 +97,7 @@ public final class ProgramSerializer {
         }
     }
 
-    private static Program parseAndValidate(String text) {
+    private static ProgramFile parseAndValidate(String text) {
         if (INVENTORY.matcher(text).find()) {
             throw Refusal.invalid(
                     "This is an inventory, not a program; nothing was changed. Import it: convoy import FILE",
@@ -100,12 +105,12 @@ public final class ProgramSerializer {
         }
         rejectYamlReferences(text);
         try {
-            Program program = Optional.ofNullable(YAML.readValue(text, ProgramDocument.class))
+            ProgramFile file = Optional.ofNullable(YAML.readValue(text, ProgramDocument.class))
                     .orElseThrow(() -> Refusal.invalid("The program is empty; nothing was changed", List.of()))
                     .requireValidHeader()
-                    .toProgram();
-            ProgramValidator.validate(program);
-            return program;
+                    .toFile();
+            ProgramValidator.validate(file.program());
+            return file;
         } catch (JsonProcessingException e) {
             throw Refusal.invalid(
                     "This is not a program; nothing was changed", List.of(ProgramErrorTranslator.toProblem(e)));
@@ -143,6 +148,27 @@ public final class ProgramSerializer {
         return Json.write(YAML, program);
     }
 
+    public static String formatJsonFile(ProgramFile file) {
+        return Json.write(JSON, Download.of(file));
+    }
+
+    public static String formatYamlFile(ProgramFile file) {
+        return Json.write(YAML, Download.of(file));
+    }
+
+    /** Reads the server's own program, which an earlier release may have accepted under other rules. */
+    public static ProgramFile parseDownload(String json) {
+        return Json.read(JSON, json, ProgramDocument.class, "The program").toFile();
+    }
+
+    private record Download(@JsonUnwrapped Program program, Optional<String> knownEntries) {
+        static Download of(ProgramFile file) {
+            return new Download(
+                    file.program(),
+                    Optional.of(String.join(" ", file.knownEntries())).filter(text -> !text.isEmpty()));
+        }
+    }
+
     /** A migration program with the optional {@code apiVersion} and {@code kind} header of its file. */
     private record ProgramDocument(
             Optional<String> apiVersion,
@@ -157,7 +183,8 @@ public final class ProgramSerializer {
             List<Hook> hooks,
             Optional<LocalDate> deadline,
             List<AgreedCutover> cutovers,
-            List<HealthCheck> healthChecks) {
+            List<HealthCheck> healthChecks,
+            Optional<String> knownEntries) {
 
         /** Rejects a header that names another kind of document or another API version. */
         ProgramDocument requireValidHeader() {
@@ -170,6 +197,10 @@ public final class ProgramSerializer {
             actual.filter(value -> !value.equals(expected)).ifPresent(value -> {
                 throw Refusal.invalidAt("/" + key, key + " is " + expected + " here, not '" + value + "'");
             });
+        }
+
+        ProgramFile toFile() {
+            return new ProgramFile(toProgram(), ProgramEntry.parseDigests(knownEntries.orElse("")));
         }
 
         Program toProgram() {

@@ -36,7 +36,7 @@ public record ImportedCalendar(
      * that name, but called the freezes {@code NAME-1}, {@code NAME-2} and so on and gave each a time zone. For such an
      * import, the name is derived from the first freeze.
      */
-    private static Optional<String> findCalendar(ChangeFreeze freeze) {
+    public static Optional<String> findCalendar(ChangeFreeze freeze) {
         boolean isFirstOfOldImport =
                 freeze.name().matches(".+-1") && freeze.timeZone().isPresent();
         return freeze.calendar()

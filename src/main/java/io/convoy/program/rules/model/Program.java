@@ -82,6 +82,13 @@ public record Program(
                 healthChecks);
     }
 
+    /** Returns a program that has only the windows and freezes of a calendar. */
+    public Program extractCalendar(String name) {
+        return EMPTY.withWindowsAndFreezes(
+                windows.stream().filter(window -> isFromCalendar(name, window)).toList(),
+                freezes.stream().filter(freeze -> isFromCalendar(name, freeze)).toList());
+    }
+
     /** Returns a copy without the windows and freezes that were imported from a calendar. */
     public Program withoutCalendar(String name) {
         return withWindowsAndFreezes(

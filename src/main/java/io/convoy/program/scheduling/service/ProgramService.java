@@ -10,6 +10,8 @@ import io.convoy.migration.execution.runner.RunService;
 import io.convoy.program.rules.admission.ProgramRoster;
 import io.convoy.program.rules.document.CalendarFile;
 import io.convoy.program.rules.document.ProgramAuditDetails;
+import io.convoy.program.rules.document.ProgramEntry;
+import io.convoy.program.rules.document.ProgramFile;
 import io.convoy.program.rules.document.ProgramSerializer;
 import io.convoy.program.rules.document.ProgramValidator;
 import io.convoy.program.rules.document.Selection;
@@ -29,7 +31,9 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -66,13 +70,21 @@ public class ProgramService {
      * The current migration program with its version.
      *
      * @param version increases with every change; 0 if no program has been stored yet
+     * @param fileEntries the digests of the {@link ProgramEntry entries} that a file has set
      */
-    public record VersionedProgram(long version, Program program) {}
+    public record VersionedProgram(long version, Program program, Set<String> fileEntries) {
+
+        public ProgramFile toFile() {
+            Set<String> setElsewhere = ProgramEntry.listDigests(program);
+            setElsewhere.removeAll(fileEntries);
+            return new ProgramFile(program, setElsewhere);
+        }
+    }
 
     @Transactional
     public VersionedProgram readProgram() {
         ProgramStore.StoredProgramVersion stored = store.readVersioned();
-        return new VersionedProgram(stored.version(), stored.program());
+        return new VersionedProgram(stored.version(), stored.program(), stored.fileEntries());
     }
 
     /** Returns how many clusters each selector in the migration program matches. */
@@ -89,19 +101,50 @@ public class ProgramService {
     @Transactional
     public VersionedProgram replaceProgram(ProgramChange change, Actor actor) {
         store.lockProgram();
+        return saveProgram(change, store.readVersioned().fileEntries(), actor);
+    }
+
+    /** Like {@link #replaceProgram}, but keeps the dates and calendars that the file has never had. */
+    @Transactional
+    public VersionedProgram applyFile(ProgramFile file, Function<Program, ProgramChange> toChange, Actor actor) {
+        store.lockProgram();
+        return saveProgram(
+                toChange.apply(previewFile(file)),
+                file.listOwnEntries(readProgram().toFile()),
+                actor);
+    }
+
+    /** Returns the program that the file would give. A cluster that the file takes out of all waves loses its date. */
+    @Transactional
+    public Program previewFile(ProgramFile file) {
+        Program merged = file.applyTo(readProgram().toFile());
+        if (merged.equals(file.program())) {
+            return merged;
+        }
+        ProgramValidator.validate(merged);
+        ProgramRoster before = rosterCache.current();
+        ProgramRoster after = rosterCache.buildRoster(merged);
+        return merged.withCutovers(merged.cutovers().stream()
+                .filter(cutover -> after.findMember(cutover.cluster()).isPresent()
+                        || before.findMember(cutover.cluster()).isEmpty()
+                        || file.program().cutovers().contains(cutover))
+                .toList());
+    }
+
+    private VersionedProgram saveProgram(ProgramChange change, Set<String> fileEntries, Actor actor) {
         change.requireBaseVersion(store.readVersion());
         Program program = change.program();
         if (!change.allowEmpty()) {
             rejectEmptySelections(program);
         }
         validateProgram(program);
-        store.saveProgram(program, actor.name(), clock.instant());
+        store.saveProgram(program, fileEntries, actor.name(), clock.instant());
         store.deleteWavesExcept(program.waves().stream().map(Wave::name).collect(Collectors.toSet()));
         Map<String, Object> details = new TreeMap<>(ProgramAuditDetails.describeProgram(program));
         change.nonBlankComment().ifPresent(comment -> details.put("comment", comment));
         audit.record(actor, "program.changed", "program", details);
         health.replaceChecks(program.healthChecks(), actor);
-        return new VersionedProgram(store.readVersion(), program);
+        return new VersionedProgram(store.readVersion(), program, fileEntries);
     }
 
     /**

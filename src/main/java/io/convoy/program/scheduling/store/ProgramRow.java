@@ -19,6 +19,10 @@ class ProgramRow {
     @Column
     String document;
 
+    /** The digests of the entries that a file has set, separated by spaces. */
+    @Column(name = "file_entries")
+    String fileEntries = "";
+
     /** The schedule's version, which increases with every change. It is incremented by the store, not by JPA. */
     @Column
     long version;

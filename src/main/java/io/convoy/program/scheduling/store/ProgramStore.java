@@ -8,6 +8,7 @@ import io.convoy.migration.execution.runner.AdmissionLocks;
 import io.convoy.migration.execution.triggers.InstanceNotifier;
 import io.convoy.program.rules.admission.WaveControlState;
 import io.convoy.program.rules.admission.WaveState;
+import io.convoy.program.rules.document.ProgramEntry;
 import io.convoy.program.rules.document.ProgramSerializer;
 import io.convoy.program.rules.model.Program;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -44,8 +46,9 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
      * The stored migration schedule and its version, read from the database rather than from Hibernate's session cache.
      *
      * @param version increases with every change; 0 if no schedule was stored yet
+     * @param fileEntries the digests of the {@link ProgramEntry entries} that a file has set
      */
-    public record StoredProgramVersion(long version, Program program) {}
+    public record StoredProgramVersion(long version, Program program, Set<String> fileEntries) {}
 
     public Program readProgram() {
         return readVersioned().program();
@@ -53,12 +56,13 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
 
     public StoredProgramVersion readVersioned() {
         return getEntityManager()
-                .createQuery("select version, document from ProgramRow", Object[].class)
+                .createQuery("select version, document, fileEntries from ProgramRow", Object[].class)
                 .getResultStream()
                 .findFirst()
                 .map(row -> new StoredProgramVersion(
-                        (Long) row[0], parser.parseCached((String) row[1]).program()))
-                .orElse(new StoredProgramVersion(0, Program.EMPTY));
+                        (Long) row[0], parser.parseCached((String) row[1]).program(), ProgramEntry.parseDigests((String)
+                                row[2])))
+                .orElse(new StoredProgramVersion(0, Program.EMPTY, Set.of()));
     }
 
     /** Returns the migration program's version, which increases with every change and is 0 before the first. */
@@ -92,11 +96,14 @@ public class ProgramStore implements PanacheRepositoryBase<ProgramRow, Integer>,
         admissionLocks.lockRulesForRead();
     }
 
-    public void saveProgram(Program program, String changedBy, Instant now) {
+    public void saveProgram(Program program, Set<String> fileEntries, String changedBy, Instant now) {
         ProgramRow row = findById(ProgramRow.SINGLETON_ID, LockModeType.PESSIMISTIC_WRITE);
         admissionLocks.lockRulesForWrite();
         ProgramRow updatedRow = row == null ? new ProgramRow() : row;
         updatedRow.document = ProgramSerializer.toJson(program);
+        updatedRow.fileEntries = ProgramEntry.listDigests(program).stream()
+                .filter(fileEntries::contains)
+                .collect(Collectors.joining(" "));
         updatedRow.version++;
         updatedRow.changedAt = now;
         updatedRow.changedBy = changedBy;

@@ -3,6 +3,7 @@ package io.convoy.web.api.program;
 import io.convoy.common.base.Refusal;
 import io.convoy.identity.roles.Permission;
 import io.convoy.program.rules.document.CalendarDefaultZone;
+import io.convoy.program.rules.document.ProgramFile;
 import io.convoy.program.rules.document.ProgramProblemLocator;
 import io.convoy.program.rules.document.ProgramSerializer;
 import io.convoy.program.rules.document.Selection;
@@ -33,6 +34,7 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.eclipse.microprofile.config.inject.ConfigProperty;
 import org.eclipse.microprofile.openapi.annotations.Operation;
@@ -81,11 +83,11 @@ class ProgramResource {
     @Produces(YAML)
     public Response getYaml() {
         ProgramService.VersionedProgram program = programs.readProgram();
-        return toTaggedResponse(program, ProgramSerializer.toYaml(program.program()));
+        return toTaggedResponse(program, ProgramSerializer.formatYamlFile(program.toFile()));
     }
 
     private static Response toJsonResponse(ProgramService.VersionedProgram program) {
-        return toTaggedResponse(program, ProgramSerializer.toJson(program.program()));
+        return toTaggedResponse(program, ProgramSerializer.formatJsonFile(program.toFile()));
     }
 
     private static Response toTaggedResponse(ProgramService.VersionedProgram program, String text) {
@@ -190,7 +192,8 @@ class ProgramResource {
                     + " meantime. It is 422 if the program is invalid: nothing is changed, and `problems` lists each"
                     + " error with its location. A new selector that matches no cluster is an error unless you set"
                     + " `allowEmpty=true`. Use `comment` to give the reason for the change, which appears in the"
-                    + " list of versions.")
+                    + " list of versions. A deadline, cutover date or calendar that another route has set stays,"
+                    + " unless you read the program, remove the entry and send the rest with its `knownEntries`.")
     public Response replaceProgram(
             @BeanParam Preconditions preconditions,
             @QueryParam("allowEmpty") @Nullable String allowEmpty,
@@ -198,13 +201,13 @@ class ProgramResource {
             String document) {
         Optional<Long> expectedVersion =
                 preconditions.resolveExpectedVersion(programs.readProgram().version(), requiresIfMatch.get());
-        Program program = ProgramSerializer.parse(document);
-        ProgramChange change = new ProgramChange(
+        ProgramFile file = ProgramSerializer.parseFile(document);
+        Function<Program, ProgramChange> toChange = program -> new ProgramChange(
                 program,
                 expectedVersion,
                 BooleanQueryParameter.parse("allowEmpty", allowEmpty),
                 Optional.ofNullable(comment).orElse(""));
         return ProgramProblemLocator.withProblemLocations(
-                document, () -> toJsonResponse(programs.replaceProgram(change, caller.actor())));
+                document, () -> toJsonResponse(programs.applyFile(file, toChange, caller.actor())));
     }
 }

@@ -67,7 +67,7 @@ class WhatIfResource {
             }
             return whatIfService.evaluate(programs.readProgram().program(), changes, response::closed);
         }
-        Program program = ProgramSerializer.parse(document);
+        Program program = programs.previewFile(ProgramSerializer.parseFile(document));
         return ProgramProblemLocator.withProblemLocations(
                 document, () -> whatIfService.evaluate(program, changes, response::closed));
     }
