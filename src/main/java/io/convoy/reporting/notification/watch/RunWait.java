@@ -1,6 +1,8 @@
 package io.convoy.reporting.notification.watch;
 
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.run.OperatorRequest;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.Amendment;
 import io.convoy.migration.execution.store.RunReport;
@@ -56,7 +58,7 @@ public record RunWait(Need need, StepId step, RunState.Direction direction, Stri
                         question.isPresent() ? Need.ANSWER : Need.ACTION,
                         id,
                         direction,
-                        firstLine(progress.detail()),
+                        firstLine(question.isPresent() ? progress.detail() : describeTask(progress)),
                         question.orElse("")));
     }
 
@@ -68,6 +70,14 @@ public record RunWait(Need need, StepId step, RunState.Direction direction, Stri
                 amendment.proposal().direction(),
                 firstLine(amendment.describeWait()),
                 "");
+    }
+
+    private static String describeTask(Progress progress) {
+        return progress.request()
+                .flatMap(OperatorRequest::title)
+                .map(progress::prependDetail)
+                .orElse(progress)
+                .detail();
     }
 
     private static String describeQuestion(Step step, PlannedStep planned) {

@@ -22,6 +22,7 @@ import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.SamplePlans;
 import io.convoy.migration.plan.model.Undo;
 import io.convoy.program.rules.admission.WithholdReason;
+import io.convoy.reporting.notification.watch.RunWait;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,6 +99,20 @@ class RunExplainerTest {
                 .doesNotContainIgnoringCase("delete");
         assertThat(explain.apply(Optional.empty()).reason()).contains(stored.describeQuestion());
         assertThat(explain.apply(Optional.of(NOW.plusSeconds(1))).keptBy()).isEmpty();
+    }
+
+    @Test
+    void theExplanationAndTheNoticeUseTheStepsOwnWords() {
+        OperatorRequest request = OperatorRequest.ofConfirmation("Edit the seeds", "Are they edited?", List.of());
+        RunState state = RunState.inProgressAt(0, Direction.FORWARD);
+        Attempt attempt = Attempt.begin(WORK.id(), Direction.FORWARD, 1, 0, NOW)
+                .withProgress(Progress.unmeasured("None stays").withRequest(request), NOW);
+        StepReport step = new StepReport(WORK, StepStatus.UNDER_WAY, List.of(attempt));
+
+        assertThat(RunExplainer.explain(run(state), Optional.of(step), Optional.empty(), List.of())
+                        .reason())
+                .contains("Are they edited?");
+        assertThat(RunWait.find(state, List.of(step)).orElseThrow().reason()).contains("Edit the seeds", "None stays");
     }
 
     @Test
