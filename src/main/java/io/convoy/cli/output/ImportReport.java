@@ -39,6 +39,9 @@ public final class ImportReport {
             session.printList(response, CHANGE_COLUMNS);
         } else {
             session.printWarnings(SourceReport.listCaveats(result.guessed(), result.left()));
+            if (result.dryRun()) {
+                session.printWarnings(result.newLogins());
+            }
             session.printList(listChanges(result), CHANGE_COLUMNS);
         }
     }
@@ -91,6 +94,9 @@ public final class ImportReport {
         }
         SourceReport.describeOmissions(result.left()).forEach(out::println);
         result.questions().forEach(question -> out.println("Missing information: " + question));
+        if (result.dryRun()) {
+            result.newLogins().forEach(out::println);
+        }
         printTotals(result);
         out.flush();
     }

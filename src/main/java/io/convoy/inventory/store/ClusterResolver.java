@@ -1,6 +1,7 @@
 package io.convoy.inventory.store;
 
 import io.convoy.inventory.model.Cluster;
+import java.util.List;
 
 /** Applies one version of the rules to clusters. The rules are in the area {@code program}, because they need its selectors and prices. */
 public interface ClusterResolver {
@@ -16,4 +17,7 @@ public interface ClusterResolver {
     interface Source {
         ClusterResolver loadResolver();
     }
+
+    /** Returns the rules that this resolver applies. */
+    List<RuleSource> sources();
 }

@@ -18,6 +18,7 @@ import java.util.Map;
  * @param facts a one-line summary of each added, removed and missing cluster
  * @param report how the files were interpreted
  * @param dryRun true if nothing was stored
+ * @param newLogins one line for each login that Convoy will send to new hosts
  */
 public record ImportResult(
         String fleet,
@@ -28,7 +29,8 @@ public record ImportResult(
         int unchanged,
         Map<ClusterName, String> facts,
         SourceReport report,
-        boolean dryRun) {
+        boolean dryRun,
+        List<String> newLogins) {
 
     public ImportResult {
         added = List.copyOf(added);
@@ -36,6 +38,7 @@ public record ImportResult(
         removed = List.copyOf(removed);
         missing = List.copyOf(missing);
         facts = Map.copyOf(facts);
+        newLogins = List.copyOf(newLogins);
     }
 
     /** A changed cluster with the fields that differ. */
@@ -48,5 +51,9 @@ public record ImportResult(
 
     public boolean changesNothing() {
         return added.isEmpty() && changed.isEmpty() && removed.isEmpty();
+    }
+
+    ImportResult withNewLogins(List<String> logins) {
+        return new ImportResult(fleet, added, changed, removed, missing, unchanged, facts, report, dryRun, logins);
     }
 }

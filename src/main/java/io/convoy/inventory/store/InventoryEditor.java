@@ -46,7 +46,7 @@ public class InventoryEditor {
     }
 
     /** The edited clusters, and the differences of those that have changed. */
-    public record EditResult(List<ResolvedCluster> clusters, List<ChangedCluster> changed) {}
+    public record EditResult(List<ResolvedCluster> clusters, List<ChangedCluster> changed, List<String> newLogins) {}
 
     /** Keeps other writers out until the caller's transaction ends, unless the request is a dry run. */
     public void lock(WriteRequest request) {
@@ -77,6 +77,7 @@ public class InventoryEditor {
             WriteRequest request) {
         List<ResolvedCluster> clusters = new ArrayList<>();
         List<ChangedCluster> changed = new ArrayList<>();
+        List<String> newLogins = new ArrayList<>();
         Map<String, List<Cluster>> fleets = stored.stream()
                 .collect(Collectors.groupingBy(
                         StoredCluster::fleet,
@@ -88,15 +89,17 @@ public class InventoryEditor {
             ResolvedFleet resolved = resolution.resolve(own, resolver);
             clusters.addAll(resolved.clusters());
             if (!resolved.clusters().equals(before)) {
-                changed.addAll(writer.write(
-                                resolved,
-                                SourceReport.EMPTY,
-                                RemovalPolicy.NONE,
-                                Digest.of(InventoryExport.toYaml(own)).value(),
-                                request)
-                        .changed());
+                ImportResult result = writer.write(
+                        resolved,
+                        resolver.sources(),
+                        SourceReport.EMPTY,
+                        RemovalPolicy.NONE,
+                        Digest.of(InventoryExport.toYaml(own)).value(),
+                        request);
+                changed.addAll(result.changed());
+                newLogins.addAll(result.newLogins());
             }
         });
-        return new EditResult(List.copyOf(clusters), List.copyOf(changed));
+        return new EditResult(List.copyOf(clusters), List.copyOf(changed), List.copyOf(newLogins));
     }
 }

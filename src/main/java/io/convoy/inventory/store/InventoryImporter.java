@@ -147,11 +147,12 @@ public class InventoryImporter {
         if (!request.dryRun()) {
             fleetStore.lockTable();
         }
-        ResolvedFleet resolved = resolution.resolve(completeWithStored(readResult), rules.loadResolver());
+        ClusterResolver resolver = rules.loadResolver();
+        ResolvedFleet resolved = resolution.resolve(completeWithStored(readResult), resolver);
         String digests = sources.files().stream()
                 .map(file -> Digest.of(file.content()).value())
                 .collect(Collectors.joining(" "));
-        return writer.write(resolved, buildReport(readResult, resolved), removal, digests, request);
+        return writer.write(resolved, resolver.sources(), buildReport(readResult, resolved), removal, digests, request);
     }
 
     /** Completes the {@link TenantHistory} with the clusters that an earlier release has imported. */

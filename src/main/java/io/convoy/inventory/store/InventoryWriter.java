@@ -30,6 +30,7 @@ class InventoryWriter {
     private final FleetResolution resolution;
     private final OriginStore origins;
     private final ClusterHistory history;
+    private final TargetHistory targets;
     private final TenantHistory tenants;
     private final MigratedClusterStore migratedClusters;
     private final AuditLog audit;
@@ -42,6 +43,7 @@ class InventoryWriter {
             FleetResolution resolution,
             OriginStore origins,
             ClusterHistory history,
+            TargetHistory targets,
             TenantHistory tenants,
             MigratedClusterStore migratedClusters,
             AuditLog audit,
@@ -52,6 +54,7 @@ class InventoryWriter {
         this.resolution = resolution;
         this.origins = origins;
         this.history = history;
+        this.targets = targets;
         this.tenants = tenants;
         this.migratedClusters = migratedClusters;
         this.audit = audit;
@@ -65,17 +68,28 @@ class InventoryWriter {
      * @param fileDigests identifies the source of the entries in the audit record
      */
     ImportResult write(
-            ResolvedFleet fleet, SourceReport report, RemovalPolicy removal, String fileDigests, WriteRequest request) {
+            ResolvedFleet fleet,
+            List<RuleSource> rules,
+            SourceReport report,
+            RemovalPolicy removal,
+            String fileDigests,
+            WriteRequest request) {
         FleetUpdate update = FleetUpdate.between(fleetStore.listDigests(), fleet.toEffectiveFleet());
         List<Cluster> written = Stream.concat(update.added().stream(), update.changed().stream())
                 .map(PendingCluster::cluster)
                 .toList();
-        request.check().accept(new Fleet(fleet.name(), written));
+        Set<ClusterName> names = written.stream().map(Cluster::name).collect(Collectors.toSet());
+        List<ResolvedCluster> entries = fleet.clusters().stream()
+                .filter(cluster -> names.contains(cluster.name()))
+                .toList();
+        List<String> newLogins = request.check().checkNewLogins(entries, rules);
         Optional<MovingClusterEntries.Remainder> remainder = movingClusters.holdBack(fleet, update, report, request);
         if (remainder.isPresent()) {
-            return write(remainder.get().fleet(), remainder.get().report(), removal, fileDigests, request);
+            return write(remainder.get().fleet(), rules, remainder.get().report(), removal, fileDigests, request)
+                    .withNewLogins(newLogins);
         }
-        ImportResult result = buildResult(update, report, removal, request.dryRun());
+        ImportResult result =
+                buildResult(update, report, removal, request.dryRun()).withNewLogins(newLogins);
         if (request.dryRun()) {
             return result;
         }
@@ -92,6 +106,7 @@ class InventoryWriter {
             fleetStore.applyUpdate(update);
             migratedClusters.forgetMigrationsOfRetargeted(update);
             result.changed().forEach(changed -> history.recordChange(changed, actor));
+            targets.recordWrite(result, entries, rules, actor);
             audit.record(actor, "inventory.imported", "fleet:" + result.fleet(), auditDetails(result, fileDigests));
             tenants.recordImport(written, result.removed(), this::writeAuditEntry);
         }
@@ -145,7 +160,8 @@ class InventoryWriter {
                 update.unchanged(),
                 summaries,
                 report,
-                dryRun);
+                dryRun,
+                List.of());
         ActiveMigrationCheck.rejectIfInUse(result, listNoLongerSimulated(update), resolution::findUsage);
         return result;
     }

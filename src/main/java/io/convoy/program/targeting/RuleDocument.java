@@ -7,6 +7,8 @@ import io.convoy.common.base.Json;
 import io.convoy.inventory.importer.syntax.ItemJson;
 import io.convoy.inventory.importer.syntax.ProblemCollector;
 import io.convoy.inventory.importer.syntax.YamlWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -29,5 +31,12 @@ public record RuleDocument(long version, String text) {
         ObjectNode tree = toTree();
         change.accept(tree.withArrayProperty("rules"));
         return YamlWriter.write(Json.MAPPER.convertValue(tree, new TypeReference<Map<String, Object>>() {}));
+    }
+
+    /** Returns each rule as JSON, which comments and layout do not affect. */
+    List<String> listDefinitions() {
+        List<String> definitions = new ArrayList<>();
+        toTree().path("rules").forEach(rule -> definitions.add(rule.toString()));
+        return definitions;
     }
 }

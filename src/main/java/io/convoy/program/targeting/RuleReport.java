@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  * What the rules do to the inventory.
  *
  * @param matches the number of clusters that each rule selects, by its name
- * @param notes what the rules could not do, or withheld from moving clusters
+ * @param notes what the rules could not do, or withheld from moving clusters, and the logins that go to new hosts
  */
 public record RuleReport(
         long version,
@@ -25,7 +25,12 @@ public record RuleReport(
         List<ChangedCluster> changed,
         List<String> notes) {
 
-    static RuleReport of(long version, List<Rule> rules, List<ResolvedCluster> clusters, List<ChangedCluster> changed) {
+    static RuleReport of(
+            long version,
+            List<Rule> rules,
+            List<ResolvedCluster> clusters,
+            List<ChangedCluster> changed,
+            List<String> newLogins) {
         Map<String, Long> matches = new LinkedHashMap<>();
         rules.forEach(rule -> matches.put(
                 rule.name(),
@@ -48,6 +53,7 @@ public record RuleReport(
                     Texts.abbreviateList(overriding, 10)
                             + ": The cluster's own target wins over the map of regions. To follow the rules, reset that target.");
         }
+        notes.addAll(newLogins);
         return new RuleReport(version, matches, clusters, changed, List.copyOf(notes));
     }
 

@@ -19,6 +19,7 @@ import io.convoy.inventory.model.MigrationTarget.TargetDatacenter;
 import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.inventory.store.ClusterResolver;
 import io.convoy.inventory.store.ResolvedCluster;
+import io.convoy.inventory.store.RuleSource;
 import io.convoy.inventory.targets.NewDatacenters;
 import io.convoy.inventory.targets.TargetField;
 import io.convoy.program.cost.prices.PriceList;
@@ -35,7 +36,7 @@ import java.util.stream.Stream;
  * Fills the gaps in a cluster's entry. Each value comes from the first of: the cluster's sections, its target labels, the
  * matching rules in their order, and the defaults.
  */
-record RuleResolver(List<Rule> rules, Supplier<PriceList> prices) implements ClusterResolver {
+record RuleResolver(List<Rule> rules, List<RuleSource> sources, Supplier<PriceList> prices) implements ClusterResolver {
 
     private static final int MAX_CONTACT_POINTS = 3;
 

@@ -5,11 +5,13 @@ import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.Refusal;
 import io.convoy.inventory.importer.syntax.ProblemCollector;
 import io.convoy.inventory.importer.syntax.TextDecoder;
+import io.convoy.inventory.store.ClusterResolver;
 import io.convoy.inventory.store.InventoryEditor;
 import io.convoy.inventory.store.InventoryEditor.EditResult;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.OriginStore;
 import io.convoy.inventory.store.ResolvedCluster;
+import io.convoy.inventory.store.RuleSource;
 import io.convoy.inventory.store.WriteRequest;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -48,6 +50,7 @@ public class RuleService {
                 document.version(),
                 RulesReader.read(document.text()),
                 origins.loadAll(inventory.listClusters()),
+                List.of(),
                 List.of());
     }
 
@@ -63,17 +66,19 @@ public class RuleService {
             throw Refusal.versionMismatch(
                     "Another user has changed the rules; nothing was stored. Read them again, and repeat your change");
         }
-        EditResult result = editor.editClusters(
-                inventory.listAllStored(), ResolvedCluster::own, store.createResolver(rules), request);
+        RuleDocument next = new RuleDocument(current.version() + 1, text);
+        ClusterResolver resolver =
+                store.createResolver(next, rules, new RuleSource.Author(request.actor(), request.isAdministrator()));
+        EditResult result = editor.editClusters(inventory.listAllStored(), ResolvedCluster::own, resolver, request);
         if (!request.dryRun() && !text.equals(current.text())) {
-            current = new RuleDocument(current.version() + 1, text);
-            store.insert(current);
+            current = next;
+            store.insert(current, resolver.sources());
             audit.record(
                     request.actor(),
                     "rules.replaced",
                     "inventory:rules",
                     Map.of("version", current.version(), "document", text));
         }
-        return RuleReport.of(current.version(), rules, result.clusters(), result.changed());
+        return RuleReport.of(current.version(), rules, result.clusters(), result.changed(), result.newLogins());
     }
 }

@@ -1,10 +1,15 @@
 package io.convoy.program.targeting;
 
+import io.convoy.common.base.Actor;
+import io.convoy.common.base.Digest;
 import io.convoy.common.database.Sql;
 import io.convoy.inventory.store.ClusterResolver;
+import io.convoy.inventory.store.RuleSource;
 import io.convoy.program.cost.service.PriceStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import javax.sql.DataSource;
 
 /** Stores the versions of the rules. A caller that writes has locked the inventory. */
@@ -26,16 +31,47 @@ class RuleStore implements ClusterResolver.Source {
                 .orElse(RuleDocument.EMPTY);
     }
 
-    void insert(RuleDocument document) {
+    void insert(RuleDocument document, List<RuleSource> sources) {
+        sql.execute("delete from rule_author");
+        sources.forEach(rule -> rule.author()
+                .ifPresent(author -> sql.execute(
+                        "insert into rule_author values (?, ?, ?)",
+                        Digest.of(rule.definition()).value(),
+                        author.actor().name(),
+                        author.isAdministrator())));
         sql.execute("insert into inventory_rules values (?, ?)", document.version(), document.text());
     }
 
     @Override
     public ClusterResolver loadResolver() {
-        return createResolver(RulesReader.read(loadLatest().text()));
+        RuleDocument document = loadLatest();
+        List<Rule> rules = RulesReader.read(document.text());
+        return new RuleResolver(rules, loadSources(document, rules), prices::readPrices);
     }
 
-    ClusterResolver createResolver(List<Rule> rules) {
-        return new RuleResolver(rules, prices::readPrices);
+    /** Creates the resolver of a document that is about to replace the stored one. Its new and changed rules are the author's. */
+    ClusterResolver createResolver(RuleDocument document, List<Rule> rules, RuleSource.Author author) {
+        List<String> stored = loadLatest().listDefinitions();
+        List<RuleSource> sources = loadSources(document, rules).stream()
+                .map(rule -> stored.contains(rule.definition())
+                        ? rule
+                        : new RuleSource(rule.origin(), rule.definition(), Optional.of(author)))
+                .toList();
+        return new RuleResolver(rules, sources, prices::readPrices);
+    }
+
+    private List<RuleSource> loadSources(RuleDocument document, List<Rule> rules) {
+        List<String> definitions = document.listDefinitions();
+        return IntStream.range(0, rules.size())
+                .mapToObj(index -> new RuleSource(
+                        rules.get(index).origin(), definitions.get(index), findAuthor(definitions.get(index))))
+                .toList();
+    }
+
+    private Optional<RuleSource.Author> findAuthor(String definition) {
+        return sql.findFirst(
+                "select actor, administrator from rule_author where digest = ?",
+                row -> new RuleSource.Author(new Actor(row.getString(1)), row.getBoolean(2)),
+                Digest.of(definition).value());
     }
 }

@@ -61,7 +61,7 @@ class ActiveMigrationCheckTest {
 
     private static ImportResult result(List<ChangedCluster> changed, List<ClusterName> removed) {
         return new ImportResult(
-                "fleet", List.of(), changed, removed, List.of(), 0, Map.of(), SourceReport.EMPTY, false);
+                "fleet", List.of(), changed, removed, List.of(), 0, Map.of(), SourceReport.EMPTY, false, List.of());
     }
 
     @Test

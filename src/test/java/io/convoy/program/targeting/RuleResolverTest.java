@@ -52,7 +52,8 @@ class RuleResolverTest {
     }
 
     private static RuleResolver resolver(String... rules) {
-        return new RuleResolver(RulesReader.read("rules: [\n" + String.join(",\n", rules) + "]"), () -> PRICES);
+        return new RuleResolver(
+                RulesReader.read("rules: [\n" + String.join(",\n", rules) + "]"), List.of(), () -> PRICES);
     }
 
     private static ResolvedCluster resolve(Cluster own, String... rules) {

@@ -54,6 +54,7 @@ class ImportCredentialsApiTest {
 
     @AfterEach
     void forgetIt() {
+        given().body("rules: []").put("/api/v1/inventory/rules").then().statusCode(200);
         given().body("{apiVersion: convoy/v1, kind: Inventory, fleet: " + cluster + ", clusters: []}")
                 .post("/api/v1/inventory/imports?format=yaml&prune=true&confirm=1")
                 .then()
@@ -101,5 +102,68 @@ class ImportCredentialsApiTest {
         byPlanner(file.replace("credentials: env:GUARDED_CQL", "").replace("127.66.1.2", OWN))
                 .statusCode(422)
                 .body("detail", containsString("not sent to " + OWN));
+    }
+
+    @Test
+    void anAdministratorsImportDoesNotVouchForAPlannersRule() {
+        String rules = createRules("env:LEDGER_CQL");
+        TokensForTests.withToken(TokensForTests.createToken("eve", "planner"))
+                .body(rules)
+                .put("/api/v1/inventory/rules")
+                .then()
+                .statusCode(200);
+        given().body(rules + " # saved again")
+                .put("/api/v1/inventory/rules")
+                .then()
+                .statusCode(200);
+
+        previewNext("SHOP")
+                .statusCode(422)
+                .body("detail", containsString("not sent to " + OWN + ": rule logins was written by eve"));
+
+        given().body(rules.replace("logins", "checked"))
+                .put("/api/v1/inventory/rules")
+                .then()
+                .statusCode(200);
+        previewNext("SHOP")
+                .statusCode(200)
+                .body("newLogins[0]", containsString("env:LEDGER_CQL will be sent to " + OWN));
+    }
+
+    @Test
+    void aLabelDoesNotChooseAnotherClustersLogin() {
+        given().body(file.replace("GUARDED_CQL", "LEDGER_CQL"))
+                .post("/api/v1/inventory/imports")
+                .then()
+                .statusCode(200);
+        given().body(createRules("env:${label.app}_CQL"))
+                .put("/api/v1/inventory/rules")
+                .then()
+                .statusCode(200);
+
+        previewNext("LEDGER").statusCode(422).body("detail", containsString("belongs to cluster '" + cluster));
+        previewNext("SHOP").statusCode(200);
+    }
+
+    private String createRules(String credentials) {
+        return "rules: [{name: logins, select: name=next-%s, access: {contactPoints: ['%s:9042'], credentials: '%s'}}]"
+                .formatted(cluster, OWN, credentials);
+    }
+
+    private ValidatableResponse previewNext(String application) {
+        return given().body("""
+                apiVersion: convoy/v1
+                kind: Inventory
+                fleet: %1$s
+                defaults: {provider: lab, region: loopback}
+                clusters:
+                  - name: next-%1$s
+                    kind: cassandra
+                    version: 5.0.9
+                    labels: {app: %2$s}
+                    datacenters: [{name: old, nodes: [{name: old-1, rack: a}]}]
+                """.formatted(cluster, application))
+                .post("/api/v1/inventory/imports?dryRun=true")
+                .then();
     }
 }

@@ -134,6 +134,52 @@ class TwoPersonRuleTest {
                 .hasMessageContaining("someone else must confirm its point of no return");
     }
 
+    @Test
+    void aWaiverNeedsANewPlanWhichShowsItAndWhichItsEditorCannotApprove() {
+        String digest = withToken(ann).post(plans).path("digest");
+        approve(bob, digest).then().statusCode(200);
+        String eve = createToken("eve", "planner", "reviewer");
+        withToken(eve)
+                .body(ApiClusters.inventoryYaml(name)
+                        .replace(
+                                "cassandra-add-datacenter",
+                                FakePlanner.STRATEGY + "\n      waivers: [{name: 'table:shop.orders', reason: large}]")
+                        .replace("staging", "development"))
+                .post("/api/v1/inventory/imports")
+                .then()
+                .statusCode(200);
+
+        approve(bob, digest).then().statusCode(409).body("detail", containsString("table:shop.orders"));
+        String next = withToken(ann)
+                .post(plans)
+                .then()
+                .statusCode(201)
+                .body(containsString("waiver table:shop.orders"))
+                .extract()
+                .path("digest");
+        approve(eve, next).then().statusCode(403).body("detail", containsString("You edited the target"));
+        approve(bob, next).then().statusCode(200);
+    }
+
+    @Test
+    void theAuthorOfARuleCannotApproveTheTargetThatItChanged() {
+        String eve = createToken("eve", "planner", "reviewer");
+        try {
+            withToken(eve)
+                    .body("rules: [{name: slow, select: name=" + name + ", target: {throttle: 5MiB}}]")
+                    .put("/api/v1/inventory/rules")
+                    .then()
+                    .statusCode(200);
+
+            approve(eve, withToken(ann).post(plans).path("digest"))
+                    .then()
+                    .statusCode(403)
+                    .body("detail", containsString("You edited the target"));
+        } finally {
+            given().body("rules: []").put("/api/v1/inventory/rules").then().statusCode(200);
+        }
+    }
+
     private Response approve(String token, String digest) {
         return withToken(token)
                 .contentType(ContentType.JSON)

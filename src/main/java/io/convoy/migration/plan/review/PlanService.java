@@ -9,6 +9,7 @@ import io.convoy.common.base.Refusal;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.StoredCluster;
+import io.convoy.inventory.store.TargetHistory;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Fact;
 import io.convoy.migration.plan.model.Finding;
@@ -35,6 +36,7 @@ public class PlanService {
     public static final String LATEST = "latest";
 
     private final InventoryStore inventory;
+    private final TargetHistory targets;
     private final PlannerRegistry planners;
     private final PlanStore store;
     private final ApprovalStore approvals;
@@ -44,6 +46,7 @@ public class PlanService {
 
     PlanService(
             InventoryStore inventory,
+            TargetHistory targets,
             PlannerRegistry planners,
             PlanStore store,
             ApprovalStore approvals,
@@ -51,6 +54,7 @@ public class PlanService {
             StartObjections objections,
             @All List<PlanCheck> checks) {
         this.inventory = inventory;
+        this.targets = targets;
         this.planners = planners;
         this.store = store;
         this.approvals = approvals;
@@ -82,7 +86,7 @@ public class PlanService {
         List<Finding> extraFindings = checks.stream()
                 .flatMap(check -> check.checkPlan(stored.cluster(), plan).stream())
                 .toList();
-        return plan.withFindings(extraFindings).withFacts(ProvisioningFacts.of(stored.cluster()));
+        return plan.withFindings(extraFindings).withFacts(TargetFacts.of(stored.cluster()));
     }
 
     /**
@@ -258,11 +262,34 @@ public class PlanService {
         return approvals.findHistory(cluster);
     }
 
+    /** Returns whether the cluster's target is still the one that was approved, without contacting the cluster. */
+    @Transactional(dontRollbackOn = Refusal.class)
+    public boolean coversCurrentTarget(Approval approval) {
+        PlanRevision revision = ledger.requireRevision(approval.cluster(), approval.revision());
+        return FactChange.between(
+                        TargetFacts.select(revision.plan().facts()),
+                        readTargetFacts(
+                                revision, inventory.get(approval.cluster()).cluster()))
+                .isEmpty();
+    }
+
+    /** Returns who has edited the cluster's target, directly or through a rule. */
+    public List<Actor> listTargetEditors(ClusterName cluster) {
+        return targets.listEditors(cluster);
+    }
+
+    private List<Fact> readTargetFacts(PlanRevision revision, Cluster cluster) {
+        return TargetFacts.readCurrent(
+                revision.plan().facts(),
+                cluster,
+                () -> targets.hasChangedSince(revision.cluster(), revision.createdAt()));
+    }
+
     private StalenessVerdict checkStaleness(PlanRevision revision) {
         Cluster cluster = inventory.get(revision.cluster()).cluster();
         List<Fact> currentFacts = Stream.concat(
                         planners.requirePlannerFor(cluster).readFactsFor(revision.plan(), cluster).stream(),
-                        ProvisioningFacts.of(cluster).stream())
+                        readTargetFacts(revision, cluster).stream())
                 .toList();
         return StalenessVerdict.of(revision.plan().facts(), currentFacts);
     }

@@ -131,6 +131,8 @@ class AdmissionCycle {
         admittedMembers(roster, situationReader.readSituation(roster))
                 .filter(member -> member.cluster().equals(cluster))
                 .findFirst()
+                // The target may have been edited while the plan was compared with the live cluster.
+                .filter(member -> plans.isTargetApproved(cluster))
                 .ifPresent(admissionActions::startRun);
     }
 

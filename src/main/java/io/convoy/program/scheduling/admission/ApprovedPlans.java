@@ -28,6 +28,10 @@ public class ApprovedPlans {
         return plans.findActiveApproval(cluster);
     }
 
+    boolean isTargetApproved(ClusterName cluster) {
+        return findApproval(cluster).filter(plans::coversCurrentTarget).isPresent();
+    }
+
     /** Keeps the cluster's plan revisions, approval and comments unchanged until the caller's transaction ends. */
     void lockPlans(ClusterName cluster) {
         plans.lockPlans(cluster);

@@ -57,7 +57,7 @@ public class FourEyesPolicy {
     }
 
     /**
-     * Rejects the approval if the four-eyes rule applies and the caller created the plan or started the cluster's wave
+     * Rejects the approval if the four-eyes rule applies and the caller created the plan, edited its target or started the cluster's wave
      * (the group of clusters with which it migrates).
      */
     public void checkApproval(PlanRevision plan) {
@@ -75,6 +75,13 @@ public class FourEyesPolicy {
             return Optional.empty();
         }
         return findObjection(author, "You created this plan: someone else must approve it")
+                .or(() -> plans.listTargetEditors(cluster).stream()
+                        .flatMap(editor -> findObjection(
+                                editor,
+                                "You edited the target of " + cluster
+                                        + ", directly or through a rule: someone else must approve its plan")
+                                .stream())
+                        .findFirst())
                 .or(() -> waves.findWaveStarter(cluster)
                         .flatMap(starter -> findObjection(
                                 starter,

@@ -5,7 +5,6 @@ import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.discovery.ImportCredentialsCheck;
 import io.convoy.inventory.importer.binding.ImportSources;
-import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.store.ImportResult;
 import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.inventory.store.RemovalPolicy;
@@ -48,21 +47,15 @@ public class CallerImports {
 
     /** Returns the conditions under which the caller may change the inventory, by whatever means. */
     public WriteRequest createRequest(boolean dryRun) {
-        return new WriteRequest(caller.actor(), dryRun, this::checkCredentialDestinations);
-    }
-
-    /**
-     * Rejects an import that would make Convoy send cluster credentials to a new host outside the configured address
-     * ranges. A caller with the fleet-wide {@code INVENTORY_DISCOVER} permission is exempt. The credentials include
-     * Convoy's own Cassandra superuser, which Convoy uses once a plan for the cluster has been approved.
-     */
-    private void checkCredentialDestinations(Fleet fleet) {
-        if (!caller.grants().allows(Permission.INVENTORY_DISCOVER, FleetLocation.FLEET)) {
-            Set<ClusterName> plannedClusters = plans.findPlannedClusters();
-            credentialsCheck.requireAllowedDestinations(
-                    fleet,
-                    cluster -> plannedClusters.contains(cluster)
+        boolean isAdministrator = caller.grants().allows(Permission.INVENTORY_DISCOVER, FleetLocation.FLEET);
+        return new WriteRequest(caller.actor(), isAdministrator, dryRun, (written, rules) -> {
+            Set<ClusterName> planned = plans.findPlannedClusters();
+            return credentialsCheck.requireAllowedDestinations(
+                    written,
+                    rules,
+                    isAdministrator,
+                    cluster -> planned.contains(cluster)
                             && !plans.listApprovals(cluster).isEmpty());
-        }
+        });
     }
 }

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param guessed the values that were inferred, each with its line number
  * @param left the valid content that was not imported, each with its line number
  * @param questions the information that no file contains and that an operator must supply
+ * @param newLogins one line for each login that Convoy will send to new hosts
  */
 public record ImportBody(
         String fleet,
@@ -39,7 +40,8 @@ public record ImportBody(
         List<String> guessed,
         List<String> left,
         List<String> questions,
-        boolean dryRun) {
+        boolean dryRun,
+        List<String> newLogins) {
 
     public ImportBody {
         added = List.copyOf(added);
@@ -52,6 +54,8 @@ public record ImportBody(
         guessed = List.copyOf(guessed);
         left = List.copyOf(left);
         questions = List.copyOf(questions);
+        // An older server does not send this list.
+        newLogins = newLogins == null ? List.of() : List.copyOf(newLogins);
     }
 
     /** A cluster of which the import changed some fields. */
@@ -98,7 +102,8 @@ public record ImportBody(
                 result.report().guessed(),
                 result.report().ignored(),
                 result.report().questions(),
-                result.dryRun());
+                result.dryRun(),
+                result.newLogins());
     }
 
     private static List<String> toNames(List<ClusterName> clusters) {

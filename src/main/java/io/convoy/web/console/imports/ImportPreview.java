@@ -37,7 +37,7 @@ record ImportPreview(ImportSources sources, ImportResult result, SourceReport re
      * the outcome is still the one that the user saw.
      */
     public String digest() {
-        String outcome = InventoryExport.toJson(fleet) + result.added() + result.changed();
+        String outcome = InventoryExport.toJson(fleet) + result.added() + result.changed() + result.newLogins();
         return Digest.of(outcome.getBytes(StandardCharsets.UTF_8)).value();
     }
 

@@ -11,6 +11,7 @@ import io.convoy.common.base.Digest;
 import io.convoy.common.base.Problem;
 import io.convoy.common.base.Refusal;
 import io.convoy.inventory.importer.syntax.ImportFormat;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.model.Fact;
@@ -36,8 +37,11 @@ class PlanServiceTest {
     private final InventoryImporter imports;
     private final AuditLog audit;
     private final FakePlanner planner;
+    private final PlanLedger ledger;
 
-    PlanServiceTest(PlanService plans, InventoryImporter imports, AuditLog audit, FakePlanner planner) {
+    PlanServiceTest(
+            PlanService plans, InventoryImporter imports, AuditLog audit, FakePlanner planner, PlanLedger ledger) {
+        this.ledger = ledger;
         this.plans = plans;
         this.imports = imports;
         this.audit = audit;
@@ -84,6 +88,22 @@ class PlanServiceTest {
         assertThat(audit.listEntries(0, 1000, Optional.of("cluster:" + cluster)))
                 .extracting(entry -> entry.act().act())
                 .contains("plan.made", "plan.approved");
+    }
+
+    @Test
+    void aPlanOfAnEarlierReleaseIsValidUntilItsTargetChanges() {
+        ClusterName cluster = imported("earlier", FakePlanner.STRATEGY);
+        planner.resetWithFacts(NODES);
+        Cluster entry = imports.updateCluster(ANN, cluster, stored -> stored);
+        PlanRevision plan =
+                ledger.saveIfChanged(planner.createPlan("earlier", entry), ANN).revision();
+        Approval approval = plans.approvePlan(cluster, 1, plan.digest(), "", BOB);
+        assertThat(plans.coversCurrentTarget(approval)).isTrue();
+
+        imports.updateCluster(ANN, cluster, stored -> TargetFactsTest.addToTarget(stored, "throttle", "'5MiB'"));
+
+        assertThat(plans.coversCurrentTarget(approval)).isFalse();
+        assertThat(plans.checkStaleness(cluster, 1)).isInstanceOf(StalenessVerdict.MustPlanAgain.class);
     }
 
     @Test
