@@ -60,6 +60,7 @@ final class CassandraWorld implements ModelWorld {
             "point-of-no-return",
             "forget-rebuild",
             "check-seeds",
+            "take-snapshot",
             "check-kubernetes",
             "keep-volumes",
             "pause-operators",
