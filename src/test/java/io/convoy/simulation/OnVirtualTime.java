@@ -122,8 +122,11 @@ public final class OnVirtualTime implements InvocationInterceptor {
                         @Override
                         public MethodVisitor visitMethod(
                                 int access, String name, String descriptor, String signature, String[] exceptions) {
-                            return new CallRedirector(
-                                    super.visitMethod(access, name, descriptor, signature, exceptions));
+                            return new CallRedirector(new BugSwitch(
+                                    super.visitMethod(access, name, descriptor, signature, exceptions),
+                                    reader.getClassName(),
+                                    name,
+                                    descriptor));
                         }
                     },
                     0);

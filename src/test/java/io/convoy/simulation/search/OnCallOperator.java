@@ -14,7 +14,7 @@ import java.time.Instant;
 
 /**
  * The person who looks after a run that makes no progress. This operator does what Convoy's message names and retries a
- * stopped run, but never waives a check or accepts a loss, so no lost write is ever excused by a decision.
+ * stopped run, but never overrides a step or accepts a loss, so no lost write is ever excused by a decision.
  */
 final class OnCallOperator {
 

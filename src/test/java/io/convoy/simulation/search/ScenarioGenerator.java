@@ -14,7 +14,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * Turns a seed into a scenario. Each uses only a few kinds of fault, so that one kind can recur and others do not hide
+ * Turns a seed into a scenario. Each uses only a few kinds of fault, often of one family, so that one kind can recur and others do not hide
  * its effect. Faults favour the boundaries of steps, the time just after another fault, and the steps that one has added.
  */
 final class ScenarioGenerator {
@@ -51,9 +51,12 @@ final class ScenarioGenerator {
     }
 
     private List<Event> drawEvents() {
-        List<Fault> all = new Simulation(world, new Chosen(Map.of()), new Coverage()).listFaults();
-        List<Fault> kinds = Stream.generate(() -> pick(all))
-                .limit(1L + random.nextInt(MAX_KINDS))
+        List<List<Fault>> families = new Simulation(world, new Chosen(Map.of()), new Coverage()).listFaults();
+        List<Fault> pool = random.nextBoolean()
+                ? pick(families)
+                : families.stream().flatMap(List::stream).toList();
+        List<Fault> kinds = Stream.generate(() -> pick(pool))
+                .limit(random.nextInt(2, MAX_KINDS + 1))
                 .toList();
         for (int left = random.nextInt(MAX_EVENTS + 1); left > 0; left--) {
             Fault fault = pick(kinds);

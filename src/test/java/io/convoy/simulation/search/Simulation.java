@@ -51,7 +51,7 @@ final class Simulation {
     private final LongMove move;
     private final SimulatedConvoy convoy;
     private final ConvoyFaults convoyFaults;
-    private final List<Fault> faults;
+    private final List<List<Fault>> faults;
     private final OnCallOperator operator;
     private final Trace trace;
     private final Set<String> reachedSteps = new HashSet<>();
@@ -70,7 +70,7 @@ final class Simulation {
                 options.duration(Scenario.ANSWER_DELAY));
         this.convoy = move.convoy();
         this.convoyFaults = new ConvoyFaults(convoy);
-        this.faults = Stream.concat(convoyFaults.list().stream(), world.listFaults(convoy).stream())
+        this.faults = Stream.concat(Stream.of(convoyFaults.list()), world.listFaults(convoy).stream())
                 .toList();
         this.operator = new OnCallOperator(convoy, world);
         this.trace = convoy.get(Trace.class);
@@ -89,12 +89,13 @@ final class Simulation {
         return new Result(scenario, violation, simulation.trace.lines());
     }
 
-    List<Fault> listFaults() {
+    List<List<Fault>> listFaults() {
         return faults;
     }
 
     private Fault findFault(Event event) {
-        return listFaults().stream()
+        return faults.stream()
+                .flatMap(List::stream)
                 .filter(fault -> fault.name().equals(event.fault()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("There is no such fault: " + event));

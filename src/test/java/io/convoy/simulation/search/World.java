@@ -16,7 +16,8 @@ public interface World extends LongMoveWorld {
     /** Starts the clients and jobs. */
     void begin(SimulatedConvoy convoy);
 
-    List<Fault> listFaults(SimulatedConvoy convoy);
+    /** Lists the faults in families of related ones, such as those of machines. */
+    List<List<Fault>> listFaults(SimulatedConvoy convoy);
 
     /** Returns how often faults are aimed at a step, where an unremarkable one has the weight 1. */
     int weigh(Step step);

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.simulation;
 
+import io.convoy.migration.execution.runner.RunOverrides;
 import io.convoy.migration.network.LostNodeService;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.simulation.SimulatedConvoy;
@@ -7,14 +8,18 @@ import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What the operator does on the cluster: the repairs that Convoy's messages name, and the response to a lost machine. */
+/** What the operator does on the cluster: the remedies that Convoy's messages name, and the response to a lost machine. */
 final class CassandraOperator {
 
     private static final Pattern TOKEN_REPAIR = Pattern.compile("nodetool repair --full -st (\\S+) -et (\\S+) (\\w+)");
     private static final Pattern FULL_REPAIR = Pattern.compile("nodetool repair --full (\\w+)");
+    private static final Pattern EARLY_READS = Pattern.compile("early-reads:\\w+");
     private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
     private static final Duration TIME_FOR_REMOVAL = Duration.ofHours(1);
 
@@ -29,6 +34,38 @@ final class CassandraOperator {
     }
 
     boolean followRemedy(String message) {
+        return repair(message) || truncateAgain(message) || allowEarlyReads(message);
+    }
+
+    private boolean truncateAgain(String message) {
+        List<ServerRing.Table> tables = listNamedTables(message)
+                .filter(table -> message.contains("then truncate or drop the table") && ring.areConnected(ring.members))
+                .toList();
+        tables.forEach(table -> {
+            record("truncates " + table.name());
+            cluster.truncate(table);
+        });
+        return !tables.isEmpty();
+    }
+
+    /** The alternative is to stop the clients. The waiver excuses nothing: rows that they could read must stay readable. */
+    private boolean allowEarlyReads(String message) {
+        Set<String> names =
+                EARLY_READS.matcher(message).results().map(MatchResult::group).collect(Collectors.toSet());
+        if (!names.isEmpty()) {
+            record("waives " + names);
+            convoy.submit(() -> convoy.get(RunOverrides.class)
+                    .waiveObjections(convoy.id(), names, "in use", SimulatedConvoy.OPERATOR));
+        }
+        return !names.isEmpty();
+    }
+
+    private Stream<ServerRing.Table> listNamedTables(String message) {
+        return cluster.listUserTables().stream()
+                .filter(table -> message.contains(table.keyspace() + "." + table.name()));
+    }
+
+    private boolean repair(String message) {
         List<SampleRow> named = Stream.concat(
                         TOKEN_REPAIR
                                 .matcher(message)
@@ -40,10 +77,7 @@ final class CassandraOperator {
                                 .matcher(message)
                                 .results()
                                 .flatMap(command -> command.group(1).equals("KEYSPACE")
-                                        ? cluster.listUserTables().stream()
-                                                .filter(table ->
-                                                        message.contains(table.keyspace() + "." + table.name()))
-                                                .flatMap(cluster.rows::listOf)
+                                        ? listNamedTables(message).flatMap(cluster.rows::listOf)
                                         : cluster.rows.listIn(command.group(1), Span.RING)))
                 .toList();
         for (SampleRow row : named) {

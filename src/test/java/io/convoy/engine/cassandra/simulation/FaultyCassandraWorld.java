@@ -10,8 +10,8 @@ import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Fault;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The world in which the simulator searches moves to a new datacenter. */
 final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
@@ -36,13 +36,10 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     }
 
     @Override
-    public List<Fault> listFaults(SimulatedConvoy convoy) {
-        return Stream.of(
-                        new MachineFaults(simulated, new CassandraOperator(simulated, convoy)).list(),
-                        new SchemaFaults(simulated).list(),
-                        List.of(Fault.of("ask-for-permit", chosen -> job.runOnce())))
-                .flatMap(List::stream)
-                .toList();
+    public List<List<Fault>> listFaults(SimulatedConvoy convoy) {
+        List<Fault> schema = new ArrayList<>(new SchemaFaults(simulated).list());
+        schema.add(Fault.of("ask-for-permit", chosen -> job.runOnce()));
+        return List.of(new MachineFaults(simulated, new CassandraOperator(simulated, convoy)).list(), schema);
     }
 
     @Override

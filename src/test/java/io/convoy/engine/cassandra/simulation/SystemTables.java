@@ -123,7 +123,7 @@ record SystemTables(SimulatedCluster cluster, Server server) {
         return Stream.concat(
                 Stream.of(Map.of("keyspace_name", "system", "table_name", "local", "count", 0L)),
                 cluster.listUserTables().stream()
-                        .limit(count == 0 ? 0 : 3)
+                        .limit(count == 0 ? 0 : 8)
                         .map(table -> Map.of(
                                 "keyspace_name",
                                 table.keyspace(),

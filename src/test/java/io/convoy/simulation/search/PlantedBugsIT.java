@@ -1,0 +1,53 @@
+package io.convoy.simulation.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.simulation.OnVirtualTime;
+import io.convoy.simulation.PlantedBug;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Tests the simulator: for each planted bug, a seed that otherwise passes must break an invariant. */
+@Tag("nightly")
+@ExtendWith(OnVirtualTime.class)
+class PlantedBugsIT {
+
+    private static final int SEEDS = Integer.getInteger("convoy.seeds", 500);
+
+    static Stream<String> bugs() {
+        return PlantedBug.listAll().stream()
+                .map(PlantedBug::name)
+                .filter(Pattern.compile(System.getProperty("convoy.bug", "")).asPredicate());
+    }
+
+    @ParameterizedTest
+    @MethodSource("bugs")
+    void anInvariantCatches(String name) {
+        PlantedBug bug = PlantedBug.listAll().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        Strategy strategy = Strategy.named(bug.strategy());
+
+        Optional<Simulation.Result> caught = LongStream.concat(
+                        LongStream.of(bug.seed()), LongStream.rangeClosed(1, SEEDS))
+                .mapToObj(seed -> ScenarioGenerator.generate(strategy, seed))
+                .map(scenario -> bug.runWith(() -> Simulation.run(scenario)))
+                .filter(result -> result.violation().isPresent() && !result.hasSymptom(Violation.CRASH))
+                .filter(result -> Simulation.run(result.scenario()).violation().isEmpty())
+                .findFirst();
+
+        assertThat(caught)
+                .as("a failure of the first %d seeds with the bug '%s'", SEEDS, name)
+                .isPresent();
+        System.out.printf(
+                "%s: seed %d, %s%n",
+                name, caught.get().scenario().seed(), caught.get().violation().orElseThrow().symptom);
+    }
+}
