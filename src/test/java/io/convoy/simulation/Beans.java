@@ -7,6 +7,7 @@ import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.PropertiesConfigSource;
 import io.smallrye.config.SmallRyeConfigBuilder;
+import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.enterprise.inject.Alternative;
 import jakarta.enterprise.inject.Instance;
@@ -141,7 +142,15 @@ public final class Beans {
     }
 
     public Stream<Class<?>> listTypes(Class<?> supertype) {
-        return types.stream().filter(supertype::isAssignableFrom);
+        return types.stream()
+                .filter(supertype::isAssignableFrom)
+                .sorted(Comparator.comparingInt(type -> -readPriority(type)));
+    }
+
+    private static int readPriority(Class<?> type) {
+        return type.isAnnotationPresent(Priority.class)
+                ? type.getAnnotation(Priority.class).value()
+                : 0;
     }
 
     private Stream<Method> listProducers(Class<?> type) {

@@ -143,6 +143,7 @@ public final class AddDatacenterStrategy implements Strategy {
                 "port",
                 "replicas",
                 "replication-factor",
+                "restore",
                 "snapshot",
                 "table",
                 "transactions",

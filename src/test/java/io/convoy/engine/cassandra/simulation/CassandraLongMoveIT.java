@@ -1,5 +1,7 @@
 package io.convoy.engine.cassandra.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.convoy.simulation.OnVirtualTime;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -8,7 +10,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Moves the simulated reference cluster: two datacenters of 30 nodes, with 2 TB and 256 tokens each, and 800 tables. */
+/**
+ * Measures the moves of two small clusters and of the reference cluster, which has two datacenters of 30 nodes, with 2 TB
+ * and 256 tokens each, and 800 tables.
+ */
 @Tag("nightly")
 @ExtendWith(OnVirtualTime.class)
 class CassandraLongMoveIT {
@@ -28,5 +33,20 @@ class CassandraLongMoveIT {
     @Test
     void theGapsInTheFreezeCostAtMostATenthOfTheRebuild() {
         MoveAims.assertCostOfGaps(ClusterShape.REFERENCE, 1);
+    }
+
+    @Test
+    void aSmallClusterMovesWithAnswersOnlyAndMeetsTheAims() {
+        assertThat(MoveAims.assertMove(ClusterShape.SMALL, 1, false)).containsKeys("reboot", "flap", "new address");
+    }
+
+    @Test
+    void aSmallClusterWithReplacedNodesAndNewKeyspacesNeedsOnlyApprovals() {
+        assertThat(MoveAims.assertMove(ClusterShape.TINY, 6, true)).containsKeys("replacement", "new keyspace");
+    }
+
+    @Test
+    void aSmallClustersGapsCostAtMostATenthOfTheRebuild() {
+        MoveAims.assertCostOfGaps(ClusterShape.SMALL, 1);
     }
 }

@@ -1,0 +1,97 @@
+package io.convoy.engine.cassandra.simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.convoy.engine.cassandra.model.TestClusters;
+import io.convoy.simulation.VirtualTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** The invariants must blame a move for what it does, and not for what faults do alone. */
+class DataInvariantsTest {
+
+    private final SimulatedCluster cluster = new SimulatedCluster(ClusterShape.TINY, new Random(1));
+    private final ServerRing ring = cluster.ring;
+    private final DataInvariants invariants = new DataInvariants(cluster, keyspace -> false);
+    private final SampleRow row;
+
+    DataInvariantsTest() {
+        VirtualTime.reset();
+        for (int node = 1; node <= 6; node++) {
+            ring.join("127.0.1." + node, node <= 3 ? "old1" : "new1", "r1", List.of(String.valueOf(node)));
+        }
+        ring.replicate("shop", TestClusters.perDatacenter("old1", 3));
+        row = cluster.rows.load(ring.createTable("shop", "carts", 1, SimulatedCluster.DEFAULT_GC_GRACE), 3);
+        cluster.clients.start("old1", "old1");
+        invariants.check();
+        ring.replicate("shop", TestClusters.perDatacenter("old1", 3, "new1", 3));
+    }
+
+    @Test
+    void clientsMustNotMoveToARowThatOnlyOneReplicaHas() {
+        copyTo(1);
+        assertThatThrownBy(this::moveClients).hasMessageStartingWith("durability/unreadable");
+    }
+
+    @Test
+    void aQuorumServesTheClientsButMustNotReplaceThreeCompleteReplicas() {
+        copyTo(2);
+        moveClients();
+        assertThatThrownBy(this::withdrawOldReplicas).hasMessageStartingWith("protection/worse-replica");
+    }
+
+    @Test
+    void aDeletionThatTheNewSideHasLostMustNotComeBackAtTheCutover() {
+        copyTo(3);
+        write(Cell.Kind.TOMBSTONE, "old1");
+        cutPowerOfNewSide();
+        assertThatThrownBy(this::moveClients).hasMessageStartingWith("integrity/resurrected");
+    }
+
+    @Test
+    void aPowerFailureUnderTheClientsIsExcusedButDeletingTheLastCopyIsNot() {
+        copyTo(3);
+        moveClients();
+        write(Cell.Kind.VALUE, "new1");
+        cutPowerOfNewSide();
+        assertThatThrownBy(this::withdrawOldReplicas).hasMessageStartingWith("durability/destroyed");
+    }
+
+    @Test
+    void aSyncedWriteSurvivesAPowerFailure() {
+        write(Cell.Kind.VALUE, "old1");
+        VirtualTime.spend(Duration.ofSeconds(10));
+        cutPowerOfNewSide();
+        assertThat(ring.members).extracting(row::readOn).containsOnly(row.acknowledged);
+    }
+
+    private void copyTo(int replicas) {
+        ring.listMembers("new1").stream()
+                .limit(replicas)
+                .forEach(server -> cluster.rows.store(row, server, row.acknowledged));
+        invariants.check();
+    }
+
+    private void write(Cell.Kind kind, String datacenter) {
+        cluster.clients.write(row, kind, ring.listMembers(datacenter).get(0), false);
+        invariants.check();
+    }
+
+    private void cutPowerOfNewSide() {
+        ring.listMembers("new1").forEach(cluster.rows::loseUnsyncedWrites);
+        invariants.check();
+    }
+
+    private void moveClients() {
+        cluster.clients.start("old1", "new1");
+        invariants.check();
+    }
+
+    private void withdrawOldReplicas() {
+        ring.replicate("shop", TestClusters.perDatacenter("new1", 3));
+        invariants.check();
+    }
+}

@@ -1,0 +1,67 @@
+package io.convoy.simulation.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.simulation.OnVirtualTime;
+import io.convoy.simulation.Trace;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The part of the search that every build repeats. {@code .ci/simulate} shrinks a failure, and tries other seeds. */
+@Tag("slow")
+@ExtendWith(OnVirtualTime.class)
+class FixedSeedsTest {
+
+    private static final int SEEDS = 30;
+
+    @Test
+    void theFirstSeedsHaveOnlyKnownFailures() {
+        assertThat(Strategy.listAll()).isNotEmpty().allSatisfy(strategy -> assertThat(
+                        new Search(strategy, false, System.out).run(1, SEEDS))
+                .isEmpty());
+    }
+
+    @Test
+    void eachKnownFailureStillFails() {
+        assertThat(KnownFailure.listAll()).allSatisfy(known -> assertThat(Simulation.run(known.scenario()))
+                .as("%s (if it is fixed, move its file to the regressions)", known.name())
+                .matches(known::hasMessageOf));
+    }
+
+    @Test
+    void theScenariosOfFixedFaultsPass() throws IOException {
+        try (Stream<Path> files = Files.list(Path.of("src/test/resources/simulation/regressions"))) {
+            assertThat(files).isNotEmpty().allSatisfy(file -> {
+                Scenario scenario = Scenario.parse(Files.readString(file));
+                Simulation.Result result = Simulation.run(scenario);
+                assertThat(result.violation()).isEmpty();
+                assertThat(result.trace())
+                        .extracting(Trace.Line::text)
+                        .containsAll(scenario.events().stream()
+                                .map(event -> "FAULT " + event)
+                                .toList());
+            });
+        }
+    }
+
+    @Test
+    void aPrintedScenarioRepeatsItsMoveExactly() {
+        for (Strategy strategy : Strategy.listAll()) {
+            Scenario scenario = LongStream.iterate(1, seed -> seed + 1)
+                    .mapToObj(seed -> ScenarioGenerator.generate(strategy, seed))
+                    .filter(each -> each.listFaults().size() > 2)
+                    .findFirst()
+                    .orElseThrow();
+
+            assertThat(Simulation.run(Scenario.parse(scenario.toString())).trace())
+                    .isNotEmpty()
+                    .isEqualTo(Simulation.run(scenario).trace());
+        }
+    }
+}
