@@ -82,14 +82,14 @@ class GuardrailManager {
 
     /**
      * Restores the guardrail settings of nodes that were unreachable when their schema freeze ended. A node that still
-     * refuses to drop tables gets its original settings back. Any other node has been restarted since, which has
+     * has a guardrail set gets its original settings back. Any other node has been restarted since, which has
      * already reset it to its configured settings.
      */
     GuardrailRestoreResult restoreLeftoverNodes(Cluster cluster) {
         SchemaGuard guard = requireGuard(cluster);
         List<GuardrailSetting> storedOriginals = originals.listByCluster(cluster.name());
         List<String> stillFrozenNodes = guard.readGuardrails(cluster).stream()
-                .filter(NodeGuardrails::enforced)
+                .filter(NodeGuardrails::isPartlyEnforced)
                 .map(NodeGuardrails::node)
                 .toList();
         List<GuardrailSetting> targetSettings = storedOriginals.stream()

@@ -42,6 +42,11 @@ public record NodeGuardrails(
         return !enforced && unreachableReason.isEmpty();
     }
 
+    /** Returns whether at least one guardrail is set. They change one by one, so a broken connection can leave only some. */
+    boolean isPartlyEnforced() {
+        return enforced || settings.stream().anyMatch(setting -> setting.value().equals("false"));
+    }
+
     /** One guardrail of one node, for example {@code DropTruncateTableEnabled=true}. */
     public record GuardrailSetting(String node, String name, String value) {}
 }
