@@ -16,6 +16,8 @@ public final class ConvoyLink {
     /** Whether Convoy was killed in the middle of its work. The thread goes on, but must have no further effect. */
     boolean isCallerDead;
 
+    Runnable onLostAnswer = () -> {};
+
     public boolean isOpen() {
         return !isCallerDead && !VirtualTime.now().isBefore(cutUntil);
     }
@@ -25,6 +27,7 @@ public final class ConvoyLink {
         boolean isLost = answersToLose > 0;
         if (isLost) {
             answersToLose--;
+            onLostAnswer.run();
         }
         observer.accept(isLost ? change + " (the answer is lost)" : change);
         return !isLost;

@@ -34,6 +34,7 @@ public final class SimulatedConvoy {
     public static final Actor OPERATOR = new Actor("operator");
 
     private static final Duration LEASE_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration SERVERS_LEASE_INTERVAL = Duration.ofSeconds(3);
     private static final Duration DRIFT_INTERVAL = Duration.ofHours(1);
     private static final Duration DRIFT_CONFIRMATION_DELAY = Duration.ofSeconds(10);
 
@@ -55,6 +56,7 @@ public final class SimulatedConvoy {
         OneEngineHandlers.install(beans);
         beans.get(RunService.class).start(world.cluster().name(), "all", 1, Digest.of("plan"), OPERATOR);
         link.observeChanges(change -> pendingKill.ifPresent(this::dieInCall));
+        link.onLostAnswer = () -> VirtualTime.after(SERVERS_LEASE_INTERVAL, this::checkLeases);
         VirtualTime.every(LEASE_INTERVAL, this::checkLeases);
         VirtualTime.every(DRIFT_INTERVAL, this::checkDrift);
     }
@@ -99,7 +101,7 @@ public final class SimulatedConvoy {
     /** Ends the omission of idle polls and checks, because something has happened that the server would soon see. */
     public void wakeUp() {
         tables.wakeUp(id());
-        VirtualTime.after(Duration.ofSeconds(3), this::checkLeases);
+        VirtualTime.after(SERVERS_LEASE_INTERVAL, this::checkLeases);
         VirtualTime.after(Duration.ofSeconds(30), this::checkDrift);
     }
 
