@@ -48,6 +48,8 @@ public final class SimulatedConnections extends CassandraConnections {
                 Timeouts.DEFAULT);
         this.simulated = simulated;
         this.storedMembers = storedMembers;
+        // This frees the driver's selectors and timer, which are never used. A search creates thousands of connections.
+        close();
     }
 
     @Override
