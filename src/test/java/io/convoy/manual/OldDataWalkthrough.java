@@ -22,7 +22,7 @@ record OldDataWalkthrough(OperatorShell shell, SoftAssertions softly, List<Strin
         String evidence = shell.run("convoy evidence orders");
         shell.run("export PATH=$PATH:$TEST_SCRIPTS/cassandra");
         for (String node : oldNodes) {
-            Matcher tag = Pattern.compile(Pattern.quote(node) + " .*(convoy-\\d{8}-\\d{6})")
+            Matcher tag = Pattern.compile(Pattern.quote(node) + "; tag: (convoy-\\d{8}-\\d{6})")
                     .matcher(evidence);
             assertThat(tag.find()).as(evidence).isTrue();
             shell.replaceExampleValue("convoy-20270301-120000", tag.group(1));
