@@ -11,6 +11,7 @@ final class OrdersCluster {
 
     static void download(OperatorShell shell) {
         shell.run("\"$TEST_SCRIPTS/fetch-jars\" org.apache.cassandra:cassandra-all:4.1.10");
+        shell.run("\"$TEST_SCRIPTS/fetch-jars\" com.datastax.cassandra:cassandra-driver-core:3.11.0:shaded");
     }
 
     static void install(OperatorShell shell, List<String> oldNodes, List<String> newNodes) {
