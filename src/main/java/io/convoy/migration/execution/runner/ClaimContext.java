@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param upcomingStep the step to start or continue; its {@code begun} flag says whether an attempt is in progress, and
  *     its direction whether the step is executed or undone
  * @param previousAttempts the attempts at the step in the current direction (forward or rollback), oldest first
- * @param attemptedForward whether the step was started going forwards, so that there may be something to undo
+ * @param attemptedForward whether the step may have been started going forwards, so that there may be something to undo.
+ *     The record of a restored run cannot rule that out.
  * @param unreportedDrift external changes to the cluster that the operator has not been notified of
  * @param withholdReason why the run must wait, such as a closed maintenance window; empty if it may proceed
  */

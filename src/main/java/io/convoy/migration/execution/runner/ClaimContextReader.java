@@ -1,12 +1,14 @@
 package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.Refusal;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState.Active;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.UpcomingStep;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -26,8 +28,10 @@ final class ClaimContextReader {
     private final RunStore store;
     private final RunPlanSource plans;
     private final RunPolicies policies;
+    private final NoteStore notes;
 
-    ClaimContextReader(RunStore store, RunPlanSource plans, RunPolicies policies) {
+    ClaimContextReader(RunStore store, RunPlanSource plans, RunPolicies policies, NoteStore notes) {
+        this.notes = notes;
         this.store = store;
         this.plans = plans;
         this.policies = policies;
@@ -83,7 +87,7 @@ final class ClaimContextReader {
                 plan,
                 upcomingStep,
                 previousAttempts,
-                !forward.isEmpty(),
+                !forward.isEmpty() || (upcomingStep.isWayBack() && RestoredRecord.existsIn(notes.open(run.id()))),
                 store.findUnreportedDrift(run.id()),
                 policies.findWithholdReason(run, upcomingStep, now));
     }

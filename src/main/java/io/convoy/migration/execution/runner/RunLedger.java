@@ -59,7 +59,7 @@ public class RunLedger {
         this.store = store;
         this.confirmations = confirmations;
         this.noteStore = noteStore;
-        this.contextReader = new ClaimContextReader(store, plans, policies);
+        this.contextReader = new ClaimContextReader(store, plans, policies, noteStore);
         this.triggers = triggers;
         this.policies = policies;
     }

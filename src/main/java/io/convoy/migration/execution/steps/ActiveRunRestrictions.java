@@ -4,6 +4,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.notes.FreezeCycle;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.store.NoteStore;
@@ -45,6 +46,10 @@ class ActiveRunRestrictions implements RunRestrictions {
     /** Returns why the run's current step rules out schema changes, if it does. */
     private Optional<Restriction> findRestriction(Run run) {
         Position position = Position.of(run, plans.requirePlan(run));
+        if (RestoredRecord.awaitsComparison(notes.open(run.id()))) {
+            return restrictWithoutGap("Run " + run.id()
+                    + " was restored from a backup, so Convoy does not know yet whether schema changes are safe");
+        }
         if (SchemaWindows.reliesOnFreeze(position)) {
             Optional<FreezeCycle> cycle = findCycle(run, position);
             if (cycle.filter(current -> current.phase() == FreezeCycle.Phase.GAP)

@@ -15,7 +15,9 @@ import io.convoy.migration.schema.permits.SchemaPermits;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /**
  * Starts and ends schema freezes, during which no table of a cluster can be dropped or truncated. A <em>permit</em> is
@@ -80,6 +82,17 @@ public class SchemaFreezes {
     /** Returns the guardrail values that the nodes had before a freeze changed them; empty if no values are saved. */
     public List<NodeGuardrails.GuardrailSetting> listOriginals(ClusterName cluster) {
         return guardrails.listOriginals(cluster);
+    }
+
+    /** Lists the reachable nodes whose guardrails refuse schema changes, although Convoy has stored no original values for them. */
+    public List<String> listNodesFrozenWithoutOriginals(Cluster cluster) {
+        Set<String> stored = listOriginals(cluster.name()).stream()
+                .map(NodeGuardrails.GuardrailSetting::node)
+                .collect(Collectors.toSet());
+        return guardrails.readGuardrails(cluster).stream()
+                .filter(node -> node.enforced() && !node.settings().isEmpty() && !stored.contains(node.node()))
+                .map(NodeGuardrails::node)
+                .toList();
     }
 
     /** Returns the freezes of all runs, ordered by cluster. */

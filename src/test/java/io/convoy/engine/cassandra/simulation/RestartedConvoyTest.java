@@ -58,6 +58,29 @@ class RestartedConvoyTest {
         }
     }
 
+    @Test
+    void aRestoredRunDoesNotTakeALaterFreezeForTheClustersOwnSettings() {
+        try (BusyCassandraWorld world = new BusyCassandraWorld(SHAPE, 1)) {
+            LongMove move = new LongMove(world.beans, world, LongMove.ALWAYS);
+            SimulatedConvoy convoy = move.convoy();
+            pollUntil(move, () -> convoy.position()
+                    .findCurrentStep()
+                    .orElseThrow()
+                    .tag()
+                    .equals("freeze-schema"));
+            Backup backup = convoy.backUp();
+            pollUntil(
+                    move,
+                    () -> convoy.position().findCurrentStep().orElseThrow() instanceof CassandraStep.RebuildDatacenter);
+
+            convoy.restore(backup, Duration.ZERO);
+            convoy.get(RunService.class).retry(convoy.id(), SimulatedConvoy.OPERATOR);
+            IntStream.range(0, 5).forEach(poll -> move.pollAndWait(attempt -> {}));
+
+            assertThat(convoy.state().reason()).contains("restored from a backup", "refusing DROP");
+        }
+    }
+
     private static void pollUntil(LongMove move, BooleanSupplier condition) {
         for (int polls = 0; !condition.getAsBoolean(); polls++) {
             assertThat(move.convoy().state()).isNotInstanceOf(RunState.NeedsAttention.class);

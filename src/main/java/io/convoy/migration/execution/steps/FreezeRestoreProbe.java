@@ -1,0 +1,34 @@
+package io.convoy.migration.execution.steps;
+
+import io.convoy.migration.execution.guard.RestoreProbe;
+import io.convoy.migration.execution.run.Difference;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.CassandraStep.FreezeSchema;
+import io.convoy.migration.schema.freeze.SchemaFreezes;
+import jakarta.inject.Singleton;
+import java.util.List;
+
+/** Detects a freeze that began after the backup. The run would otherwise store the frozen guardrails as the original ones. */
+@Singleton
+final class FreezeRestoreProbe implements RestoreProbe {
+
+    private final SchemaFreezes freezes;
+
+    FreezeRestoreProbe(SchemaFreezes freezes) {
+        this.freezes = freezes;
+    }
+
+    @Override
+    public List<Difference> findLaterProgress(Position position, StepContext context) {
+        if (position.plan().steps().stream().noneMatch(step -> step.apply() instanceof FreezeSchema)) {
+            return List.of();
+        }
+        return freezes.listNodesFrozenWithoutOriginals(context.cluster()).stream()
+                .map(node -> new Difference(
+                        "node " + node,
+                        "refusing DROP, TRUNCATE and ALTER TABLE",
+                        "its own guardrails, which a restart restores"))
+                .toList();
+    }
+}
