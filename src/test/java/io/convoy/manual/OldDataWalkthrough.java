@@ -30,6 +30,7 @@ record OldDataWalkthrough(OperatorShell shell, SoftAssertions softly, List<Strin
                     "/etc/cassandra", host(node).resolve("conf").toString());
             shell.replaceExampleValue(
                     "/var/lib/cassandra", host(node).resolve("data").toString());
+            shell.run("export CASSANDRA_CONF=" + host(node).resolve("conf"));
             shell.followPage(PAGE, "Recover a table").runToEnd();
         }
         softly.assertThat(shell.run(readRows).lines())
