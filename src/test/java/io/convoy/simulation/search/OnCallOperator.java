@@ -14,7 +14,7 @@ import java.time.Instant;
 
 /**
  * The person who looks after a run that makes no progress. This operator does what Convoy's message names and retries a
- * stopped run, but never overrides a step or accepts a loss, so no lost write is ever excused by a decision.
+ * stopped run, but never overrides a step or accepts a loss, so no lost write is ever excused by a decision. Only a restored run may be abandoned.
  */
 final class OnCallOperator {
 
@@ -55,7 +55,7 @@ final class OnCallOperator {
         String message = readMessage();
         boolean hasActed = world.followRemedy(message, convoy);
         RunService runs = convoy.get(RunService.class);
-        if (message.contains("abandon") && retriesAtStep++ >= RETRIES_BEFORE_ABANDONING) {
+        if (message.contains("restored from a backup") && retriesAtStep++ >= RETRIES_BEFORE_ABANDONING) {
             command("abandons the run", () -> convoy.get(RunAbandonment.class)
                     .abandon(convoy.id(), "as advised", OPERATOR));
         } else if (convoy.state() instanceof RunState.NeedsAttention) {

@@ -19,7 +19,7 @@ final class CassandraOperator {
 
     private static final Pattern TOKEN_REPAIR = Pattern.compile("nodetool repair --full -st (\\S+) -et (\\S+) (\\w+)");
     private static final Pattern FULL_REPAIR = Pattern.compile("nodetool repair --full (\\w+)");
-    private static final Pattern EARLY_READS = Pattern.compile("early-reads:\\w+");
+    private static final Pattern CLIENT_OBJECTION = Pattern.compile("early-reads:\\w+|client:requests@\\S+Z");
     private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
     private static final Duration TIME_FOR_REMOVAL = Duration.ofHours(1);
 
@@ -34,7 +34,7 @@ final class CassandraOperator {
     }
 
     boolean followRemedy(String message) {
-        return repair(message) || truncateAgain(message) || allowEarlyReads(message);
+        return repair(message) || truncateAgain(message) || waiveClients(message);
     }
 
     private boolean truncateAgain(String message) {
@@ -48,14 +48,17 @@ final class CassandraOperator {
         return !tables.isEmpty();
     }
 
-    /** The alternative is to stop the clients. The waiver excuses nothing: rows that they could read must stay readable. */
-    private boolean allowEarlyReads(String message) {
-        Set<String> names =
-                EARLY_READS.matcher(message).results().map(MatchResult::group).collect(Collectors.toSet());
+    /** Waives a new keyspace's clients, and past requests. That excuses nothing: readable rows must stay readable. */
+    private boolean waiveClients(String message) {
+        Set<String> names = CLIENT_OBJECTION
+                .matcher(message)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.toSet());
         if (!names.isEmpty()) {
             record("waives " + names);
             convoy.submit(() -> convoy.get(RunOverrides.class)
-                    .waiveObjections(convoy.id(), names, "in use", SimulatedConvoy.OPERATOR));
+                    .waiveObjections(convoy.id(), names, "checked", SimulatedConvoy.OPERATOR));
         }
         return !names.isEmpty();
     }

@@ -76,10 +76,11 @@ final class DataInvariants {
             promises.remove(row);
             return;
         }
-        String detail = "clients of " + application.datacenter + " can miss " + describe(row, promised);
+        String clients = "clients of " + application.datacenter;
         throw promised.isValue()
-                ? Invariant.DURABILITY.violated("unreadable", detail)
-                : Invariant.INTEGRITY.violated("resurrected", detail);
+                ? Invariant.DURABILITY.violated("unreadable", clients + " can miss " + describe(row, promised))
+                : Invariant.INTEGRITY.violated(
+                        "resurrected", clients + " can read the deleted " + row + ": " + row.cells);
     }
 
     /** Returns whether a quorum read can contradict a version. Hints from the given time on count as delivered. */
