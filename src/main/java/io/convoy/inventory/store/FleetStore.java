@@ -35,6 +35,9 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
 
     private static final int BATCH_SIZE = 1000;
 
+    /** Writers also take this advisory lock, because a failed attempt to lock a table would abort the transaction. */
+    private static final String WRITE_LOCK_KEY = "hashtextextended('inventory', 0)";
+
     private final EnvironmentExits exits;
     private final Clock clock;
 
@@ -48,6 +51,16 @@ class FleetStore implements PanacheRepositoryBase<ClusterRow, String> {
         getEntityManager()
                 .createNativeQuery("lock table cluster in share row exclusive mode")
                 .executeUpdate();
+        getEntityManager()
+                .createNativeQuery("select cast(pg_advisory_xact_lock(" + WRITE_LOCK_KEY + ") as text)")
+                .getSingleResult();
+    }
+
+    /** Keeps writers out until the transaction ends, or returns false at once if one is at work. */
+    boolean tryToExcludeWriters() {
+        return (Boolean) getEntityManager()
+                .createNativeQuery("select pg_try_advisory_xact_lock_shared(" + WRITE_LOCK_KEY + ")")
+                .getSingleResult();
     }
 
     List<StoredDigest> listDigests() {

@@ -110,6 +110,12 @@ public class MigratedClusterStore implements PanacheRepositoryBase<ClusterRow, S
         fleetStore.lockTable();
     }
 
+    /** Keeps imports out like {@link #lockInventory}, but returns false instead of waiting for one. It may follow other locks. */
+    @Transactional(TxType.MANDATORY)
+    public boolean tryToLockInventory() {
+        return fleetStore.tryToExcludeWriters();
+    }
+
     /**
      * Restores the entry that an earlier release has rewritten after a rehearsal, and returns whether there was one. The
      * caller holds {@link #lockInventory} and writes the audit entry.

@@ -3,6 +3,7 @@ package io.convoy.program.scheduling.admission;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Reason;
 import io.convoy.common.database.DatabaseFailure;
+import io.convoy.inventory.store.MigratedClusterStore;
 import io.convoy.migration.execution.triggers.AdmissionDue;
 import io.convoy.program.rules.admission.AdmissionDecision;
 import io.convoy.program.rules.admission.ClusterAdmission;
@@ -50,6 +51,7 @@ class AdmissionCycle {
     private final AdmissionActions admissionActions;
     private final ApprovedPlans plans;
     private final FailedStartCheckStore failedChecks;
+    private final MigratedClusterStore inventory;
     private final Clock clock;
 
     AdmissionCycle(
@@ -58,7 +60,9 @@ class AdmissionCycle {
             AdmissionActions admissionActions,
             ApprovedPlans plans,
             FailedStartCheckStore failedChecks,
+            MigratedClusterStore inventory,
             Clock clock) {
+        this.inventory = inventory;
         this.rosterCache = rosterCache;
         this.situationReader = situationReader;
         this.admissionActions = admissionActions;
@@ -127,6 +131,11 @@ class AdmissionCycle {
 
     private void startIfStillAdmitted(ClusterName cluster) {
         admissionActions.lockForAdmission(cluster);
+        // An import in progress has seen no run, and could still change the approved target. The next cycle tries
+        // again.
+        if (!inventory.tryToLockInventory()) {
+            return;
+        }
         ProgramRoster roster = rosterCache.current();
         admittedMembers(roster, situationReader.readSituation(roster))
                 .filter(member -> member.cluster().equals(cluster))

@@ -8,10 +8,12 @@ import io.convoy.PostgresForTests;
 import io.convoy.ProgramCalls;
 import io.convoy.audit.log.AuditLog;
 import io.convoy.common.base.ClusterName;
+import io.convoy.inventory.store.MigratedClusterStore;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.program.rules.admission.HoldScope;
 import io.convoy.program.scheduling.PretendFleet;
 import io.convoy.program.scheduling.service.HoldService;
+import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import java.time.Duration;
@@ -34,9 +36,19 @@ class AutomaticAdmissionTest {
     private final HoldService holds;
     private final AuditLog audit;
     private final PretendFleet fleet;
+    private final MigratedClusterStore inventory;
+    private final AdmissionCycle admission;
 
     AutomaticAdmissionTest(
-            WaveService waves, WaveReports reports, HoldService holds, AuditLog audit, PretendFleet fleet) {
+            WaveService waves,
+            WaveReports reports,
+            HoldService holds,
+            AuditLog audit,
+            PretendFleet fleet,
+            MigratedClusterStore inventory,
+            AdmissionCycle admission) {
+        this.inventory = inventory;
+        this.admission = admission;
         this.waves = waves;
         this.reports = reports;
         this.holds = holds;
@@ -68,6 +80,23 @@ class AutomaticAdmissionTest {
         assertThat(audit.listEntries(0, 100, Optional.of(ready.get(0).value())))
                 .extracting(entry -> entry.act().act())
                 .contains("run.admitted");
+    }
+
+    @Test
+    void nothingStartsWhileAnImportMayStillChangeTheApprovedTarget() {
+        ClusterName cluster = fleet.importAndApprove(1, FOR_EVER).get(0);
+        program("", cluster);
+
+        QuarkusTransaction.requiringNew().timeout(600).run(() -> {
+            inventory.lockInventory();
+            QuarkusTransaction.suspendingExisting().run(() -> {
+                waves.startWave("starting", ANN);
+                admission.runCycle();
+                assertThat(fleet.findRunState(cluster)).isEmpty();
+            });
+        });
+
+        await().atMost(SOON).until(() -> fleet.findRunState(cluster).isPresent());
     }
 
     @Test
