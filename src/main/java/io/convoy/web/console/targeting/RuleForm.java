@@ -31,6 +31,7 @@ record RuleForm(RuleDocument document, Map<String, String> sent, List<String> re
     /** The server limits the number of a form's fields. Further regions appear when these have been mapped. */
     private static final int MAX_UNMAPPED_REGIONS = 50;
 
+    /** The values of a new rule before its first submission. A preview must show only what was submitted. */
     private static final JsonNode NEW_RULE = Json.MAPPER.valueToTree(Map.of("target", Map.of("keepOldData", "7d")));
 
     private static final String DESTINATION = "to:";
@@ -95,7 +96,9 @@ record RuleForm(RuleDocument document, Map<String, String> sent, List<String> re
             return List.of();
         }
         JsonNode rules = document.toTree().path("rules");
-        JsonNode stored = rule().isEmpty() ? NEW_RULE : rules.path(requireIndex(rules));
+        JsonNode stored = rule().isEmpty() && !sent.containsKey("name")
+                ? NEW_RULE
+                : rules.path(rule().isEmpty() ? -1 : requireIndex(rules));
         List<FormField.Group> groups = new ArrayList<>();
         INPUTS.stream()
                 .collect(Collectors.groupingBy(
