@@ -33,8 +33,8 @@ public enum KillKind {
         return switch (this) {
             case WEBHOOK, WEBHOOK_UNDONE -> webhook();
             case PROVISION -> new ProvisionNodes("dc_new", "cassandra", "5.0.9", nodes, Map.of());
-            // For Cassandra nodes the handler would first query the ring, and this test has none.
-            case RETIRE -> new RetireNodes("dc_old", "pretended", "5.0.9", nodes);
+            // Only a MirrorMaker worker is deleted without a check of its cluster, and this test has none.
+            case RETIRE -> new RetireNodes("dc_old", "mirror-maker", "5.0.9", nodes);
             case GATE -> new Gate("Go?");
             case POINT_OF_NO_RETURN -> new PointOfNoReturn("No way back.");
         };
