@@ -23,6 +23,7 @@ final class SimulatedProvisioner implements Provisioner {
     private final SimulatedCluster cluster;
     private final Map<String, String> assigned = new HashMap<>();
     private final Set<String> ordered = new HashSet<>();
+    private final Set<String> starting = new HashSet<>();
 
     SimulatedProvisioner(SimulatedCluster cluster) {
         this.cluster = cluster;
@@ -36,7 +37,9 @@ final class SimulatedProvisioner implements Provisioner {
         String address = findAddress(order);
         Server server = cluster.ring.machines.get(address);
         if (server == null) {
-            return new ProvisionState.Absent();
+            return starting.contains(order.node())
+                    ? new ProvisionState.Underway("starting")
+                    : new ProvisionState.Absent();
         }
         return cluster.isRunning(address)
                 ? new ProvisionState.Present(address)
@@ -46,6 +49,7 @@ final class SimulatedProvisioner implements Provisioner {
     @Override
     public ProvisionState provide(NodeOrder order) {
         if (cluster.link.isOpen() && ordered.add(order.node())) {
+            starting.add(order.node());
             cluster.completeAt(VirtualTime.now().plus(START_TIME), () -> start(order));
             if (!cluster.link.acknowledge("orders " + order.node())) {
                 return UNREACHABLE;
@@ -62,6 +66,7 @@ final class SimulatedProvisioner implements Provisioner {
     }
 
     private void start(NodeOrder order) {
+        starting.remove(order.node());
         if (!ordered.contains(order.node())) {
             return;
         }
