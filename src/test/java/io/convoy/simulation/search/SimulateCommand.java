@@ -23,6 +23,9 @@ public final class SimulateCommand implements Callable<Integer> {
     @Option(names = "--moves", paramLabel = "N", description = "The number of seeds for each strategy.")
     int moves = 100;
 
+    @Option(names = "--strategy", paramLabel = "PREFIX", description = "Search only strategies whose names begin so.")
+    String strategyPrefix = "";
+
     @Option(names = "--no-shrink", description = "Print failed scenarios as they were generated.")
     boolean skipsShrinking;
 
@@ -55,12 +58,23 @@ public final class SimulateCommand implements Callable<Integer> {
             hasFailed |= result.violation().isPresent();
         }
         if (replays.isEmpty()) {
-            for (Strategy strategy : Strategy.listAll()) {
+            for (Strategy strategy : selectStrategies()) {
                 hasFailed |= !new Search(strategy, !skipsShrinking, System.out)
                         .run(firstSeed, moves)
                         .isEmpty();
             }
         }
         return hasFailed ? 1 : 0;
+    }
+
+    private List<Strategy> selectStrategies() {
+        List<Strategy> selected = Strategy.listAll().stream()
+                .filter(strategy -> strategy.name().startsWith(strategyPrefix))
+                .toList();
+        if (selected.isEmpty()) {
+            throw new CommandLine.ParameterException(
+                    new CommandLine(this), "--strategy: no name begins with " + strategyPrefix);
+        }
+        return selected;
     }
 }
