@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,12 +20,15 @@ public record Chosen(Map<String, String> values) {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
     }
 
-    static Chosen draw(List<Choice> choices, Random random) {
+    static Chosen draw(List<Choice> choices, Function<String, Random> randomByName) {
         Map<String, String> values = new TreeMap<>();
         for (Choice choice : choices) {
             values.put(
                     choice.name(),
-                    choice.values().get(random.nextInt(choice.values().size())));
+                    choice.values()
+                            .get(randomByName
+                                    .apply(choice.name())
+                                    .nextInt(choice.values().size())));
             values.remove(choice.name(), choice.values().get(0));
         }
         return new Chosen(values);

@@ -14,90 +14,114 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /**
- * Turns a seed into a scenario. Each uses only a few kinds of fault, often of one family, so that one kind can recur and others do not hide
- * its effect. Faults favour the boundaries of steps, the time just after another fault, and the steps that one has added.
+ * Turns a seed into a scenario.
+ *
+ * <ul>
+ * <li>A scenario uses only a few kinds of fault, often of one family, so that one kind can recur and others do not hide its
+ * effect (swarm testing).
+ * <li>Faults favour the start and the end of a step, and the time while another fault lasts.
+ * <li>A fault that adds steps to the run is usually followed by a related fault in one of them.
+ * </ul>
  */
 final class ScenarioGenerator {
-
-    private static final int MAX_EVENTS = 7;
-    private static final int MAX_KINDS = 5;
+    private static final List<Integer> FAULT_COUNTS = List.of(0, 1, 1, 2, 2, 2, 3, 3, 3, 4, 4, 5);
+    private static final int MAX_KINDS = 4;
+    private static final int BOUNDARY_SECONDS = 15;
+    private static final Duration LATER_STEP_TIME = Duration.ofMinutes(2);
 
     private final Random random;
     private final World world;
     private final Duration answerDelay;
-    private final List<Position> weightedSteps;
-    private final List<String> laterSteps = new ArrayList<>();
+    private final List<Position> steps;
+    private final List<List<Fault>> families;
     private final List<Event> events = new ArrayList<>();
 
     private ScenarioGenerator(Random random, World world, Duration answerDelay) {
         this.random = random;
         this.world = world;
         this.answerDelay = answerDelay;
-        this.weightedSteps = StepNames.listPositions(world.plan(), Direction.FORWARD)
-                .flatMap(position ->
-                        Collections.nCopies(
-                                world.weigh(position.findCurrentStep().orElseThrow()), position)
-                                .stream())
-                .toList();
+        this.steps = StepNames.listPositions(world.plan(), Direction.FORWARD).toList();
+        this.families = new Simulation(world, new Chosen(Map.of()), new Coverage()).listFaults();
     }
 
     static Scenario generate(Strategy strategy, long seed) {
-        // The first numbers of a Random are alike for consecutive seeds.
-        Random random = new Random(new SplittableRandom(seed).split().nextLong());
-        Chosen options = Chosen.draw(Scenario.listOptions(strategy), random);
+        Chosen options = Chosen.draw(Scenario.listOptions(strategy), name -> createRandom(seed, name));
         ScenarioGenerator generator = new ScenarioGenerator(
-                random, strategy.createWorld(seed, options), options.duration(Scenario.ANSWER_DELAY));
+                createRandom(seed, "events"),
+                strategy.createWorld(seed, options),
+                options.duration(Scenario.ANSWER_DELAY));
         return new Scenario(strategy, seed, options, generator.drawEvents());
     }
 
+    /** Each purpose has its own sequence, so that a new option leaves a seed's other choices as they are. */
+    private static Random createRandom(long seed, String purpose) {
+        // The first numbers of a Random are alike for consecutive seeds.
+        return new Random(new SplittableRandom(seed + ((long) purpose.hashCode() << Integer.SIZE)).nextLong());
+    }
+
     private List<Event> drawEvents() {
-        List<List<Fault>> families = new Simulation(world, new Chosen(Map.of()), new Coverage()).listFaults();
-        List<Fault> pool = random.nextBoolean()
-                ? pick(families)
-                : families.stream().flatMap(List::stream).toList();
+        List<Fault> all = families.stream().flatMap(List::stream).toList();
+        List<Fault> pool = random.nextBoolean() ? findFamily(pick(all)) : all;
         List<Fault> kinds = Stream.generate(() -> pick(pool))
-                .limit(random.nextInt(2, MAX_KINDS + 1))
+                .limit(random.nextInt(1, MAX_KINDS + 1))
                 .toList();
-        for (int left = random.nextInt(MAX_EVENTS + 1); left > 0; left--) {
-            Fault fault = pick(kinds);
-            events.add(place(fault.name(), Chosen.draw(fault.parameters(), random)));
-            laterSteps.addAll(fault.laterSteps());
+        int count = pick(FAULT_COUNTS);
+        for (int index = 0; index < count; index++) {
+            Fault fault = kinds.get(index % kinds.size());
+            place(fault);
+            if (!fault.laterSteps().isEmpty() && random.nextInt(4) > 0) {
+                add(
+                        pick(fault.laterSteps()),
+                        drawDelay(LATER_STEP_TIME),
+                        pick(random.nextInt(3) > 0 ? findFamily(fault) : all));
+            }
         }
-        List<String> order =
-                weightedSteps.stream().distinct().map(StepNames::nameOf).toList();
+        List<String> order = steps.stream().map(StepNames::nameOf).toList();
         events.sort(Comparator.comparing(
                         (Event event) -> order.contains(event.step()) ? order.indexOf(event.step()) : order.size())
                 .thenComparing(Event::delay));
         return events;
     }
 
-    private Event place(String fault, Chosen arguments) {
-        if (!laterSteps.isEmpty() && random.nextBoolean()) {
-            return new Event(pick(laterSteps), drawDelay(Duration.ofMinutes(5)), fault, arguments);
-        }
+    private List<Fault> findFamily(Fault fault) {
+        return families.stream()
+                .filter(family -> family.contains(fault))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void place(Fault fault) {
         if (!events.isEmpty() && random.nextInt(3) == 0) {
             Event other = pick(events);
-            return new Event(
-                    other.step(),
-                    other.delay().plus(drawDelay(other.arguments().duration(Fault.DURATION))),
-                    fault,
-                    arguments);
+            add(other.step(), other.delay().plus(drawDelay(other.arguments().duration(Fault.DURATION))), fault);
+            return;
         }
-        Position position = pick(weightedSteps);
+        Position position = pick(steps.stream()
+                .flatMap(each ->
+                        Collections.nCopies(world.weigh(each.findCurrentStep().orElseThrow(), fault), each).stream())
+                .toList());
         PlannedStep step = position.plan().steps().get(position.step());
-        return new Event(
+        add(
                 StepNames.nameOf(position),
                 drawDelay(step.apply().waitsForOperator() ? answerDelay : step.expected()),
-                fault,
-                arguments);
+                fault);
+    }
+
+    private void add(String step, Duration delay, Fault fault) {
+        long seed = random.nextLong();
+        events.add(new Event(
+                step, delay, fault.name(), Chosen.draw(fault.parameters(), name -> createRandom(seed, name))));
     }
 
     private Duration drawDelay(Duration span) {
+        int margin = 1 + random.nextInt(BOUNDARY_SECONDS);
+        long anyTime = Math.round(random.nextDouble() * span.toSeconds());
         return Duration.ofSeconds(
-                switch (random.nextInt(4)) {
+                switch (random.nextInt(6)) {
                     case 0 -> 0;
-                    case 1 -> 1 + random.nextInt(15);
-                    default -> random.nextLong(1 + span.toSeconds());
+                    case 1, 2 -> margin;
+                    case 3 -> Math.max(0, span.toSeconds() - margin);
+                    default -> anyTime;
                 });
     }
 

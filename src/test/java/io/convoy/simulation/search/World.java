@@ -16,11 +16,16 @@ public interface World extends LongMoveWorld {
     /** Starts the clients and jobs. */
     void begin(SimulatedConvoy convoy);
 
-    /** Lists the faults in families of related ones, such as those of machines. */
+    /** Lists the faults in families of related ones, such as those of machines. A repeated fault is more likely. */
     List<List<Fault>> listFaults(SimulatedConvoy convoy);
 
     /** Returns how often faults are aimed at a step, where an unremarkable one has the weight 1. */
     int weigh(Step step);
+
+    /** Returns the weight of a step for one kind of fault. At least one step must have a weight above 0. */
+    default int weigh(Step step, Fault fault) {
+        return weigh(step);
+    }
 
     /** Does on the cluster what a message of Convoy asks for, and returns whether it has asked for anything possible. */
     boolean followRemedy(String message, SimulatedConvoy convoy);
