@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -82,14 +83,16 @@ public final class LongMove {
     }
 
     /** Resets the clock, and returns Convoy's beans for one engine. The caller adds the simulated connections. */
-    public static Beans createBeans(String enginePackage) {
+    public static Beans createBeans(String... enginePackages) {
         VirtualTime.reset();
         StandIns.resetIds();
-        Beans beans = new Beans(
-                "io.convoy.inventory.applications",
-                "io.convoy.migration",
-                "io.convoy.program.scheduling.admission",
-                enginePackage);
+        Beans beans = new Beans(Stream.concat(
+                        Stream.of(
+                                "io.convoy.inventory.applications",
+                                "io.convoy.migration",
+                                "io.convoy.program.scheduling.admission"),
+                        Stream.of(enginePackages))
+                .toArray(String[]::new));
         beans.put(ConvoyLink.class, new ConvoyLink());
         beans.put(Trace.class, new Trace());
         beans.put(Clock.class, VirtualTime.CLOCK);

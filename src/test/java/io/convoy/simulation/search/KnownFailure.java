@@ -45,7 +45,7 @@ record KnownFailure(String name, Pattern message, Scenario scenario) {
         Scenario other = result.scenario();
         Set<String> faults = scenario.listFaults();
         return hasMessageOf(result)
-                && other.strategy().name().equals(scenario.strategy().name())
+                && other.strategy().includes(scenario.strategy())
                 && other.listFaults().containsAll(faults)
                 && (faults.isEmpty()
                         || !hasMessageOf(Simulation.run(other.withEvents(other.events().stream()

@@ -20,6 +20,11 @@ public interface Strategy {
     /** Lists the types of objection for the same report, such as {@code hints}, and the gates' proofs as {@code proof:NAME}. */
     List<String> listObjections();
 
+    /** Returns whether this strategy runs the other's steps, and so has its known failures too. */
+    default boolean includes(Strategy other) {
+        return name().equals(other.name());
+    }
+
     static List<Strategy> listAll() {
         return ServiceLoader.load(Strategy.class, Strategy.class.getClassLoader()).stream()
                 .map(ServiceLoader.Provider::get)

@@ -34,13 +34,17 @@ public final class SimulatedConnections extends CassandraConnections {
 
     private final SimulatedCluster simulated;
     private final Function<ClusterName, List<Endpoint>> storedMembers;
+    private final PlatformDirectories platforms;
     private final IdentityHashMap<Cluster, ClusterConnections> byEntry = new IdentityHashMap<>();
 
     public SimulatedConnections(SimulatedCluster simulated) {
-        this(simulated, cluster -> List.of());
+        this(simulated, cluster -> List.of(), PlatformDirectories.NONE);
     }
 
-    public SimulatedConnections(SimulatedCluster simulated, Function<ClusterName, List<Endpoint>> storedMembers) {
+    public SimulatedConnections(
+            SimulatedCluster simulated,
+            Function<ClusterName, List<Endpoint>> storedMembers,
+            PlatformDirectories platforms) {
         super(
                 new CassandraLogins(
                         new CredentialResolver(name -> LOGIN, Set.of(TestClusters.POLICY.password())),
@@ -48,6 +52,7 @@ public final class SimulatedConnections extends CassandraConnections {
                 Timeouts.DEFAULT);
         this.simulated = simulated;
         this.storedMembers = storedMembers;
+        this.platforms = platforms;
         // This frees the driver's selectors and timer, which are never used. A search creates thousands of connections.
         close();
     }
@@ -57,7 +62,11 @@ public final class SimulatedConnections extends CassandraConnections {
         return byEntry.computeIfAbsent(
                 cluster,
                 entry -> new ClusterConnections(
-                        entry, this::openCql, this::openJmx, List::of, () -> storedMembers.apply(entry.name())));
+                        entry,
+                        this::openCql,
+                        this::openJmx,
+                        () -> platforms.listEndpoints(entry),
+                        () -> storedMembers.apply(entry.name())));
     }
 
     @Override

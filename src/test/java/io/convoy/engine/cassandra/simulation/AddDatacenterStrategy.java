@@ -10,6 +10,7 @@ import io.convoy.simulation.search.Chosen;
 import io.convoy.simulation.search.Strategy;
 import io.convoy.simulation.search.World;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -74,6 +75,11 @@ public final class AddDatacenterStrategy implements Strategy {
 
     @Override
     public World createWorld(long seed, Chosen options) {
+        return createWorld(seed, options, createEntry(options), ring -> {});
+    }
+
+    /** Creates the world of an entry whose nodes a platform runs. Options with this strategy's names describe the data. */
+    public static World createWorld(long seed, Chosen options, Cluster entry, Consumer<HostedRing> platform) {
         ClusterShape shape = new ClusterShape(
                 options.number(DATACENTERS),
                 options.number(OLD_NODES),
@@ -85,9 +91,10 @@ public final class AddDatacenterStrategy implements Strategy {
                 100);
         return new FaultyCassandraWorld(
                 shape,
-                createEntry(options),
+                entry,
                 new InitialData(ROWS, options.is(REPAIRED, "yes"), options.is(TRANSACTIONS, "yes")),
-                seed);
+                seed,
+                platform);
     }
 
     private static Cluster createEntry(Chosen options) {

@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.simulation;
 import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
+import io.convoy.engine.cassandra.connection.PlatformDirectories;
 import io.convoy.engine.cassandra.connection.SimulatedConnections;
 import io.convoy.engine.cassandra.leases.InMemoryLeases;
 import io.convoy.engine.cassandra.leases.Leases;
@@ -20,6 +21,7 @@ import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.review.Planner;
+import io.convoy.migration.provision.PlatformNodeDirectory;
 import io.convoy.migration.provision.PortProbe;
 import io.convoy.migration.provision.Provisioner;
 import io.convoy.migration.provision.ProvisionerSelector;
@@ -36,11 +38,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 /** A cluster with its clients, its job that drops tables, and its invariants. {@link FaultyCassandraWorld} adds the faults. */
 class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
 
-    final Beans beans = LongMove.createBeans("io.convoy.engine.cassandra");
+    final Beans beans;
     final SimulatedCluster simulated;
     final OrdinaryLife life;
     final DroppingJob job;
@@ -56,6 +59,15 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
     }
 
     BusyCassandraWorld(ClusterShape shape, Cluster cluster, InitialData data, long seed) {
+        this(shape, cluster, data, seed, ring -> {});
+    }
+
+    /** Creates the world. The platform, such as Kubernetes, adopts the nodes before the move is planned. */
+    BusyCassandraWorld(
+            ClusterShape shape, Cluster cluster, InitialData data, long seed, Consumer<HostedRing> platform) {
+        beans = cluster.movesToKubernetes()
+                ? LongMove.createBeans("io.convoy.engine.cassandra", "io.convoy.engine.k8ssandra")
+                : LongMove.createBeans("io.convoy.engine.cassandra");
         this.cluster = cluster;
         simulated = new SimulatedCluster(
                 shape,
@@ -68,7 +80,10 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
         Provisioner provisioner = new SimulatedProvisioner(simulated);
         beans.putPerProcess(
                 CassandraConnections.class,
-                () -> new SimulatedConnections(simulated, beans.get(StoredMembers.class)::list));
+                () -> new SimulatedConnections(
+                        simulated,
+                        beans.get(StoredMembers.class)::list,
+                        new PlatformDirectories(beans.list(PlatformNodeDirectory.class))));
         beans.put(ProvisionerSelector.class, new ProvisionerSelector(() -> provisioner));
         beans.put(PortProbe.class, (address, port) -> simulated.probe(address));
         if (shape.isSampled()) {
@@ -82,7 +97,10 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
                 .orElseThrow());
         life = new OrdinaryLife(simulated);
         VirtualTime.spend(Duration.ofMinutes(1 + ring.random.nextInt(15)));
-        plan = ((Planner) beans.get(beans.findType("AddDatacenterPlanner"))).createPlan("acme", cluster);
+        platform.accept(new HostedRing(simulated, beans));
+        plan = ((Planner) beans.get(
+                        beans.findType(cluster.movesToKubernetes() ? "K8ssandraPlanner" : "AddDatacenterPlanner")))
+                .createPlan("acme", cluster);
         clusterInvariants = new ClusterInvariants(simulated, job, cluster);
         dataInvariants = new DataInvariants(simulated, this::isResurrectionNamed);
         dataInvariants.check();
@@ -99,7 +117,7 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
             datacenter
                     .nodes(cluster.name())
                     .forEach(node -> ring.join(
-                            node.address().orElseThrow(),
+                            node.address().orElseGet(simulated.membership::allocateAddress),
                             datacenter.name(),
                             node.rack(),
                             ring.random

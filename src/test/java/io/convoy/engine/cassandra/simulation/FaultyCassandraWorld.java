@@ -12,6 +12,7 @@ import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The world in which the simulator searches moves to a new datacenter. */
 final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
@@ -19,8 +20,9 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     private static final Duration WRITE_INTERVAL = Duration.ofMinutes(3);
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(20);
 
-    FaultyCassandraWorld(ClusterShape shape, Cluster cluster, InitialData data, long seed) {
-        super(shape, cluster, data, seed);
+    FaultyCassandraWorld(
+            ClusterShape shape, Cluster cluster, InitialData data, long seed, Consumer<HostedRing> platform) {
+        super(shape, cluster, data, seed, platform);
     }
 
     @Override
