@@ -55,6 +55,7 @@ final class BugSwitch extends MethodVisitor {
         switch (result) {
             case "nothing" -> {}
             case "false", "0" -> visitInsn(Opcodes.ICONST_0);
+            case "lz4" -> visitLdcInsn(result);
             case "true" -> visitInsn(Opcodes.ICONST_1);
             case "empty" -> {
                 boolean isOptional = type.equals(Type.getType(Optional.class));

@@ -220,6 +220,7 @@ public final class LongMove {
 
         boolean isAsking = request.isPresent()
                 && attempt.findGateClosure().isEmpty()
+                && !world.isLeftToOwners(step.apply(), request.get())
                 && (isGate(step) || request.get().need() != OperatorRequest.Need.CORRECTION);
         if (question != null && (!question.step.equals(step.id()) || question.direction != attempt.direction())) {
             question = null;

@@ -1,8 +1,10 @@
 package io.convoy.simulation;
 
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -17,6 +19,11 @@ public interface LongMoveWorld {
 
     /** Does what the current step asks people to do, such as moving the clients. */
     void act(Position position);
+
+    /** Returns whether the world's own people answer this request, so that the operator does not confirm the step. */
+    default boolean isLeftToOwners(Step step, OperatorRequest request) {
+        return false;
+    }
 
     /** Returns when the next long operation on the cluster ends, so that most polls until then can be left out. */
     default Optional<Instant> findNextCompletion() {

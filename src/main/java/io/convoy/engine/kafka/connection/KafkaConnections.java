@@ -172,9 +172,7 @@ public class KafkaConnections implements KafkaConnector {
         // The default of 64 KiB allows less than 1 MB/s at a round trip of 70 ms.
         properties.put(ConsumerConfig.RECEIVE_BUFFER_CONFIG, -1);
         properties.putAll(overrides);
-        return createClient(
-                connection,
-                () -> new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer()));
+        return createClient(connection, () -> openConsumer(properties));
     }
 
     /** Creates a producer that uses {@code acks=all} and gives up on a record after 30 seconds. */
@@ -211,6 +209,10 @@ public class KafkaConnections implements KafkaConnector {
 
     Admin openAdmin(Map<String, Object> properties) {
         return Admin.create(properties);
+    }
+
+    Consumer<byte[], byte[]> openConsumer(Map<String, Object> properties) {
+        return new KafkaConsumer<>(properties, new ByteArrayDeserializer(), new ByteArrayDeserializer());
     }
 
     Producer<byte[], byte[]> openProducer(Map<String, Object> properties) {
