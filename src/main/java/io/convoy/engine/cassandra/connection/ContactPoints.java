@@ -38,7 +38,8 @@ public final class ContactPoints {
 
     /** Returns the CQL endpoint of a node, given the address by which its peers know it. */
     Endpoint endpointOf(String address) {
-        return members.getOrDefault(address, presumedEndpoint(address));
+        Endpoint known = members.get(address);
+        return known == null ? presumedEndpoint(address) : known;
     }
 
     void recordResponsive(Endpoint endpoint) {

@@ -1,5 +1,7 @@
 package io.convoy.engine.cassandra.connection;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.convoy.common.base.Deletable;
 import io.convoy.common.base.DeletionProof;
 import io.convoy.common.base.NeedsNoProof;
@@ -29,6 +31,10 @@ import javax.management.ObjectName;
 /** A JMX client for the MBeans of one Cassandra node that Convoy uses, mainly the StorageService MBean. */
 public final class StorageService {
 
+    /** Each poll asks every node for the same metrics, and their names are slow to parse. */
+    private static final Cache<String, ObjectName> OBJECT_NAMES =
+            Caffeine.newBuilder().executor(Runnable::run).maximumSize(2_000).build();
+
     static final ObjectName STORAGE_SERVICE = toObjectName("org.apache.cassandra.db:type=StorageService");
     private static final ObjectName GOSSIPER = toObjectName("org.apache.cassandra.net:type=Gossiper");
     private static final ObjectName SNITCH = toObjectName("org.apache.cassandra.db:type=EndpointSnitchInfo");
@@ -42,6 +48,10 @@ public final class StorageService {
     }
 
     public static ObjectName toObjectName(String name) {
+        return OBJECT_NAMES.get(name, StorageService::parseObjectName);
+    }
+
+    private static ObjectName parseObjectName(String name) {
         try {
             return new ObjectName(name);
         } catch (MalformedObjectNameException e) {

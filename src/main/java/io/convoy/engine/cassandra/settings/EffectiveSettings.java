@@ -135,6 +135,11 @@ public record EffectiveSettings(Map<String, String> values, Set<String> unsetKey
         });
         Map<String, String> values = new TreeMap<>();
         for (String key : keys) {
+            Optional<String> first = nodes.iterator().next().find(key);
+            if (nodes.stream().allMatch(node -> node.find(key).equals(first))) {
+                first.ifPresent(value -> values.put(key, value));
+                continue;
+            }
             nodes.stream()
                     .collect(Collectors.groupingBy(node -> node.find(key), Collectors.counting()))
                     .entrySet()

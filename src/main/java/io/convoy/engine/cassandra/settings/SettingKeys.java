@@ -1,5 +1,7 @@
 package io.convoy.engine.cassandra.settings;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.convoy.inventory.model.Provisioning;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -96,6 +98,12 @@ public final class SettingKeys {
     private static final Pattern SECRET_PARAMETER =
             Pattern.compile("(?i).*\\.parameters\\..*(pass|secret|token|credential|key$|_keys$).*");
 
+    private static final Pattern CLASS_NAME_SUFFIX = Pattern.compile("\\.class_name$");
+
+    /** The patterns for secrets are slow, and every node has the same several hundred keys. */
+    private static final Cache<String, Boolean> IS_SECRET_BY_KEY =
+            Caffeine.newBuilder().executor(Runnable::run).maximumSize(2_000).build();
+
     private SettingKeys() {}
 
     public static boolean isFormerName(String key) {
@@ -124,7 +132,10 @@ public final class SettingKeys {
     }
 
     static boolean isSecret(String key) {
-        return Provisioning.isSecret(key) || SECRET_PARAMETER.matcher(key).matches();
+        return IS_SECRET_BY_KEY.get(
+                key,
+                name -> Provisioning.isSecret(name)
+                        || SECRET_PARAMETER.matcher(name).matches());
     }
 
     /**
@@ -132,7 +143,7 @@ public final class SettingKeys {
      * authenticator} and {@code authenticator.class_name}.
      */
     public static String canonicalName(String key) {
-        String parent = key.replaceFirst("\\.class_name$", "");
+        String parent = CLASS_NAME_SUFFIX.matcher(key).replaceFirst("");
         return AUTH_CLASSES.containsKey(parent) ? parent : key;
     }
 

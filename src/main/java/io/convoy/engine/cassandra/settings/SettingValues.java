@@ -28,6 +28,7 @@ public final class SettingValues {
 
     private static final Pattern CASSANDRA_PACKAGE =
             Pattern.compile("^org\\.apache\\.cassandra\\.(auth|dht|locator)\\.");
+    private static final Pattern MEMTABLE_KEY = Pattern.compile("memtable\\.configurations\\.[^.]+");
     private static final Pattern MEMTABLE = Pattern.compile("(?s)(?:([^+{]+)\\+)?([^{]*)(\\{.*})?");
     private static final Map<String, Long> NANOS_BY_UNIT = Map.of(
             "ns", 1L,
@@ -138,7 +139,7 @@ public final class SettingValues {
             // they were, an unmatched bracket would make the next parameter, perhaps a password, part of the value.
             parseMap(printed, !key.endsWith(".parameters"))
                     .forEach((name, value) -> addFlattened(key + "." + name, value, settings));
-        } else if (key.matches("memtable\\.configurations\\.[^.]+")) {
+        } else if (MEMTABLE_KEY.matcher(key).matches()) {
             addMemtableConfiguration(key, printed, settings);
         } else if (isEnclosed(printed, '[', ']')) {
             settings.put(key, Json.MAPPER.valueToTree(parseList(printed)).toString());
