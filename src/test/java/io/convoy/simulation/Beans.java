@@ -6,6 +6,7 @@ import io.convoy.Stubs;
 import io.quarkus.runtime.configuration.DurationConverter;
 import io.smallrye.config.ConfigMapping;
 import io.smallrye.config.PropertiesConfigSource;
+import io.smallrye.config.SmallRyeConfig;
 import io.smallrye.config.SmallRyeConfigBuilder;
 import jakarta.annotation.Priority;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -47,6 +48,8 @@ public final class Beans {
 
     private static final Map<Class<?>, List<Method>> PRODUCERS_BY_TYPE = new HashMap<>();
     private static final Map<List<Object>, Object> MAPPINGS = new HashMap<>();
+
+    private static final SmallRyeConfig DEFAULTS = configure().build();
 
     private final List<Class<?>> types;
     private final List<Method> producers;
@@ -248,9 +251,7 @@ public final class Beans {
     private static Object readDefault(Parameter setting) {
         return setting.getType() == Optional.class
                 ? Optional.empty()
-                : configure()
-                        .build()
-                        .requireConverter(setting.getType())
+                : DEFAULTS.requireConverter(setting.getType())
                         .convert(setting.getAnnotation(ConfigProperty.class).defaultValue());
     }
 

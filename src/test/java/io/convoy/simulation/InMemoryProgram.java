@@ -24,6 +24,7 @@ import io.convoy.program.rules.windows.OpenTimes;
 import io.convoy.program.scheduling.admission.RosterCache;
 import io.convoy.program.scheduling.store.HoldStore;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 final class InMemoryProgram {
 
     private static final String PROGRAM = "windows: [%s]\nwaves: [{name: all, select: \"\"}]";
+
+    private static final Map<String, Program> PROGRAMS = new HashMap<>();
 
     final List<Hold> holds = new ArrayList<>();
 
@@ -63,7 +66,7 @@ final class InMemoryProgram {
     OpenTimes admit(LongMoveWorld admitted, String window) {
         world = admitted;
         roster = ProgramRoster.of(
-                ProgramSerializer.parse(PROGRAM.formatted(window)),
+                PROGRAMS.computeIfAbsent(PROGRAM.formatted(window), ProgramSerializer::parse),
                 List.of(SchedulingSubject.of(admitted.cluster(), DurationModel.DEFAULT)));
         return roster.members().get(0).open();
     }

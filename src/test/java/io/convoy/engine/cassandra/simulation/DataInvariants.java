@@ -4,6 +4,7 @@ import io.convoy.engine.cassandra.simulation.Clients.Application;
 import io.convoy.simulation.search.Invariant;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,9 +88,8 @@ final class DataInvariants {
     private boolean canQuorumMiss(SampleRow row, Cell cell, String datacenter, Instant hintsFrom) {
         List<Server> replicas = ring.listReplicas(row, datacenter);
         replicas.removeIf(replica -> replica.isLost);
-        List<Server> lacking = replicas.stream()
-                .filter(replica -> !has(replica, row, cell, hintsFrom))
-                .toList();
+        List<Server> lacking = new ArrayList<>(replicas);
+        lacking.removeIf(replica -> has(replica, row, cell, hintsFrom));
         return lacking.size() >= Math.min(ring.quorumOf(row, datacenter), replicas.size())
                 && (cell.isValue()
                         ? !row.hasExpired(cell)

@@ -179,7 +179,7 @@ final class SampleRows {
     }
 
     Stream<SampleRow> listOf(Table table) {
-        return listIn(table.keyspace(), Span.RING).filter(row -> row.table.equals(table));
+        return listIn(table.keyspace(), Span.RING).filter(row -> row.table.id().equals(table.id()));
     }
 
     Stream<SampleRow> listIn(String keyspace, Span span) {

@@ -105,8 +105,9 @@ record SimulatedSession(SimulatedCluster cluster, String address) implements Stu
         if (query.table().startsWith("system_schema.")) {
             return cluster.ring.bySchema.get(text, read).getOrDefault(keys, List.of());
         }
-        boolean isStable =
-                query.table().equals("system.peers_v2") || query.table().equals("system_views.settings");
+        boolean isStable = query.table().equals("system.peers_v2")
+                || query.table().equals("system_views.settings")
+                || (query.table().equals("system.local") && query.columns().contains("tokens"));
         return (isStable ? cluster.ring.bySchema.get(List.of(text, server), read) : read.get())
                 .getOrDefault(keys, List.of());
     }

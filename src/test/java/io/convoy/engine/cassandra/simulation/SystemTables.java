@@ -77,7 +77,7 @@ record SystemTables(SimulatedCluster cluster, Server server) {
                                 .putLong(12, at.toEpochMilli()))));
         row.put("now", VirtualTime.now().truncatedTo(ChronoUnit.MILLIS));
         row.put("toUnixTimestamp(now())", VirtualTime.currentTimeMillis());
-        InetAddress address = InetAddresses.forString(member.address);
+        InetAddress address = cluster.ring.byAddresses.get(member, () -> InetAddresses.forString(member.address));
         List.of("peer", "broadcast_address", "rpc_address", "native_address")
                 .forEach(column -> row.put(column, address));
         return row;
