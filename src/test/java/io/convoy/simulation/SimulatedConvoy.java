@@ -43,6 +43,7 @@ public final class SimulatedConvoy {
 
     private final Beans beans;
     private final ConvoyLink link;
+    private boolean isBeingPolled;
     private Instant downUntil = Instant.MIN;
     private Optional<Duration> pendingKill = Optional.empty();
     private Optional<Backup> committedAtKill = Optional.empty();
@@ -91,11 +92,17 @@ public final class SimulatedConvoy {
         Position position = position();
         long epoch = tables.current().epoch();
         execute(() -> get(Runner.class).poll(new FiredTrigger(id(), "simulation")));
-        return tables
-                .listAttempts(id(), position.plan().steps().get(position.step()).id(), position.direction())
-                .stream()
-                .filter(attempt -> isUp() && attempt.epoch() > epoch)
-                .findFirst();
+        Optional<Attempt> stored =
+                tables
+                        .listAttempts(
+                                id(),
+                                position.plan().steps().get(position.step()).id(),
+                                position.direction())
+                        .stream()
+                        .filter(attempt -> isUp() && attempt.epoch() > epoch)
+                        .findFirst();
+        isBeingPolled = stored.isPresent();
+        return stored;
     }
 
     /** Ends the omission of idle polls and checks, because something has happened that the server would soon see. */
@@ -178,6 +185,11 @@ public final class SimulatedConvoy {
 
     private void checkLeases() {
         execute(() -> {
+            if (isBeingPolled && state().isDriven()) {
+                // The omitted polls would have raised the epoch. Without that, the lease monitor takes the run for
+                // idle.
+                tables.writeState(tables.current(), state(), tables.current().changedAt());
+            }
             for (LeaseKind<?> kind : beans.list(LeaseKind.class)) {
                 if (!kind.listClusters().isEmpty()) {
                     monitor(() -> get(LeaseReconciler.class).reconcile(kind, entry()));

@@ -7,6 +7,7 @@ import io.convoy.simulation.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -17,6 +18,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Tag("slow")
 @ExtendWith(OnVirtualTime.class)
 class FixedSeedsTest {
+
+    /** A regression that wasted time without breaking an invariant names a text that its trace must not have. */
+    private static final Pattern FORBIDDEN_TEXT = Pattern.compile("(?m)^# never shows (.+)$");
 
     private static final int SEEDS = 30;
 
@@ -41,6 +45,8 @@ class FixedSeedsTest {
                 Scenario scenario = Scenario.parse(Files.readString(file));
                 Simulation.Result result = Simulation.run(scenario);
                 assertThat(result.violation()).isEmpty();
+                FORBIDDEN_TEXT.matcher(Files.readString(file)).results().forEach(forbidden -> assertThat(result.trace())
+                        .noneMatch(line -> line.text().contains(forbidden.group(1))));
                 assertThat(result.trace())
                         .extracting(Trace.Line::text)
                         .containsAll(scenario.events().stream()

@@ -19,27 +19,34 @@ import java.util.stream.Stream;
 /** The clusters and targets with which the simulator searches {@code cassandra-add-datacenter}. */
 public final class AddDatacenterStrategy implements Strategy {
 
-    private static final Choice DATACENTERS = Choice.of("datacenters", 1, 1, 1, 1, 1, 2);
+    private static final Choice VERSION = Choice.of("version", "5.0.9", "5.0.9", "4.1.10");
+    private static final Choice REPLICAS = Choice.of("replicas", 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 3, 2, 2, 5);
+
+    private static final Choice DATACENTERS = Choice.of("datacenters", 1, 1, 1, 1, 1, 1, 1, 2);
     private static final Choice OLD_NODES = Choice.of("old-nodes", 3, 3, 3, 4, 6);
-    private static final Choice NEW_NODES = Choice.of("new-nodes", 3, 3, 3, 6);
+    private static final Choice NEW_NODES = Choice.of("new-nodes", 3, 3, 3, 3, 3, 3, 3, 6);
     private static final Choice NEW_ADDRESSES = Choice.of("new-addresses", "listed", "listed", "assigned");
     private static final Choice TOKENS = Choice.of("tokens", 2, 1, 4);
-    private static final Choice GIGABYTES = Choice.of("gigabytes", 4, 4, 4, 4, 4, 4, 4, 4, 16, 48);
-    private static final Choice KEYSPACES = Choice.of("keyspaces", 1, 1, 2);
+    private static final Choice GIGABYTES = Choice.of("gigabytes", 4, 1, 1, 1, 4, 4, 4);
+    private static final Choice KEYSPACES = Choice.of("keyspaces", 1, 1, 1, 1, 2);
     private static final Choice TABLES = Choice.of("tables", 2, 3);
     private static final Choice REPAIRED = Choice.of("repaired", "yes", "never");
     private static final Choice TRANSACTIONS = Choice.of("transactions", "no", "no", "no", "yes");
     private static final Choice COMPARE = Choice.of("compare", "100%", "100%", "10%");
-    private static final Choice THROTTLE = Choice.of("throttle", "none", "none", "4MiB");
+    private static final Choice THROTTLE = Choice.of("throttle", "none", "none", "none", "none", "16MiB");
     private static final Choice LONGEST_FREEZE = Choice.of("longestFreeze", "none", "30m");
     private static final Choice KEEP_OLD_DATA = Choice.of("keepOldData", "none", "7d");
+
+    /** A sample leaves something out only if the keyspace has several parts. */
+    private static final int MIN_SAMPLED_GIGABYTES = 9;
+
     private static final int ROWS = 150;
     private static final int WRITES_PER_SECOND = 50;
 
     /** Its addresses are never dialled. */
     private static final String ENTRY = """
             kind: cassandra
-            version: 5.0.9
+            version: %s
             environment: production
             datacenters: [%s]
             access: {contactPoints: ["127.0.1.1:9042"], credentials: "env:OPERATOR"}
@@ -57,6 +64,8 @@ public final class AddDatacenterStrategy implements Strategy {
     @Override
     public List<Choice> listOptions() {
         return List.of(
+                VERSION,
+                REPLICAS,
                 DATACENTERS,
                 OLD_NODES,
                 NEW_NODES,
@@ -82,9 +91,10 @@ public final class AddDatacenterStrategy implements Strategy {
     public static World createWorld(long seed, Chosen options, Cluster entry, Consumer<HostedRing> platform) {
         ClusterShape shape = new ClusterShape(
                 options.number(DATACENTERS),
-                options.number(OLD_NODES),
+                countNodes(OLD_NODES, options),
                 options.number(TOKENS),
-                options.number(GIGABYTES) * 1_000_000_000L,
+                Math.max(options.number(GIGABYTES), options.is(COMPARE, "100%") ? 0 : MIN_SAMPLED_GIGABYTES)
+                        * 1_000_000_000L,
                 options.number(KEYSPACES),
                 options.number(TABLES),
                 WRITES_PER_SECOND,
@@ -92,16 +102,23 @@ public final class AddDatacenterStrategy implements Strategy {
         return new FaultyCassandraWorld(
                 shape,
                 entry,
-                new InitialData(ROWS, options.is(REPAIRED, "yes"), options.is(TRANSACTIONS, "yes")),
+                new InitialData(
+                        ROWS, options.is(REPAIRED, "yes"), options.is(TRANSACTIONS, "yes"), options.number(REPLICAS)),
                 seed,
                 platform);
+    }
+
+    /** More than three replicas need two nodes in each of the three racks. */
+    private static int countNodes(Choice nodes, Chosen options) {
+        return options.number(REPLICAS) > 3 ? 6 : options.number(nodes);
     }
 
     private static Cluster createEntry(Chosen options) {
         int datacenters = options.number(DATACENTERS);
         return InventorySnippets.readCluster(ENTRY.formatted(
+                        options.text(VERSION),
                         join(datacenters, number -> "{name: old%d, %s}"
-                                .formatted(number, listNodes(number, options.number(OLD_NODES)))),
+                                .formatted(number, listNodes(number, countNodes(OLD_NODES, options)))),
                         join(datacenters, number -> "{name: new%d, replaces: old%d, %s}"
                                 .formatted(number, number, describeNewNodes(number, options))),
                         options.text(COMPARE))
@@ -115,7 +132,7 @@ public final class AddDatacenterStrategy implements Strategy {
     }
 
     private static String describeNewNodes(int datacenter, Chosen options) {
-        int nodes = options.number(NEW_NODES);
+        int nodes = countNodes(NEW_NODES, options);
         return options.is(NEW_ADDRESSES, "listed")
                 ? listNodes(10 + datacenter, nodes)
                 : "racks: [%s]".formatted(join(3, rack -> "{name: r%d, nodes: %d}".formatted(rack, nodes / 3)));

@@ -75,6 +75,7 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
                 new Random(seed),
                 beans.get(ConvoyLink.class));
         ring = simulated.ring;
+        simulated.version = cluster.profile().version();
         createOldDatacenters(shape);
         data.load(simulated);
         Provisioner provisioner = new SimulatedProvisioner(simulated);

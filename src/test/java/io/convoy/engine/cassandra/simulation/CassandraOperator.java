@@ -6,7 +6,9 @@ import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Invariant;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -20,6 +22,7 @@ final class CassandraOperator {
     private static final Pattern TOKEN_REPAIR = Pattern.compile("nodetool repair --full -st (\\S+) -et (\\S+) (\\w+)");
     private static final Pattern FULL_REPAIR = Pattern.compile("nodetool repair --full (\\w+)");
     private static final Pattern CLIENT_OBJECTION = Pattern.compile("early-reads:\\w+|client:requests@\\S+Z");
+    private static final Pattern REQUESTS = Pattern.compile("client:requests@(\\w+)/(\\S+Z)");
     private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
     private static final Duration TIME_FOR_REMOVAL = Duration.ofHours(1);
 
@@ -34,7 +37,26 @@ final class CassandraOperator {
     }
 
     boolean followRemedy(String message) {
-        return repair(message) || truncateAgain(message) || waiveClients(message);
+        return stopStrayClient(message) || repair(message) || truncateAgain(message) || waiveClients(message);
+    }
+
+    private boolean stopStrayClient(String message) {
+        boolean hasStopped = Stream.of("client:" + StrayClient.NAME, "Find the sender", "Correct the sender")
+                        .anyMatch(message::contains)
+                && cluster.clients.stopStray();
+        if (hasStopped) {
+            record("stops " + StrayClient.NAME);
+            convoy.wakeUp();
+        }
+        return hasStopped;
+    }
+
+    private void requireRealRequests(String datacenter, Instant since) {
+        if (Stream.concat(ring.members.stream(), ring.departed.stream())
+                .noneMatch(server -> server.datacenter.equals(datacenter) && server.hasServedAfter(since))) {
+            throw Invariant.AUTONOMY.violated(
+                    "false-accusation", "no client has used " + datacenter + " since " + since);
+        }
     }
 
     private boolean truncateAgain(String message) {
@@ -50,6 +72,9 @@ final class CassandraOperator {
 
     /** Waives a new keyspace's clients, and past requests. That excuses nothing: readable rows must stay readable. */
     private boolean waiveClients(String message) {
+        REQUESTS.matcher(message)
+                .results()
+                .forEach(claim -> requireRealRequests(claim.group(1), Instant.parse(claim.group(2))));
         Set<String> names = CLIENT_OBJECTION
                 .matcher(message)
                 .results()
@@ -83,6 +108,11 @@ final class CassandraOperator {
                                         ? listNamedTables(message).flatMap(cluster.rows::listOf)
                                         : cluster.rows.listIn(command.group(1), Span.RING)))
                 .toList();
+        if (!named.isEmpty()
+                && named.stream().allMatch(row -> row.isFailedWrite && row.acknowledged.equals(Cell.NONE))) {
+            throw Invariant.AUTONOMY.violated(
+                    "needless-repair", "the run stops for writes that had failed before the move: " + named);
+        }
         for (SampleRow row : named) {
             List<Server> replicas = ring.listReplicas(row.table.keyspace(), row.token);
             if (ring.areConnected(replicas)) {

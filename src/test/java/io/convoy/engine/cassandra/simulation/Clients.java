@@ -4,13 +4,16 @@ import io.convoy.engine.cassandra.simulation.ServerRing.Table;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The applications, one in each old datacenter. They insert, overwrite and delete rows at {@code LOCAL_QUORUM}. */
 final class Clients {
@@ -29,6 +32,7 @@ final class Clients {
     }
 
     private final Map<String, Application> byOldDatacenter = new TreeMap<>();
+    private Optional<StrayClient> stray = Optional.empty();
     private final SimulatedCluster cluster;
     private final ServerRing ring;
 
@@ -69,12 +73,55 @@ final class Clients {
         reconnect();
     }
 
+    /** Starts a stray client, unless its datacenter has already lost a keyspace. */
+    void startStray(StrayClient client) {
+        if (stray.isEmpty() && hasStrayItsReplicas()) {
+            stray = Optional.of(client);
+            reconnect();
+            writeBurst(ring.listMembers(StrayClient.DATACENTER), false);
+        }
+    }
+
+    /** Stops the stray client, and returns whether there was one. */
+    boolean stopStray() {
+        boolean wasRunning = stray.isPresent();
+        stray = Optional.empty();
+        reconnect();
+        return wasRunning;
+    }
+
+    /** Returns whether a stray client reaches a node that can no longer answer its requests. */
+    boolean isStrayStranded() {
+        return stray.isPresent()
+                && !hasStrayItsReplicas()
+                && ring.listMembers(StrayClient.DATACENTER).stream().anyMatch(server -> server.isUp);
+    }
+
+    private boolean hasStrayItsReplicas() {
+        return ring.replicationOf("data1").replicasIn(StrayClient.DATACENTER) > 0;
+    }
+
+    boolean isIdle(String name) {
+        return name.equals(StrayClient.NAME) && stray.equals(Optional.of(StrayClient.IDLE));
+    }
+
+    Stream<String> listConnectedTo(Server server) {
+        return Stream.concat(
+                Stream.of("shop").filter(name -> listUsedDatacenters().contains(server.datacenter)),
+                stray
+                        .filter(client ->
+                                client != StrayClient.CRASHING && server.datacenter.equals(StrayClient.DATACENTER))
+                        .map(client -> StrayClient.NAME)
+                        .stream());
+    }
+
     void reconnect() {
-        List<String> used = listUsedDatacenters();
+        List<String> used = new ArrayList<>(listUsedDatacenters());
+        stray.filter(client -> client != StrayClient.IDLE).ifPresent(client -> used.add(StrayClient.DATACENTER));
         ring.members.forEach(server -> server.setClients(used.contains(server.datacenter)));
     }
 
-    /** Writes at random times. One write in ten times out on its way to the other datacenters. */
+    /** Writes at random times. One write in ten times out on its way to the other site. */
     void keepWriting(Duration meanInterval) {
         VirtualTime.after(
                 Duration.ofMillis((long) (meanInterval.toMillis() * -Math.log(1 - random.nextDouble()))), () -> {
@@ -121,8 +168,7 @@ final class Clients {
         }
         row.acknowledged = cluster.rows.createCell(kind);
         for (Server replica : ring.listReplicas(row.table.keyspace(), row.token)) {
-            if (ring.canReach(coordinator, replica)
-                    && (!isLinkSlow || replica.datacenter.equals(coordinator.datacenter))) {
+            if (ring.canReach(coordinator, replica) && (!isLinkSlow || replica.isNew() == coordinator.isNew())) {
                 cluster.rows.apply(row, replica, row.acknowledged);
             } else {
                 cluster.hints.store(coordinator, replica, row, row.acknowledged);

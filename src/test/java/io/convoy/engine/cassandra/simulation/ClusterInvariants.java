@@ -35,6 +35,11 @@ final class ClusterInvariants {
 
     void check() {
         job.findPermitTime().ifPresent(this::checkPermit);
+        if (cluster.clients.isStrayStranded()) {
+            throw Invariant.DURABILITY.violated(
+                    "stranded-client",
+                    StrayClient.NAME + " still uses " + StrayClient.DATACENTER + ", which has lost its replicas");
+        }
         for (Server member : ring.members) {
             if (!member.isUp && !member.isLost && !ring.machines.containsKey(member.address)) {
                 throw Invariant.PROTECTION.violated("member-deleted", member + " is still in the ring");

@@ -7,15 +7,38 @@ import io.convoy.migration.plan.model.Step;
 import io.convoy.simulation.Beans;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Choice;
 import io.convoy.simulation.search.Fault;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** The world in which the simulator searches moves to a new datacenter. */
 final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
+
+    private static final Choice STRAY_KIND = Choice.of("kind", "busy", "idle", "crashing");
+
+    /** Faults that destroy data, or that matter only together with others, are drawn more often. */
+    private static final Map<String, Integer> FREQUENCIES = Map.of(
+            "lose-node",
+            5,
+            "replace-at-same-address",
+            3,
+            "crash",
+            3,
+            "power-failure",
+            2,
+            "create-keyspace",
+            2,
+            "recreate-table",
+            2,
+            "truncate",
+            2);
 
     private static final Duration WRITE_INTERVAL = Duration.ofMinutes(3);
     private static final Duration COMPACTION_INTERVAL = Duration.ofMinutes(20);
@@ -41,7 +64,33 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     public List<List<Fault>> listFaults(SimulatedConvoy convoy) {
         List<Fault> schema = new ArrayList<>(new SchemaFaults(simulated).list());
         schema.add(Fault.of("ask-for-permit", chosen -> job.runOnce()));
-        return List.of(new MachineFaults(simulated, new CassandraOperator(simulated, convoy)).list(), schema);
+        Fault strayClient = Fault.of(
+                "stray-client",
+                chosen -> simulated.clients.startStray(
+                        StrayClient.valueOf(chosen.text(STRAY_KIND).toUpperCase(Locale.ROOT))),
+                STRAY_KIND);
+        return List.of(
+                repeat(new MachineFaults(simulated, new CassandraOperator(simulated, convoy)).list()),
+                repeat(schema),
+                repeat(List.of(strayClient)));
+    }
+
+    private static List<Fault> repeat(List<Fault> family) {
+        return family.stream()
+                .flatMap(fault -> Collections.nCopies(FREQUENCIES.getOrDefault(fault.name(), 1), fault).stream())
+                .toList();
+    }
+
+    /** A disk's loss matters most while it is copied, and what people and crashes do matters most around the cutover. */
+    @Override
+    public int weigh(Step step, Fault fault) {
+        boolean isRebuild = step instanceof CassandraStep.RebuildDatacenter;
+        return weigh(step)
+                * switch (fault.name()) {
+                    case "lose-node", "replace-at-same-address" -> isRebuild ? 8 : step.waitsForOperator() ? 3 : 1;
+                    case "crash", "power-failure", "create-keyspace", "stray-client" -> step.waitsForOperator() ? 4 : 1;
+                    default -> 1;
+                };
     }
 
     @Override

@@ -9,19 +9,25 @@ import java.util.stream.Collectors;
 /**
  * What a cluster holds before its move.
  *
- * @param isRepaired whether every replica has every row. Otherwise a fifth of the writes and deletions has missed one
- *     replica, and a few failed writes are on only one.
+ * @param isRepaired whether every replica has every row. Otherwise a fifth of the writes and deletions has reached only a
+ *     quorum, and a few failed writes are on only one replica.
+ * @param replicas the replication factor in each datacenter
  */
-record InitialData(int rows, boolean isRepaired, boolean hasTransactions) {
+record InitialData(int rows, boolean isRepaired, boolean hasTransactions, int replicas) {
 
     static final InitialData REFERENCE = new InitialData(1_500, false, true);
 
+    InitialData(int rows, boolean isRepaired, boolean hasTransactions) {
+        this(rows, isRepaired, hasTransactions, ClusterShape.REPLICAS);
+    }
+
     void load(SimulatedCluster cluster) {
         ServerRing ring = cluster.ring;
+        cluster.replicas = replicas;
         Replication replication = Replication.perDatacenter(ring.members.stream()
                 .map(server -> server.datacenter)
                 .distinct()
-                .collect(Collectors.toMap(name -> name, any -> ClusterShape.REPLICAS)));
+                .collect(Collectors.toMap(name -> name, any -> replicas)));
         for (String keyspace : List.of("system_auth", "system_distributed", "system_traces")) {
             ring.replicate(keyspace, replication);
             ring.createTable(keyspace, "entries", 0, SimulatedCluster.DEFAULT_GC_GRACE);
@@ -42,15 +48,19 @@ record InitialData(int rows, boolean isRepaired, boolean hasTransactions) {
             SampleRow row = cluster.rows.load(ring.pick(cluster.listUserTables()), countCopies(index));
             if (index % 10 == 3) {
                 cluster.rows.load(
-                        row, Cell.Kind.TOMBSTONE, Math.max(2, countCopies(index / 10)), new Random(row.token));
+                        row, Cell.Kind.TOMBSTONE, Math.max(quorum(), countCopies(index / 10)), new Random(row.token));
             }
         }
     }
 
     private int countCopies(int index) {
         if (isRepaired) {
-            return ClusterShape.REPLICAS;
+            return replicas;
         }
-        return index % 50 == 1 ? 1 : index % 5 == 0 ? 2 : 3;
+        return index % Math.max(15, rows / 30) == 1 ? 1 : index % 5 == 0 ? quorum() : replicas;
+    }
+
+    private int quorum() {
+        return replicas / 2 + 1;
     }
 }

@@ -16,10 +16,15 @@ import java.util.function.Consumer;
 final class MachineFaults {
 
     private static final Choice SIDE = Choice.of("side", "old", "new");
+    /** An old machine holds the hints and the only complete data, so more depends on its failure. */
+    private static final Choice MOSTLY_OLD = Choice.of(SIDE.name(), "old", "old", "old", "old", "new");
+
     private static final Choice NODE = Choice.of("node", 1, 2, 3, 4, 5, 6);
-    private static final Choice LINK = Choice.of("link", "fast", "slow");
+    private static final Choice LINK = Choice.of("link", "fast", "slow", "slow");
     private static final Choice START_INTERVAL = Choice.of("starts-every", "10s", "150s", "10m");
     private static final Choice REPAIR = Choice.of("repair", "yes", "no");
+    private static final Choice SURVIVORS = Choice.of("survivors", "fast", "overloaded");
+    private static final Duration OVERLOAD_TIME = Duration.ofMinutes(90);
     private static final Duration REBOOT_TIME = Duration.ofMinutes(3);
 
     private final SimulatedCluster cluster;
@@ -48,16 +53,10 @@ final class MachineFaults {
                         NODE,
                         DURATION),
                 Fault.of("rolling-reboot", this::rebootInTurn, SIDE),
-                Fault.of("crash", onNode(this::crash), SIDE, NODE, LINK, DURATION),
+                Fault.of("crash", onNode(this::crash), MOSTLY_OLD, NODE, LINK, DURATION),
                 Fault.of("power-failure", this::cutPower, SIDE, LINK, START_INTERVAL, DURATION),
                 Fault.of("partition", chosen -> partition(chosen.duration(DURATION)), DURATION),
-                Fault.of(
-                        "lose-node",
-                        afterLoss((dead, chosen) -> operator.declareLost(dead)),
-                        SIDE,
-                        NODE,
-                        LINK,
-                        DURATION),
+                Fault.of("lose-node", afterLoss(this::declareLost), SURVIVORS, MOSTLY_OLD, NODE, LINK, DURATION),
                 Fault.of(
                         "replace-node",
                         afterLoss((dead, chosen) ->
@@ -92,12 +91,11 @@ final class MachineFaults {
         };
     }
 
-    /** Destroys a machine, unless its datacenter already lacks one: three replicas promise nothing beyond that. */
+    /** Destroys a machine, unless its datacenter already lacks one: a quorum promises nothing beyond that. */
     private Consumer<Chosen> afterLoss(BiConsumer<Server, Chosen> response) {
         return onNode((server, chosen) -> {
             List<Server> datacenter = ring.listMembers(server.datacenter);
-            if (datacenter.size() >= ClusterShape.REPLICAS
-                    && datacenter.stream().noneMatch(member -> member.isLost)) {
+            if (datacenter.size() >= cluster.replicas && datacenter.stream().noneMatch(member -> member.isLost)) {
                 writeJustBefore(List.of(server), chosen);
                 cluster.membership.destroy(server);
                 operator.respondAfter(chosen.duration(DURATION), server, () -> response.accept(server, chosen));
@@ -105,10 +103,17 @@ final class MachineFaults {
         });
     }
 
-    /** With a slow link, the victims' latest writes are still hints for the other datacenters. */
+    /** With a slow link, the victims' latest writes are still hints for the other site. */
     private void writeJustBefore(List<Server> victims, Chosen chosen) {
         cluster.clients.writeBurst(ring.members, false);
         cluster.clients.writeBurst(victims, chosen.is(LINK, "slow"));
+    }
+
+    private void declareLost(Server dead, Chosen chosen) {
+        if (chosen.is(SURVIVORS, "overloaded")) {
+            cluster.repairs.overloadedUntil = VirtualTime.now().plus(OVERLOAD_TIME);
+        }
+        operator.declareLost(dead);
     }
 
     private void crash(Server server, Chosen chosen) {

@@ -29,11 +29,15 @@ final class Repairs {
     /** This was measured on a small real ring. */
     private static final Duration PAXOS_REPAIR_TIME = Duration.ofSeconds(10);
 
+    private static final int OVERLOAD_FACTOR = 16;
     private static final int LEAVES_PER_RANGE = 1 << 15;
     private static final int PRINTED_RANGES = 30;
 
     /** For each datacenter, the bytes of one copy of the data that previews have covered. */
     final Map<String, Double> bytesCompared = new TreeMap<>();
+
+    /** Until when the nodes are so busy that they build their trees slowly. */
+    Instant overloadedUntil = Instant.MIN;
 
     /** When a repair last streamed a row. */
     Instant streamedAt = Instant.MIN;
@@ -114,12 +118,12 @@ final class Repairs {
         return cluster.coarsen(end.plusSeconds(Math.round((weight - 1) * SECONDS_TO_NOTICE)));
     }
 
-    private static Instant queueValidations(Map<Set<Server>, Double> sessions, double bytes, double tables) {
+    private Instant queueValidations(Map<Set<Server>, Double> sessions, double bytes, double tables) {
         Instant prepared = VirtualTime.now().plus(ClusterShape.ROUND_TRIP);
         Instant end = prepared;
+        double rate = VALIDATION_BYTES_PER_SECOND / (prepared.isBefore(overloadedUntil) ? OVERLOAD_FACTOR : 1);
         for (Map.Entry<Set<Server>, Double> session : sessions.entrySet()) {
-            long millis = (long)
-                    (1e3 * (session.getValue() * bytes / VALIDATION_BYTES_PER_SECOND + tables * SECONDS_PER_TREE));
+            long millis = (long) (1e3 * (session.getValue() * bytes / rate + tables * SECONDS_PER_TREE));
             for (Server server : session.getKey()) {
                 server.validatesUntil = Collections.max(List.of(prepared, server.validatesUntil))
                         .plusMillis(millis);

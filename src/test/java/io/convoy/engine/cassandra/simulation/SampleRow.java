@@ -20,6 +20,9 @@ final class SampleRow {
     /** The latest write, deletion or truncation that a client has seen succeed. */
     Cell acknowledged = Cell.NONE;
 
+    /** Whether the row began as a write that failed before the move, and reached no quorum. */
+    boolean isFailedWrite;
+
     SampleRow(Table table, long token) {
         this.table = table;
         this.token = token;

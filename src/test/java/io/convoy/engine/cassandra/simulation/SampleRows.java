@@ -62,6 +62,7 @@ final class SampleRows {
     SampleRow load(Table table, int copies) {
         SampleRow row = findOrAdd(table, ring.random.nextLong());
         load(row, Cell.Kind.VALUE, copies, ring.random);
+        row.isFailedWrite = row.acknowledged.equals(Cell.NONE);
         return row;
     }
 
@@ -73,9 +74,9 @@ final class SampleRows {
             List<Server> replicas = ring.listReplicas(row, datacenter);
             Collections.shuffle(replicas, random);
             replicas.stream().limit(copies).forEach(replica -> store(row, replica, cell));
-        }
-        if (copies > ClusterShape.REPLICAS / 2) {
-            row.acknowledged = cell;
+            if (copies >= ring.quorumOf(row, datacenter)) {
+                row.acknowledged = cell;
+            }
         }
     }
 

@@ -30,6 +30,7 @@ record SchemaFaults(SimulatedCluster cluster) {
                                 "rebuild-new1#2",
                                 "rebuild-new1#2",
                                 "rebuild-new1#2",
+                                "rebuild-new1#2",
                                 "verify-new1#2",
                                 "withdraw-" + LATE)),
                 Fault.of("drop-keyspace", onTable(table -> dropKeyspace(table.keyspace())), TABLE, ROLE));
@@ -85,7 +86,7 @@ record SchemaFaults(SimulatedCluster cluster) {
                                 cluster.clients.listApplications().stream().map(application -> application.datacenter),
                                 old)
                         .distinct()
-                        .collect(Collectors.toMap(datacenter -> datacenter, any -> ClusterShape.REPLICAS))));
+                        .collect(Collectors.toMap(datacenter -> datacenter, any -> cluster.replicas))));
         for (int number = 1; number <= tables; number++) {
             Table table = ring.createTable(name, "table" + number, bytesPerTable, SimulatedCluster.DEFAULT_GC_GRACE);
             IntStream.range(0, ROWS).forEach(row -> cluster.clients.write(table, ring.members, false));

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** One simulated Cassandra 5.0 node. */
+/** One simulated Cassandra node. */
 final class Server {
 
     static final List<String> GUARDRAILS =
@@ -69,6 +69,7 @@ final class Server {
 
     private Optional<Instant> servesSince = Optional.empty();
     private long servedMillis;
+    private Instant servedUntil = Instant.MIN;
 
     Server(UUID hostId, String address, String datacenter, String rack, Collection<String> tokens) {
         this.hostId = hostId;
@@ -100,7 +101,13 @@ final class Server {
         return servesSince.isPresent();
     }
 
+    /** Returns whether the node has coordinated a client's request after this time. */
+    boolean hasServedAfter(Instant time) {
+        return hasClients() || servedUntil.isAfter(time);
+    }
+
     void setClients(boolean areConnected) {
+        servedUntil = hasClients() ? VirtualTime.now() : servedUntil;
         servedMillis = countRequests();
         servesSince = Optional.of(VirtualTime.now()).filter(now -> areConnected);
     }

@@ -18,7 +18,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import javax.management.MBeanServerConnection;
 
-/** A Cassandra 5.0 cluster on virtual time, as its CQL sessions and MBean servers show it. It checks nothing for Convoy. */
+/** A Cassandra 4.1 or 5.0 cluster on virtual time, as its CQL sessions and MBean servers show it. It checks nothing for Convoy. */
 public final class SimulatedCluster {
 
     static final Duration DEFAULT_GC_GRACE = Duration.ofDays(10);
@@ -34,6 +34,11 @@ public final class SimulatedCluster {
     final Clients clients;
     final Membership membership;
     final ConvoyLink link;
+
+    String version = "5.0.9";
+
+    /** The replication factor that the owners give a keyspace in each datacenter. */
+    int replicas = ClusterShape.REPLICAS;
 
     /** Whether Convoy has read rows since the last call of {@link #findNextCompletion}, so that it is not idle. */
     boolean wasRead;

@@ -28,15 +28,6 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
     private static final Duration DECOMMISSION_TIME = Duration.ofSeconds(60);
     private static final double CHECKSUM_BYTES_PER_SECOND = 128 << 20;
     private static final List<String> STORAGE_METRICS = List.of("CasPrepareLatency", "LiveDiskSpaceUsed");
-    private static final MBeanInfo GUARDRAILS = new MBeanInfo(
-            "Guardrails",
-            "",
-            Server.GUARDRAILS.stream()
-                    .map(name -> new MBeanAttributeInfo(name, "boolean", "", true, true, false))
-                    .toArray(MBeanAttributeInfo[]::new),
-            null,
-            null,
-            null);
 
     @Override
     public @Nullable Object answer(String method, Object[] arguments) throws IOException {
@@ -52,12 +43,26 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
                         .map(name -> new Attribute(name, read(server, bean, name)))
                         .toList());
             case "setAttribute" -> acknowledge("sets " + arguments[1], write(server, (Attribute) arguments[1]));
-            case "getMBeanInfo" -> GUARDRAILS;
+            case "getMBeanInfo" -> describeGuardrails();
             case "isRegistered" -> !bean.getKeyProperty("type").startsWith("Repair#");
             case "queryNames" -> listMetrics(server, bean);
             case "invoke" -> invoke(server, (String) arguments[1], (Object[]) arguments[2]);
             default -> throw new AssertionError("The simulation has no JMX method " + method);
         };
+    }
+
+    /** Cassandra 4.1 has only the guardrail for tables. */
+    private MBeanInfo describeGuardrails() {
+        return new MBeanInfo(
+                "Guardrails",
+                "",
+                Server.GUARDRAILS.stream()
+                        .limit(cluster.version.startsWith("4.") ? 1 : Server.GUARDRAILS.size())
+                        .map(name -> new MBeanAttributeInfo(name, "boolean", "", true, true, false))
+                        .toArray(MBeanAttributeInfo[]::new),
+                null,
+                null,
+                null);
     }
 
     private Object acknowledge(String change, Object result) throws IOException {
@@ -86,7 +91,7 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
             case "LocalHostId" -> server.hostId.toString();
             case "ClusterName" -> "orders";
             case "Datacenter" -> server.datacenter;
-            case "ReleaseVersion" -> "5.0.9";
+            case "ReleaseVersion" -> cluster.version;
             case "OperationMode" -> server.mode;
             case "SchemaVersion" -> ring.schemaVersion.toString();
             case "HintedHandoffEnabled", "DropTruncateTableEnabled", "DropKeyspaceEnabled", "AlterTableEnabled" ->

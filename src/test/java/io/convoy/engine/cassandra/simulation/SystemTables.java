@@ -44,7 +44,8 @@ record SystemTables(SimulatedCluster cluster, Server server) {
                 countRequests(server.countRequests());
             case "system_views.coordinator_scan_latency" -> countRequests(0);
             case "system_views.clients" ->
-                Stream.of("convoy", "shop").limit(server.hasClients() ? 2 : 1).map(this::describeClient);
+                Stream.concat(Stream.of("convoy"), cluster.clients.listConnectedTo(server))
+                        .map(this::describeClient);
             case "system_views.pending_hints" ->
                 cluster.hints
                         .listTargetsOf(server)
@@ -69,7 +70,7 @@ record SystemTables(SimulatedCluster cluster, Server server) {
                 "host_id", member.hostId,
                 "data_center", member.datacenter,
                 "rack", member.rack,
-                "release_version", "5.0.9",
+                "release_version", cluster.version,
                 "schema_version", cluster.ring.schemaVersion,
                 "tokens", member.tokens,
                 "truncated_at",
@@ -148,7 +149,7 @@ record SystemTables(SimulatedCluster cluster, Server server) {
                 "driver_version",
                 "4.19.0",
                 "request_count",
-                server.countRequests(),
+                cluster.clients.isIdle(application) ? 0L : server.countRequests(),
                 "client_options",
                 Map.of("APPLICATION_NAME", application));
     }
