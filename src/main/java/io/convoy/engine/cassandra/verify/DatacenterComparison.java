@@ -288,12 +288,14 @@ final class DatacenterComparison {
      */
     void compareRows(AdaptiveConcurrencyLimit concurrencyLimit, long deadlineNanos) {
         differenceLimitReached = toMemory().hasReachedDifferenceLimit();
-        // Token subranges with earlier failed reads come last. Their timeouts could otherwise use up the time until the
+        // Token subranges with earlier failed reads come late. Their timeouts could otherwise use up the time until the
         // deadline before any healthy subrange is read.
+        // Rereading the known differences could use it up too, so the parts that are at rest follow all others.
         Queue<TablePart> parts = openParts.entrySet().stream()
                 .filter(part -> retriesUnreadableParts || !part.getValue().isUnreadable())
                 .filter(part -> !isBeingReconciled(part.getKey(), part.getValue()))
-                .sorted(Comparator.comparingInt(part -> part.getValue().failures()))
+                .sorted(Map.Entry.comparingByValue(
+                        Comparator.comparing(SubrangeProgress::isAtRest).thenComparingInt(SubrangeProgress::failures)))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toCollection(ConcurrentLinkedQueue::new));
         Map<String, Optional<RowComparison>> comparisonsByTable = new ConcurrentHashMap<>();
