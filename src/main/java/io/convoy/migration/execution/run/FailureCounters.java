@@ -38,6 +38,14 @@ public record FailureCounters(
         return new FailureCounters(looks, attempts, OptionalDouble.empty(), memory, Optional.of(now));
     }
 
+    /**
+     * Returns the counters with which an operator's retry begins. A step that has measured its progress must do so again,
+     * because its stored state may change in every poll, and would then earn it endless attempts.
+     */
+    public FailureCounters resetForRetry() {
+        return furthest.isEmpty() ? NONE : new FailureCounters(0, 0, OptionalDouble.of(0), "", Optional.empty());
+    }
+
     FailureCounters withSuccessfulPoll() {
         return new FailureCounters(0, attempts, furthest, memory, begun);
     }

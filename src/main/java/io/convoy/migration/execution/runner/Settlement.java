@@ -198,7 +198,7 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
     private static Settlement giveUp(ClaimedStep claimedStep, String reason, Instant now) {
         Attempt attempt = claimedStep
                 .attempt()
-                .withFailureCounters(FailureCounters.NONE)
+                .withFailureCounters(claimedStep.attempt().setbacks().resetForRetry())
                 .withResult(Result.FAILED, List.of(reason), now);
         return new Settlement(activeState(claimedStep).needsAttention(reason), attempt, Optional.of("step.gave-up"));
     }
