@@ -1,6 +1,7 @@
 package io.convoy.simulation;
 
 import io.convoy.common.base.Digest;
+import io.convoy.common.base.Refusal;
 import io.convoy.common.base.RunId;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.store.Amendment;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** Stands in for the amendments of the simulated run. */
@@ -41,7 +41,8 @@ final class InMemoryAmendments {
     }
 
     ChangePlan requirePlan(RunId run, Digest digest) {
-        return Objects.requireNonNull(plans.get(digest));
+        return Optional.ofNullable(plans.get(digest))
+                .orElseThrow(() -> Refusal.conflict("No amendment has the plan " + digest));
     }
 
     Optional<AmendmentStore.EntryRequest> findRequest(RunId run) {

@@ -40,7 +40,7 @@ final class InMemoryProgram {
 
     private static final Map<String, Program> PROGRAMS = new HashMap<>();
 
-    final List<Hold> holds = new ArrayList<>();
+    private final List<Hold> holds = new ArrayList<>();
 
     private @Nullable LongMoveWorld world;
     private Optional<Cluster> amendedEntry = Optional.empty();
@@ -72,7 +72,9 @@ final class InMemoryProgram {
     }
 
     Optional<Cluster> find(ClusterName name) {
-        return amendedEntry.or(() -> Optional.ofNullable(world).map(LongMoveWorld::cluster));
+        return amendedEntry
+                .or(() -> Optional.ofNullable(world).map(LongMoveWorld::cluster))
+                .filter(cluster -> cluster.name().equals(name));
     }
 
     StoredCluster get(ClusterName name) {
@@ -85,6 +87,11 @@ final class InMemoryProgram {
 
     ProgramRoster current() {
         return roster;
+    }
+
+    void save(Hold hold) {
+        holds.removeIf(earlier -> earlier.scope().equals(hold.scope()));
+        holds.add(hold);
     }
 
     List<Hold> listHolds() {

@@ -25,6 +25,7 @@ import io.convoy.migration.execution.triggers.FiredTrigger;
 import io.convoy.migration.execution.triggers.RunTriggers;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,10 +39,12 @@ import java.util.stream.Stream;
 /** Stands in for the tables of one run: its state, attempts, step memory, notes, answers, drift and trigger. */
 final class InMemoryRun implements RunTriggers {
 
+    private record Answer(String comment, Instant at) {}
+
     private final Map<List<Object>, Map<Integer, Attempt>> attempts = new LinkedHashMap<>();
     private final Map<List<Object>, Optional<String>> memories = new HashMap<>();
     private final NavigableMap<String, String> notes = new TreeMap<>();
-    private final Map<ConfirmationStore.GateId, String> answers = new HashMap<>();
+    private final Map<ConfirmationStore.GateId, Answer> answers = new HashMap<>();
     private final List<RunLogLine> log = new ArrayList<>();
     private Optional<Run> run = Optional.empty();
     private List<Difference> observedDrift = List.of();
@@ -83,7 +86,8 @@ final class InMemoryRun implements RunTriggers {
     }
 
     Optional<Run> findActiveRun(ClusterName cluster) {
-        return run.filter(found -> !found.state().isFinal());
+        return run.filter(
+                found -> found.cluster().equals(cluster) && !found.state().isFinal());
     }
 
     List<Run> listActiveRuns() {
@@ -91,7 +95,8 @@ final class InMemoryRun implements RunTriggers {
     }
 
     List<Run> listSucceededRuns(int limit) {
-        return List.of();
+        return run.filter(found -> found.state() instanceof RunState.Succeeded).stream()
+                .toList();
     }
 
     boolean lockIfActive(RunId id) {
@@ -153,6 +158,7 @@ final class InMemoryRun implements RunTriggers {
     List<Attempt> listAttempts(RunId id) {
         return attempts.values().stream()
                 .flatMap(ofStep -> ofStep.values().stream())
+                .sorted(Comparator.comparing(Attempt::startedAt).thenComparing(Attempt::number))
                 .toList();
     }
 
@@ -189,15 +195,15 @@ final class InMemoryRun implements RunTriggers {
     }
 
     Optional<String> findComment(ConfirmationStore.GateId gate) {
-        return Optional.ofNullable(answers.get(gate));
+        return Optional.ofNullable(answers.get(gate)).map(Answer::comment);
     }
 
     Optional<Instant> findAnswerTime(ConfirmationStore.GateId gate) {
-        return findComment(gate).map(comment -> VirtualTime.START);
+        return Optional.ofNullable(answers.get(gate)).map(Answer::at);
     }
 
     void confirm(ConfirmationStore.GateId gate, String comment, Actor actor, Instant now) {
-        answers.putIfAbsent(gate, comment);
+        answers.putIfAbsent(gate, new Answer(comment + " (" + actor.name() + ")", now));
     }
 
     Optional<DriftStore.DriftState> findDriftState(RunId id) {
@@ -213,7 +219,10 @@ final class InMemoryRun implements RunTriggers {
     }
 
     void saveUnreportedDrift(RunId id, Position position, List<Difference> differences) {
-        unreportedDrift = differences;
+        if (current().state().isDriven()
+                && Position.of(current(), position.plan()).isSameAs(position)) {
+            unreportedDrift = differences;
+        }
     }
 
     List<Difference> findUnreportedDrift(RunId id) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(OnVirtualTime.class)
 class LongMoveTest {
 
-    private record EmptyWorld(Cluster cluster, ChangePlan plan) implements LongMoveWorld {
+    record EmptyWorld(Cluster cluster, ChangePlan plan) implements LongMoveWorld {
 
         @Override
         public void act(Position position) {}

@@ -19,6 +19,7 @@ import io.convoy.migration.execution.triggers.FiredTrigger;
 import io.convoy.program.rules.admission.Hold;
 import io.convoy.program.rules.admission.HoldScope;
 import io.convoy.program.rules.windows.OpenTimes;
+import io.convoy.program.scheduling.store.HoldStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -127,9 +128,9 @@ public final class SimulatedConvoy {
 
     public void hold(Duration time) {
         Instant now = VirtualTime.now();
-        get(InMemoryProgram.class)
-                .holds
-                .add(new Hold(new HoldScope("program"), "incident", Optional.of(now.plus(time)), OPERATOR.name(), now));
+        get(HoldStore.class)
+                .save(new Hold(
+                        new HoldScope("program"), "incident", Optional.of(now.plus(time)), OPERATOR.name(), now));
     }
 
     /** Kills the server between two polls. */

@@ -2,6 +2,7 @@ package io.convoy.engine.k8ssandra.operators;
 
 import io.convoy.common.base.RunId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -20,7 +21,12 @@ public final class InMemoryPauseLedger implements PauseLedger {
 
     @Override
     public List<OperatorPause> listAllPauses() {
-        return List.copyOf(pauses);
+        return pauses.stream()
+                .sorted(Comparator.comparing(
+                                (OperatorPause pause) -> pause.cluster().value())
+                        .thenComparing(pause -> pause.operator().namespace())
+                        .thenComparing(pause -> pause.operator().deployment()))
+                .toList();
     }
 
     @Override
@@ -41,6 +47,8 @@ public final class InMemoryPauseLedger implements PauseLedger {
     public <T> Optional<T> tryWithLock(String deployment, Callable<T> work) {
         try {
             return Optional.of(work.call());
+        } catch (RuntimeException e) {
+            throw e;
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }

@@ -339,7 +339,10 @@ public final class KafkaRig implements AutoCloseable {
 
         @Override
         public void save(RunId run, AssignmentDecision decision) {
-            decisionsByRun.put(run, decision);
+            decisionsByRun.put(
+                    run,
+                    new AssignmentDecision(
+                            decision.from(), decision.to(), decision.observed(), decision.topicIds(), false));
         }
     }
 

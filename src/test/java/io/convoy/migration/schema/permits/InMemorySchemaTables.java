@@ -8,6 +8,7 @@ import io.convoy.simulation.Beans;
 import io.convoy.simulation.VirtualTime;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +23,7 @@ public final class InMemorySchemaTables {
 
     private final Map<UUID, PermitRow> permits = new HashMap<>();
     private final Map<List<String>, NodeGuardrails.GuardrailSetting> originals = new LinkedHashMap<>();
-    private final Map<Actor, Instant> refusedAt = new HashMap<>();
+    private final Map<List<Object>, Instant> refusedAt = new HashMap<>();
     private final Freezes freezes = new Freezes();
     private List<ClusterName> guarded = List.of();
 
@@ -34,7 +35,7 @@ public final class InMemorySchemaTables {
     }
 
     void insert(Permit permit) {
-        permits.values().removeIf(row -> !row.isOpen(permit.grantedAt()));
+
         permits.put(permit.id(), new PermitRow(permit));
     }
 
@@ -42,6 +43,7 @@ public final class InMemorySchemaTables {
         return permits.values().stream()
                 .filter(row -> row.isOpen(now))
                 .map(PermitRow::toPermit)
+                .sorted(Comparator.comparing(Permit::grantedAt))
                 .toList();
     }
 
@@ -50,10 +52,14 @@ public final class InMemorySchemaTables {
     }
 
     void requireAllowed(SchemaPermission permission, ClusterName cluster, Actor caller, Optional<String> purpose) {
+        List<Object> job = List.of(caller, purpose);
         if (permission.allowed()) {
-            refusedAt.remove(caller);
-        } else if (permission.awaitsGap() || count(cluster) > 0) {
-            refusedAt.put(caller, VirtualTime.now());
+            refusedAt.remove(job);
+        } else if (permission.awaitsGap()
+                || refusedAt
+                        .getOrDefault(job, Instant.MIN)
+                        .isAfter(VirtualTime.now().minus(WaitingJobs.RETURN_TIME))) {
+            refusedAt.put(job, VirtualTime.now());
         }
         permission.requireAllowed();
     }
@@ -80,7 +86,10 @@ public final class InMemorySchemaTables {
     }
 
     List<NodeGuardrails.GuardrailSetting> listByCluster(ClusterName cluster) {
-        return List.copyOf(originals.values());
+        return originals.values().stream()
+                .sorted(Comparator.comparing(NodeGuardrails.GuardrailSetting::node)
+                        .thenComparing(NodeGuardrails.GuardrailSetting::name))
+                .toList();
     }
 
     List<ClusterName> listClustersWithLeftovers() {
@@ -108,11 +117,19 @@ public final class InMemorySchemaTables {
         }
 
         void updateState(SchemaFreeze updated) {
+            requireVersion(updated.version() - 1);
             insert(updated);
         }
 
         void remove(SchemaFreeze removed) {
+            requireVersion(removed.version());
             freeze = Optional.empty();
+        }
+
+        private void requireVersion(long version) {
+            if (freeze.filter(stored -> stored.version() == version).isEmpty()) {
+                throw new IllegalStateException("The schema freeze was changed by another transaction meanwhile");
+            }
         }
     }
 
