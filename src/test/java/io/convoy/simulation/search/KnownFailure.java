@@ -14,8 +14,10 @@ import java.util.stream.Stream;
 /**
  * A fault of Convoy that is not fixed yet. Its file is a shrunk scenario, with a comment {@code # fails with PATTERN} that
  * matches the beginning of the violation's message.
+ *
+ * @param hasAnyCause whether it has the line {@code # after any fault}, because the message alone identifies it
  */
-record KnownFailure(String name, Pattern message, Scenario scenario) {
+record KnownFailure(String name, Pattern message, Scenario scenario, boolean hasAnyCause) {
 
     private static final Path DIRECTORY = Path.of("src/test/resources/simulation/known-failures");
     private static final Pattern EXPECTATION = Pattern.compile("(?m)^# fails with (.+)$");
@@ -32,7 +34,8 @@ record KnownFailure(String name, Pattern message, Scenario scenario) {
                 failures.add(new KnownFailure(
                         file.getFileName().toString(),
                         Pattern.compile(expectation.group(1), Pattern.DOTALL),
-                        Scenario.parse(text)));
+                        Scenario.parse(text),
+                        text.lines().anyMatch("# after any fault"::equals)));
             }
             return failures;
         } catch (IOException e) {
@@ -43,7 +46,7 @@ record KnownFailure(String name, Pattern message, Scenario scenario) {
     /** Returns whether a move has this failure's message and kinds of fault, and fails differently or not at all without them. */
     boolean explains(Simulation.Result result) {
         Scenario other = result.scenario();
-        Set<String> faults = scenario.listFaults();
+        Set<String> faults = hasAnyCause ? Set.of() : scenario.listFaults();
         return hasMessageOf(result)
                 && other.strategy().includes(scenario.strategy())
                 && other.listFaults().containsAll(faults)
