@@ -1,0 +1,95 @@
+package io.convoy.engine.kafka.simulation.twoclusters;
+
+import io.convoy.inventory.applications.Application;
+import io.convoy.inventory.applications.ClientPatterns;
+import io.convoy.inventory.model.Owner;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.apache.kafka.common.TopicPartition;
+
+/** One application: where its owner has pointed it, and what it has received. */
+final class Client {
+
+    static final String PRINCIPAL = "User:apps";
+
+    final String name;
+    final List<String> reads;
+    final List<String> writes;
+
+    /** The clusters that it is to read, even while it is idle. */
+    final Set<RecordCluster> readsFrom = new LinkedHashSet<>();
+
+    /** The cluster to which it is to write each topic. A topic whose producer is stopped is absent. */
+    final Map<String, RecordCluster> writesTo = new TreeMap<>();
+
+    final Map<RecordCluster, GroupConsumer> consumers = new LinkedHashMap<>();
+    final Map<RecordCluster, Long> producerIds = new HashMap<>();
+    final BitSet received = new BitSet();
+    final Set<TopicPartition> receivedPartitions = new HashSet<>();
+    final Outage idleness = new Outage();
+    final Outage cutFromDestination = new Outage();
+
+    /** A topic that it writes in the cluster that it reads, although it is taken for a reader. */
+    Optional<String> undeclaredOutput = Optional.empty();
+
+    /** A cache has no group, and reads its topics from the beginning at each start. */
+    boolean isCache;
+
+    boolean isTransactional;
+
+    Client(String name, List<String> reads, List<String> writes) {
+        this.name = name;
+        this.reads = new ArrayList<>(reads);
+        this.writes = new ArrayList<>(writes);
+    }
+
+    boolean hasGroup() {
+        return !reads.isEmpty() && !isCache;
+    }
+
+    void readOnly(List<RecordCluster> clusters) {
+        readsFrom.clear();
+        if (!reads.isEmpty()) {
+            readsFrom.addAll(clusters);
+        }
+    }
+
+    void startProducers(RecordCluster cluster, Predicate<String> isSelected) {
+        writes.stream().filter(isSelected).forEach(topic -> writesTo.put(topic, cluster));
+    }
+
+    void stopProducers(RecordCluster cluster, Predicate<String> isSelected) {
+        writes.stream().filter(isSelected).forEach(topic -> writesTo.remove(topic, cluster));
+    }
+
+    Application toDeclaration() {
+        return new Application(
+                name,
+                Owner.UNKNOWN,
+                Optional.empty(),
+                List.of("*"),
+                new ClientPatterns(
+                        hasGroup() ? List.of(name) : List.of(),
+                        List.of(),
+                        List.of(),
+                        isCache ? reads : List.of(),
+                        writes,
+                        List.of(),
+                        List.of()));
+    }
+
+    @Override
+    public String toString() {
+        return name;
+    }
+}

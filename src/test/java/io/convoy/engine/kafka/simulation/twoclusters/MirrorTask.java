@@ -1,0 +1,174 @@
+package io.convoy.engine.kafka.simulation.twoclusters;
+
+import static java.util.Objects.requireNonNull;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
+
+/**
+ * MirrorMaker's source connector, from one start of its worker on. It obeys the worker's properties, and commits each
+ * batch together with its source offsets. It knows topics only by name.
+ */
+final class MirrorTask {
+
+    private static final int OFFSETS_PER_BATCH = 500;
+    private static final int MAX_OFFSETS_BETWEEN_SYNCS = 100;
+    private static final String OFFSET_KEY =
+            "[\"MirrorSourceConnector\",{\"cluster\":\"%s\",\"partition\":%d,\"topic\":\"%s\"}]";
+
+    private final RecordCluster source;
+    private final RecordCluster destination;
+    private final Map<String, String> properties;
+    private final String alias;
+    private final Predicate<String> isSelected;
+    private final IsolationLevel isolation;
+    private final String codec;
+    private final long producerId;
+    private final Map<TopicPartition, Long> positions = new HashMap<>();
+    private final Map<TopicPartition, String> offsetKeys = new HashMap<>();
+
+    /** The offset syncs that follow with the next batch. A crash loses them. */
+    private final List<Payload> pendingSyncs = new ArrayList<>();
+
+    MirrorTask(RecordCluster source, RecordCluster destination, Map<String, String> properties) {
+        this.source = source;
+        this.destination = destination;
+        this.properties = properties;
+        this.alias = requireNonNull(properties.get("clusters")).replaceFirst(",.*", "");
+        String topics = properties.getOrDefault(alias + "->" + destination + ".topics", ".*");
+        this.isSelected = Pattern.compile(topics.replace(',', '|')).asMatchPredicate();
+        this.isolation = "read_committed".equals(properties.get(alias + ".consumer.isolation.level"))
+                ? IsolationLevel.READ_COMMITTED
+                : IsolationLevel.READ_UNCOMMITTED;
+        this.codec = properties.getOrDefault(destination + ".producer.compression.type", Payload.UNCOMPRESSED);
+        this.producerId = destination.initTransactions(alias + "-mm2-MirrorSourceConnector-0");
+        endTransaction();
+        Stream.of("configs", "offsets", "status", "offset-syncs")
+                .map(this::nameOwnTopic)
+                .filter(name -> !destination.topics.containsKey(name))
+                .forEach(name -> createTopic(name, RecordTopic.COMPACTED));
+        store(
+                "configs",
+                Payload.of(
+                        "connector-MirrorSourceConnector",
+                        "{\"properties\":{\"topics\":\"%s\",\"sync.topic.configs.enabled\":\"%s\"}}"
+                                .formatted(topics, syncsSettings())));
+        reportState("RUNNING");
+    }
+
+    void reportState(String state) {
+        store(
+                "status",
+                Payload.of(
+                        "status-task-MirrorSourceConnector-0",
+                        "{\"state\":\"" + state + "\",\"trace\":\"ProducerFencedException\"}"));
+    }
+
+    /** Copies one batch of each partition, and returns whether there was any. One that will abort is left open. */
+    boolean copyBatch(boolean willAbort) {
+        if (!willAbort) {
+            pendingSyncs.forEach(sync -> store("offset-syncs", sync));
+            pendingSyncs.clear();
+        }
+        boolean hasCopied = false;
+        for (RecordTopic topic : source.topics.values()) {
+            if (isSelected.test(topic.name)) {
+                refreshTopic(topic);
+                for (RecordLog log : topic.logs) {
+                    hasCopied |= copyPartition(log, destination.getLog(log.id), willAbort);
+                }
+            }
+        }
+        return hasCopied;
+    }
+
+    void endTransaction() {
+        destination.listLogs().forEach(log -> log.endTransaction(producerId));
+    }
+
+    private void refreshTopic(RecordTopic topic) {
+        if (!destination.topics.containsKey(topic.name)) {
+            createTopic(topic.name, topic.overrides);
+        }
+        RecordTopic copy = destination.getTopic(topic.name);
+        copy.growTo(topic.logs.size());
+        if (syncsSettings()) {
+            copy.overrides.putAll(topic.overrides);
+        }
+    }
+
+    private boolean syncsSettings() {
+        return !"false".equals(properties.get("sync.topic.configs.enabled"));
+    }
+
+    private void createTopic(String name, Map<String, String> settings) {
+        destination.createTopic(
+                name, 1, Integer.parseInt(properties.getOrDefault("replication.factor", "2")), settings);
+    }
+
+    private boolean copyPartition(RecordLog log, RecordLog copy, boolean willAbort) {
+        long position = positions.computeIfAbsent(log.id, this::loadPosition);
+        long from = log.isInRange(position) ? position : log.start;
+        long to = Math.max(from, Math.min(from + OFFSETS_PER_BATCH, log.findLimit(isolation)));
+        positions.put(log.id, to);
+        List<RecordLog.Entry> batch = log.read(from, to, isolation);
+        for (int index = 0; index < batch.size(); index++) {
+            RecordLog.Entry entry = batch.get(index);
+            if (index % MAX_OFFSETS_BETWEEN_SYNCS == 0 || index == batch.size() - 1) {
+                pendingSyncs.add(toSync(log.id, entry.offset(), copy.end));
+            }
+            copy.appendInTransaction(entry.payload().compressWith(codec), producerId, willAbort);
+            Optional.ofNullable(entry.payload().write()).ifPresent(write -> write.wasCopied |= !willAbort);
+        }
+        if (!batch.isEmpty() && !willAbort) {
+            copy.endTransaction(producerId);
+            store(
+                    "offsets",
+                    Payload.of(
+                            toOffsetKey(log.id),
+                            "{\"offset\":" + batch.get(batch.size() - 1).offset() + "}"));
+        }
+        return to > from;
+    }
+
+    private long loadPosition(TopicPartition partition) {
+        return destination.listLogs(nameOwnTopic("offsets")).stream()
+                .flatMap(log -> log.read(log.start, log.end, IsolationLevel.READ_COMMITTED).stream())
+                .map(RecordLog.Entry::payload)
+                .filter(stored -> stored.key().equals(toOffsetKey(partition)))
+                .reduce((earlier, later) -> later)
+                .map(stored -> Long.parseLong(requireNonNull(stored.value()).replaceAll("\\D", "")) + 1)
+                .orElse(0L);
+    }
+
+    private String toOffsetKey(TopicPartition partition) {
+        return offsetKeys.computeIfAbsent(partition, id -> OFFSET_KEY.formatted(alias, id.partition(), id.topic()));
+    }
+
+    private static Payload toSync(TopicPartition partition, long sourceOffset, long copyOffset) {
+        byte[] topic = partition.topic().getBytes(StandardCharsets.UTF_8);
+        byte[] key = new byte[Short.BYTES + topic.length + Integer.BYTES];
+        byte[] value = new byte[2 * Long.BYTES];
+        ByteBuffer.wrap(key).putShort((short) topic.length).put(topic).putInt(partition.partition());
+        ByteBuffer.wrap(value).putLong(sourceOffset).putLong(copyOffset);
+        return Payload.of(new String(key, StandardCharsets.ISO_8859_1), new String(value, StandardCharsets.ISO_8859_1));
+    }
+
+    private void store(String kind, Payload payload) {
+        destination.listLogs(nameOwnTopic(kind)).forEach(log -> log.append(payload, RecordLog.NO_PRODUCER_ID));
+    }
+
+    private String nameOwnTopic(String kind) {
+        return "mm2-" + kind + "." + alias + ".internal";
+    }
+}

@@ -1,0 +1,176 @@
+package io.convoy.engine.kafka.simulation.twoclusters;
+
+import io.convoy.simulation.search.Invariant;
+import io.convoy.simulation.search.Violation;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
+import org.jspecify.annotations.Nullable;
+
+/** Judges durability and integrity from the logs and from what the clients receive. Reading a record twice is allowed. */
+final class RecordInvariants {
+
+    private record Sequence(String reader, String writer, TopicPartition partition) {}
+
+    private final Estate estate;
+    private final Map<Sequence, Write> latestReceived = new HashMap<>();
+
+    /** A breach within a call of Convoy is thrown later, so that Convoy cannot catch it. */
+    private @Nullable Violation violation;
+
+    RecordInvariants(Estate estate) {
+        this.estate = estate;
+        Stream.of(estate.source, estate.destination)
+                .forEach(cluster -> cluster.beforeDestruction = topic -> checkDestruction(cluster, topic));
+    }
+
+    void throwIfBroken() {
+        if (violation != null) {
+            throw violation;
+        }
+    }
+
+    /** Checks the records before the position at which a consumer starts. */
+    void checkStart(Client client, RecordCluster cluster, List<Write> passed, boolean hasOffset) {
+        passed.stream()
+                .filter(write -> isOwed(write, client))
+                .findFirst()
+                .ifPresent(write -> report(
+                        Invariant.INTEGRITY,
+                        hasOffset ? "skipped" : "no-offset",
+                        client + " starts in " + cluster + " after " + write));
+    }
+
+    void receive(Client client, RecordLog.Entry entry) {
+        Write write = entry.payload().write();
+        if (!estate.options.library().canDecompress(entry.payload().codec())) {
+            report(
+                    Invariant.DURABILITY,
+                    "unreadable",
+                    client + " lacks the codec " + entry.payload().codec() + " for " + write);
+        } else if (write == null) {
+            if (!entry.isAborted()) {
+                report(Invariant.INTEGRITY, "aborted", client + " gets an aborted record as a committed one");
+            }
+        } else if (!client.received.get(write.id)) {
+            client.received.set(write.id);
+            client.receivedPartitions.add(write.partition);
+            checkOrder(client, write);
+        }
+    }
+
+    private void checkOrder(Client client, Write write) {
+        Write previous = latestReceived.put(new Sequence(client.name, write.writer, write.partition), write);
+        if (previous != null && previous.id > write.id && isRequired(write) && isOrdered(write.partition.topic())) {
+            report(Invariant.INTEGRITY, "reordered", client + " gets " + write + ", after " + previous);
+        }
+    }
+
+    /** Checks what retention is about to delete. */
+    void checkRetention(RecordCluster cluster) {
+        for (RecordLog log : cluster.listLogs()) {
+            long retention = log.topic.getNumber(RecordTopic.RETENTION);
+            if (retention != log.topic.ownersRetentionMillis
+                    && !log.topic.isCompacted()
+                    && log.findRetainedStart(retention) > log.findRetainedStart(log.topic.ownersRetentionMillis)) {
+                report(
+                        Invariant.DURABILITY,
+                        "retention",
+                        log.id + " loses records in " + cluster + " to a retention that its owner has not set there");
+            }
+        }
+    }
+
+    /** MirrorMaker promises that the other cluster has every record, and a drain-out that every group has read it. */
+    private void checkDestruction(RecordCluster cluster, RecordTopic topic) {
+        for (RecordLog log : topic.logs) {
+            Set<Write> kept = new HashSet<>(listWrites(estate.getOther(cluster), log.id));
+            log.listWrites().stream()
+                    .filter(write -> estate.options.isMirrored()
+                            ? isRequired(write) && !kept.contains(write)
+                            : estate.clients.stream().anyMatch(client -> isOwed(write, client)))
+                    .findFirst()
+                    .ifPresent(write -> report(
+                            Invariant.DURABILITY,
+                            "destroyed",
+                            "Convoy gives up the last copy, in " + cluster + ", of " + write));
+            if (estate.options.isMirrored()
+                    && cluster.equals(estate.source)
+                    && topic.isCompacted()
+                    && isOrdered(topic.name)) {
+                checkDeletedKeys(log.id);
+            }
+        }
+    }
+
+    private void checkDeletedKeys(TopicPartition partition) {
+        Map<String, Write> visible = new HashMap<>();
+        listWrites(estate.destination, partition).forEach(write -> visible.put(write.key, write));
+        for (Write deletion : estate.writes) {
+            Write value =
+                    deletion.isTombstone && deletion.partition.equals(partition) ? visible.get(deletion.key) : null;
+            if (value != null && !value.isTombstone && value.id < deletion.id && !isAccepted(value)) {
+                report(
+                        Invariant.INTEGRITY,
+                        "undeleted",
+                        "the destination keeps " + value + ", although it was deleted"
+                                + (deletion.isExpired && !deletion.wasCopied
+                                        ? " by a tombstone that expired before its copy"
+                                        : ""));
+            }
+        }
+    }
+
+    /** Checks that the clients use only the remaining cluster, and have received everything. */
+    void checkEnd(RecordCluster home) {
+        for (Client client : estate.clients) {
+            if ((!client.reads.isEmpty() && !client.readsFrom.contains(home))
+                    || !client.writes.stream().allMatch(topic -> home.equals(client.writesTo.get(topic)))) {
+                report(
+                        Invariant.DURABILITY,
+                        "left-behind",
+                        "the run has ended, but " + client + " does not use " + home);
+            }
+        }
+        for (Client client : estate.clients) {
+            estate.writes.stream()
+                    .filter(write -> isOwed(write, client))
+                    .findFirst()
+                    .ifPresent(write -> report(Invariant.DURABILITY, "never-read", client + " never gets " + write));
+        }
+    }
+
+    private static List<Write> listWrites(RecordCluster cluster, TopicPartition partition) {
+        return cluster.findLog(partition)
+                .filter(log -> !cluster.isRetired())
+                .map(RecordLog::listWrites)
+                .orElse(List.of());
+    }
+
+    private boolean isOwed(Write write, Client client) {
+        return !client.received.get(write.id) && client.reads.contains(write.partition.topic()) && isRequired(write);
+    }
+
+    private boolean isRequired(Write write) {
+        return !write.isExpired && !isAccepted(write);
+    }
+
+    private boolean isAccepted(Write write) {
+        return estate.acceptedLosses.contains("topic:" + write.partition.topic());
+    }
+
+    private boolean isOrdered(String topic) {
+        return (topic.equals(Estate.PROFILES) || estate.options.ordersAllTopics())
+                && !estate.acceptedLosses.contains("order:" + topic);
+    }
+
+    private void report(Invariant invariant, String symptom, String detail) {
+        if (violation == null) {
+            violation = invariant.violated(symptom, detail);
+        }
+    }
+}

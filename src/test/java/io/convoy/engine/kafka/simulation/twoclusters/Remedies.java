@@ -1,0 +1,169 @@
+package io.convoy.engine.kafka.simulation.twoclusters;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Sets;
+import io.convoy.engine.kafka.twoclusters.MirrorHistory;
+import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.run.OperatorRequest;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RollbackPolicy;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.runner.RunOverrides;
+import io.convoy.migration.execution.runner.RunService;
+import io.convoy.simulation.SimulatedConvoy;
+import io.convoy.simulation.Trace;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+
+/** What the operator does about Convoy's objections. A loss is accepted only where Convoy names no other way. */
+record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
+
+    boolean follow(String message) {
+        RunService runs = convoy.get(RunService.class);
+        boolean hasActed = stopUndeclaredWriters(message);
+        for (StepObjection objection : runs.findRequest(runs.find(convoy.id()).orElseThrow())
+                .flatMap(OperatorRequest::objections)
+                .orElse(List.of())) {
+            if (resolve(objection, message)) {
+                convoy.get(Trace.class)
+                        .record("the operator attends to " + objection.name() + ": " + objection.detail());
+                hasActed = true;
+            }
+        }
+        if (hasActed) {
+            convoy.wakeUp();
+        }
+        return hasActed;
+    }
+
+    private boolean resolve(StepObjection objection, String message) {
+        int colon = objection.name().indexOf(':');
+        String subject = objection.name().substring(colon + 1);
+        return switch (objection.name().substring(0, colon)) {
+            case "acl" -> alignAcl(subject, objection.detail());
+            case "application" -> estate.declared.add(estate.findClient(subject).orElseThrow());
+            case "retention", "existing-topic" -> waive(objection);
+            case "order" -> objection.detail().contains("may be out of order") && accept(objection);
+            case "group" ->
+                estate.findClient(subject)
+                        .filter(client -> helpGroup(client, objection))
+                        .isPresent();
+            case "topic" -> helpTopic(subject, objection, message);
+            default -> false;
+        };
+    }
+
+    /** The operator finds such a writer only when Convoy says that its topic keeps growing. */
+    private boolean stopUndeclaredWriters(String message) {
+        List<Client> writers = estate.clients.stream()
+                .filter(client -> client.undeclaredOutput
+                        .filter(topic -> Pattern.compile("(order:|topic:|Producers still write.*)" + topic)
+                                .matcher(message)
+                                .find())
+                        .isPresent())
+                .toList();
+        writers.forEach(client -> client.undeclaredOutput = Optional.empty());
+        return !writers.isEmpty();
+    }
+
+    private boolean alignAcl(String name, String detail) {
+        List<String> parts = Splitter.on('/').splitToList(name);
+        AclBinding acl = Authorizer.createAcl(
+                parts.get(0),
+                AclPermissionType.valueOf(parts.get(1)),
+                AclOperation.valueOf(parts.get(2)),
+                parts.get(5) + (parts.get(4).equals("PREFIXED") ? "*" : ""));
+        Set<AclBinding> acls = estate.destination.authorizer.acls;
+        return detail.contains("Remove it") ? acls.remove(acl) : detail.contains("Add it") && acls.add(acl);
+    }
+
+    private boolean helpGroup(Client client, StepObjection objection) {
+        if (objection.detail().contains("start its consumers")) {
+            return client.readsFrom.add(findClusterToLeave());
+        }
+        if (objection.detail().contains("stop it there")) {
+            client.readsFrom.remove(
+                    estate.getCluster(objection.detail().replaceFirst(".*has started in (\\w+) .*", "$1")));
+            workload.read(client);
+            return true;
+        }
+        if (objection.detail().contains("would skip records")
+                || objection.detail().contains("check its offsets")) {
+            // The manual has the operator set the offsets by hand, which a waiver keeps. The earliest skip nothing.
+            client.reads.stream()
+                    .flatMap(topic -> estate.destination.listLogs(topic).stream())
+                    .forEach(log ->
+                            estate.destination.getOrCreateGroup(client.name).commit(log.id, log.start));
+            return waive(objection);
+        }
+        return false;
+    }
+
+    private boolean helpTopic(String topic, StepObjection objection, String message) {
+        if (message.contains(MirrorHistory.REMEDY) && !objection.detail().startsWith("It holds records")) {
+            if (convoy.state() instanceof RunState.Active active
+                    && RollbackPolicy.canRollBack(convoy.position().plan(), active)) {
+                convoy.submit(() -> convoy.get(RunService.class).rollBack(convoy.id(), SimulatedConvoy.OPERATOR));
+                return true;
+            }
+            return accept(objection);
+        }
+        if (message.contains("copy their records there")) {
+            copyBack(topic);
+            return true;
+        }
+        if (message.contains("move the producers away") && objection.detail().contains("was written")) {
+            List<Client> writers = estate.clients.stream()
+                    .filter(client -> findClusterToLeave().equals(client.writesTo.get(topic)))
+                    .toList();
+            writers.forEach(client -> client.writesTo.put(topic, estate.getOther(findClusterToLeave())));
+            return !writers.isEmpty();
+        }
+        return false;
+    }
+
+    /** The copies follow newer records, which the operator knows. */
+    private void copyBack(String topic) {
+        estate.acceptedLosses.add("order:" + topic);
+        estate.clients.forEach(client -> client.startProducers(estate.source, topic::equals));
+        for (RecordLog log : estate.destination.listLogs(topic)) {
+            log.listWrites().stream()
+                    .filter(write -> write.cluster.equals(estate.destination))
+                    .forEach(write -> estate.source.getLog(log.id).append(write.toPayload(), RecordLog.NO_PRODUCER_ID));
+        }
+        estate.destination.deleteTopic(topic);
+    }
+
+    private RecordCluster findClusterToLeave() {
+        return convoy.position().direction() == RunState.Direction.BACK ? estate.destination : estate.source;
+    }
+
+    private boolean accept(StepObjection objection) {
+        estate.acceptedLosses.add(objection.name());
+        if (!objection.isLoss()) {
+            return waive(objection);
+        }
+        Position position = convoy.position();
+        Set<String> topics = new TreeSet<>(Sets.filter(estate.acceptedLosses, name -> name.startsWith("topic:")));
+        convoy.submit(() -> convoy.get(RunOverrides.class)
+                .overrideStep(
+                        convoy.id(),
+                        position.plan().steps().get(position.step()).id(),
+                        topics,
+                        "accepted",
+                        SimulatedConvoy.OPERATOR));
+        return true;
+    }
+
+    private boolean waive(StepObjection objection) {
+        convoy.submit(() -> convoy.get(RunOverrides.class)
+                .waiveObjections(convoy.id(), Set.of(objection.name()), "checked", SimulatedConvoy.OPERATOR));
+        return true;
+    }
+}

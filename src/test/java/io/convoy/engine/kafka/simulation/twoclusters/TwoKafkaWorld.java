@@ -1,0 +1,208 @@
+package io.convoy.engine.kafka.simulation.twoclusters;
+
+import static java.util.Objects.requireNonNull;
+
+import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.connection.KafkaRig;
+import io.convoy.engine.kafka.connection.RoutedConnections;
+import io.convoy.engine.kafka.partitions.AssignmentDecisions;
+import io.convoy.engine.kafka.throttle.InMemoryThrottleLedger;
+import io.convoy.engine.kafka.throttle.ThrottleLedger;
+import io.convoy.engine.kafka.twoclusters.MirrorSettings;
+import io.convoy.inventory.applications.ApplicationCatalog;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.run.OperatorRequest;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.TwoClusterStep;
+import io.convoy.migration.plan.review.Planner;
+import io.convoy.migration.provision.PortProbe;
+import io.convoy.migration.provision.ProvisionerSelector;
+import io.convoy.simulation.Beans;
+import io.convoy.simulation.ConvoyLink;
+import io.convoy.simulation.LongMove;
+import io.convoy.simulation.SimulatedConvoy;
+import io.convoy.simulation.StandIns;
+import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Fault;
+import io.convoy.simulation.search.World;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Connects Convoy to an {@link Estate}, and gives the search its faults, remedies and invariants. */
+final class TwoKafkaWorld implements World {
+
+    /** The brokers' default {@code log.retention.check.interval.ms}. */
+    private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(5);
+
+    private final Beans beans = LongMove.createBeans("io.convoy.engine.kafka");
+    private final ConvoyLink link = beans.get(ConvoyLink.class);
+    private final Estate estate;
+    private final Machines machines;
+    private final RecordInvariants records;
+    private final ProtectionInvariants protection;
+    private final Workload workload;
+    private final Random ownersRandom;
+    private final Cluster cluster;
+    private final ChangePlan plan;
+
+    private @Nullable Owners owners;
+    private boolean hasUndoneStep;
+
+    TwoKafkaWorld(MoveOptions options, long seed) {
+        SplittableRandom seeds = new SplittableRandom(seed);
+        estate = new Estate(options);
+        machines = new Machines(estate.source, estate.destination, estate.worker, link);
+        records = new RecordInvariants(estate);
+        protection = new ProtectionInvariants(estate);
+        workload = new Workload(estate, records, new Random(seeds.nextLong()));
+        ownersRandom = new Random(seeds.nextLong());
+        cluster = options.createEntry();
+        connect();
+        Planner planner = (Planner) StandIns.call(
+                beans.get(beans.findType("TwoClusterPlanners")),
+                options.isMirrored() ? "mirrorMakerPlanner" : "drainOutPlanner");
+        plan = planner.createPlan("simulation", cluster);
+        if (plan.isBlocked()) {
+            throw new AssertionError("The plan is blocked: " + plan.findings());
+        }
+    }
+
+    private void connect() {
+        beans.putPerProcess(
+                KafkaConnections.class,
+                () -> new RoutedConnections(
+                        servers -> route(servers).openAdmin(),
+                        servers -> route(servers).openConsumer(),
+                        host -> link.isOpen() && machines.hasBrokerAt(host)));
+        beans.put(ProvisionerSelector.class, new ProvisionerSelector(() -> machines));
+        beans.put(
+                PortProbe.class,
+                (address, port) -> machines.hasBrokerAt(address) && port != MirrorSettings.PORT
+                        ? PortProbe.PortState.OPEN
+                        : PortProbe.PortState.REFUSED);
+        beans.put(
+                ApplicationCatalog.class,
+                name -> estate.declared.stream().map(Client::toDeclaration).toList());
+        beans.put(AssignmentDecisions.class, new KafkaRig.InMemoryDecisions());
+        beans.put(ThrottleLedger.class, new InMemoryThrottleLedger());
+    }
+
+    /** A client that has the addresses of both clusters connects to the first that answers. */
+    private ClusterLink route(String servers) {
+        boolean isSource = servers.contains(MoveOptions.SOURCE_SUBNET)
+                && (estate.source.isAvailable() || !servers.contains(MoveOptions.DESTINATION_SUBNET));
+        return new ClusterLink(isSource ? estate.source : estate.destination, link);
+    }
+
+    @Override
+    public Beans beans() {
+        return beans;
+    }
+
+    @Override
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    @Override
+    public ChangePlan plan() {
+        return plan;
+    }
+
+    @Override
+    public List<List<Fault>> listFaults(SimulatedConvoy convoy) {
+        owners = new Owners(estate, workload, convoy, ownersRandom);
+        return List.of(
+                new ServerFaults(estate, machines).list(),
+                new ClientFaults(estate, workload, owners).list(),
+                new TopicFaults(estate, protection).list());
+    }
+
+    @Override
+    public void begin(SimulatedConvoy convoy) {
+        workload.begin();
+        link.observeChanges(change -> protection.compareAccess());
+        VirtualTime.every(CLEANUP_INTERVAL, () -> Stream.of(estate.source, estate.destination)
+                .filter(RecordCluster::isAvailable)
+                .forEach(side -> {
+                    records.checkRetention(side);
+                    side.cleanUp();
+                }));
+    }
+
+    @Override
+    public int weigh(Step step) {
+        return step instanceof TwoClusterStep.MoveApplications ? 20 : step.waitsForOperator() ? 6 : 1;
+    }
+
+    @Override
+    public int weigh(Step step, Fault fault) {
+        return ClientFaults.needsBoard(fault) && !(step instanceof TwoClusterStep.MoveApplications) ? 0 : weigh(step);
+    }
+
+    @Override
+    public void act(Position position) {
+        if (position.findCurrentStep().orElse(null) instanceof GeneralStep.Gate gate) {
+            requireNonNull(owners).followGate(position, gate);
+        }
+    }
+
+    @Override
+    public boolean isLeftToOwners(Step step, OperatorRequest request) {
+        return step instanceof TwoClusterStep.MoveApplications && request.need() != OperatorRequest.Need.CONFIRMATION;
+    }
+
+    @Override
+    public void assertSafe(Position position) {
+        requireNonNull(owners).readRequests(position);
+        hasUndoneStep = position.direction() == RunState.Direction.BACK
+                && (hasUndoneStep || position.findCurrentStep().isPresent());
+    }
+
+    @Override
+    public boolean followRemedy(String message, SimulatedConvoy convoy) {
+        boolean hasActed = new Remedies(estate, workload, convoy).follow(message);
+        protection.compareAccess();
+        return hasActed;
+    }
+
+    @Override
+    public void checkInvariants(boolean isConvoyUp) {
+        records.throwIfBroken();
+        protection.throwIfBroken();
+    }
+
+    @Override
+    public void checkEnd(RunState end) {
+        if (end instanceof RunState.RolledBack && !hasUndoneStep) {
+            protection.requireUntouchedDestination();
+        }
+        if (!(end instanceof RunState.Abandoned)) {
+            RecordCluster home = end instanceof RunState.Succeeded ? estate.destination : estate.source;
+            home.endTransactions();
+            estate.clients.forEach(workload::read);
+            records.checkEnd(home);
+            records.throwIfBroken();
+            protection.checkEnd(end instanceof RunState.Succeeded);
+            protection.throwIfBroken();
+        }
+    }
+
+    @Override
+    public Duration longestSkip() {
+        return Duration.ofHours(1);
+    }
+
+    @Override
+    public Duration backOff(Duration waited) {
+        return waited.multipliedBy(8);
+    }
+}

@@ -1,0 +1,147 @@
+package io.convoy.engine.kafka.simulation.twoclusters;
+
+import io.convoy.simulation.VirtualTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.apache.kafka.common.acl.AclOperation;
+
+/** Lets the clients write and read at random times, wherever their owners have pointed them. */
+final class Workload {
+
+    private static final Duration MEAN_INTERVAL = Duration.ofMinutes(3);
+
+    /** Plans say that Convoy cannot see a producer that stays silent for longer than {@code clientsQuiet}. */
+    private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(9);
+
+    private static final Duration TRANSACTION_TIME = Duration.ofSeconds(2);
+    private static final int INITIAL_RECORDS = 20;
+    private static final int KEYS = 24;
+
+    private final Estate estate;
+    private final RecordInvariants invariants;
+    private final ClientLibrary library;
+    private final Random random;
+
+    Workload(Estate estate, RecordInvariants invariants, Random random) {
+        this.estate = estate;
+        this.invariants = invariants;
+        this.library = estate.options.library();
+        this.random = random;
+        estate.clients.forEach(client -> write(client, INITIAL_RECORDS));
+        estate.source.endTransactions();
+        estate.clients.forEach(this::read);
+    }
+
+    void begin() {
+        estate.clients.forEach(this::scheduleWork);
+    }
+
+    private void scheduleWork(Client client) {
+        long delay =
+                Math.min(LONGEST_INTERVAL.toMillis(), (long) (MEAN_INTERVAL.toMillis() * random.nextExponential()));
+        VirtualTime.after(Duration.ofMillis(delay), () -> {
+            read(client);
+            write(client, 1);
+            scheduleWork(client);
+        });
+    }
+
+    /** Sends records to each of the client's topics. A send that fails is not acknowledged, and not repeated. */
+    void write(Client client, int count) {
+        client.writesTo.forEach((topic, cluster) -> send(client, client.name, cluster, topic, count));
+        client.undeclaredOutput.ifPresent(topic -> client.readsFrom.stream()
+                .findFirst()
+                .ifPresent(cluster -> send(client, "the undeclared writer " + client, cluster, topic, count)));
+    }
+
+    private void send(Client client, String writer, RecordCluster cluster, String topic, int count) {
+        List<RecordLog> logs = cluster.listLogs(topic);
+        if (logs.isEmpty()
+                || !canUse(client, cluster)
+                || !cluster.isAvailable()
+                || !cluster.authorizer.allows(Client.PRINCIPAL, AclOperation.WRITE, topic)) {
+            return;
+        }
+        for (int sent = 0; sent < count; sent++) {
+            int key = random.nextInt(KEYS);
+            RecordLog log = logs.get(key % logs.size());
+            Write write = new Write(
+                    estate.writes.size(),
+                    log.id,
+                    "key-" + key,
+                    log.topic.isCompacted() && random.nextInt(3) == 0,
+                    writer,
+                    cluster);
+            estate.writes.add(write);
+            if (client.isTransactional) {
+                sendInTransaction(write, log, cluster.initTransactions(client.name));
+            } else {
+                log.append(
+                        write.toPayload(),
+                        library.isIdempotent()
+                                ? client.producerIds.computeIfAbsent(cluster, RecordCluster::allocateId)
+                                : RecordLog.NO_PRODUCER_ID);
+            }
+        }
+        estate.worker.scheduleCopy();
+    }
+
+    /** Some transactions are aborted at the first attempt. */
+    private void sendInTransaction(Write write, RecordLog log, long producerId) {
+        if (random.nextInt(5) == 0) {
+            log.endTransaction(producerId);
+            log.appendInTransaction(Payload.of(write.key, "aborted-" + write.id), producerId, true);
+            log.endTransaction(producerId);
+        }
+        log.appendInTransaction(write.toPayload(), producerId, false);
+        VirtualTime.after(TRANSACTION_TIME, () -> {
+            log.endTransaction(producerId);
+            estate.worker.scheduleCopy();
+        });
+    }
+
+    /** Stops the consumers that must not run, and polls the others. */
+    void read(Client client) {
+        for (RecordCluster cluster : List.of(estate.destination, estate.source)) {
+            if (!client.readsFrom.contains(cluster) || !canUse(client, cluster)) {
+                Optional.ofNullable(client.consumers.remove(cluster)).ifPresent(GroupConsumer::close);
+            } else if (cluster.isAvailable()) {
+                GroupConsumer consumer = client.consumers.computeIfAbsent(
+                        cluster,
+                        joined -> new GroupConsumer(
+                                client.isCache ? new ConsumerGroup() : joined.getOrCreateGroup(client.name), library));
+                for (String topic : client.reads) {
+                    if (cluster.authorizer.allows(Client.PRINCIPAL, AclOperation.READ, topic)) {
+                        cluster.listLogs(topic).forEach(log -> poll(client, cluster, consumer, log));
+                    }
+                }
+            }
+        }
+    }
+
+    private void poll(Client client, RecordCluster cluster, GroupConsumer consumer, RecordLog log) {
+        if (!consumer.hasPositionIn(log)) {
+            Optional<Long> committed = consumer.findCommittedOffset(log);
+            long position = consumer.seek(log, startsAtEarliest(client, cluster, log, committed));
+            invariants.checkStart(client, cluster, log.listWritesBefore(position), committed.isPresent());
+        }
+        consumer.poll(log).forEach(entry -> invariants.receive(client, entry));
+    }
+
+    /**
+     * A drain-out asks for the earliest offset. In a new partition and after retention, the default would skip records
+     * without any move, so owners start at the earliest there too.
+     */
+    private boolean startsAtEarliest(Client client, RecordCluster cluster, RecordLog log, Optional<Long> committed) {
+        return client.isCache
+                || (!estate.options.isMirrored() && cluster.equals(estate.destination))
+                || !client.receivedPartitions.contains(log.id)
+                || committed.filter(offset -> offset < log.start).isPresent();
+    }
+
+    private boolean canUse(Client client, RecordCluster cluster) {
+        return client.idleness.isOver() && (cluster.equals(estate.source) || client.cutFromDestination.isOver());
+    }
+}
