@@ -2,7 +2,6 @@ package io.convoy.engine.kafka.twoclusters;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.LogSpan;
-import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -10,7 +9,6 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep.AwaitQuiet;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -39,14 +37,7 @@ class AwaitQuietHandler implements StatelessHandler<AwaitQuiet> {
             return Outcome.done("The ends of all " + logs.size() + " partitions of " + step.datacenter()
                     + " have not changed for " + quietTime.toSeconds() + " s");
         }
-        List<String> changedTopics = endOffsets.listChangedWithin(step.apart(), context.now());
-        String quietText = "Nothing was written for " + quietTime.toSeconds() + " of "
-                + step.apart().toSeconds() + " s";
         return Outcome.waiting(
-                changedTopics.isEmpty()
-                        ? quietText
-                        : "Producers still write to " + step.datacenter() + ": topics "
-                                + MigrationBlocker.abbreviateList(changedTopics) + ". " + quietText,
-                POLL_INTERVAL);
+                endOffsets.describeQuietTime(step.datacenter(), step.apart(), context.now()), POLL_INTERVAL);
     }
 }

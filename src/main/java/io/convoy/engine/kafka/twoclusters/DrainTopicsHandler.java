@@ -45,16 +45,16 @@ class DrainTopicsHandler implements StatelessHandler<DrainTopics> {
         TopicAndGroupAdmin admin = connections.getTopicAdminForSide(context, step.datacenter());
         DrainStatus drain = DrainStatus.of(admin, admin.readConsumption());
         EndOffsets.forgetRecreatedTopics(step.datacenter(), new LiveTopicLogs(admin).readTopicIds(), context.notes());
-        Duration quietTime = EndOffsets.observe(
-                        step.datacenter(), drain.consumption().logs(), drain.listDrainedTopics(), context)
-                .quietDuration(context.now());
+        EndOffsets endOffsets =
+                EndOffsets.observe(step.datacenter(), drain.consumption().logs(), drain.listDrainedTopics(), context);
+        Duration quietTime = endOffsets.quietDuration(context.now());
         Map<String, String> lags = GroupWaivers.withoutWaived(drain.describeLags(), context);
         if (lags.isEmpty()) {
             return quietTime.compareTo(step.apart()) >= 0
                     ? GroupWaivers.completeStep(buildEvidence(drain, quietTime), drain.describeLags())
                     : Outcome.waiting(
-                            "No group lags. Nothing was written for " + quietTime.toSeconds() + " of "
-                                    + step.apart().toSeconds() + " s",
+                            "No group lags. "
+                                    + endOffsets.describeQuietTime(step.datacenter(), step.apart(), context.now()),
                             POLL_INTERVAL);
         }
         if (context.now().isBefore(context.attemptStarted().plus(EXPECTED_DRAIN_TIME))) {

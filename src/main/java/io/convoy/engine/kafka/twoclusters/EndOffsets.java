@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.twoclusters;
 
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.LogSpan;
+import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -108,6 +109,17 @@ public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
                         && topic.getValue().since().plus(period).isAfter(now))
                 .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** Describes how much of the required time without writes has passed, and names the topics that were written in it. */
+    String describeQuietTime(String datacenter, Duration required, Instant now) {
+        List<String> changedTopics = listChangedWithin(required, now);
+        String quietText =
+                "Nothing was written for " + quietDuration(now).toSeconds() + " of " + required.toSeconds() + " s";
+        return changedTopics.isEmpty()
+                ? quietText
+                : "Producers still write to " + datacenter + ": topics "
+                        + MigrationBlocker.abbreviateList(changedTopics) + ". " + quietText;
     }
 
     public boolean wasDrained(String topic) {
