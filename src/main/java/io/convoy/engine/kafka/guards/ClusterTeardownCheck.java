@@ -80,6 +80,7 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
         Optional<StoredProof> proofInUse = stored.filter(
                         storedProof -> !runningNodeNames.containsAll(storedProof.runningNodes()))
                 .filter(storedProof -> storedProof.wasUsed()
+                        || hasMarkedNode(step, states, context)
                         || context.now().isBefore(storedProof.at().plus(UNUSED_PROOF_LIFETIME)));
         proofInUse.ifPresent(storedProof ->
                 context.notes().put(key, new StoredProof(storedProof.runningNodes(), storedProof.at(), true)));
@@ -111,6 +112,16 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
                 ? Optional.empty()
                 : Optional.of(Outcome.waiting(
                         "The proof for " + step.datacenter() + " holds and is being stored", IMMEDIATE_RECHECK));
+    }
+
+    /** A node with this run's mark was stopped by the step, even if a crash has lost the record of that. */
+    private static boolean hasMarkedNode(RetireNodes step, Map<String, ProvisionState> states, StepContext context) {
+        return step.nodes().stream()
+                .anyMatch(node -> states.get(node.name()) instanceof ProvisionState.Stopped stopped
+                        && stopped.mark()
+                                .equals(NodeOrder.of(context.cluster(), step, node)
+                                        .withMarkOf(context.run())
+                                        .mark()));
     }
 
     /**
