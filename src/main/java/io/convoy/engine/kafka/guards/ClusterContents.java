@@ -25,6 +25,11 @@ interface ClusterContents extends TopicLogs {
      */
     TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> previouslyHidden);
 
+    /** Lists the topics, in an existing destination also those that do not belong to the run. */
+    default Set<String> listTopicsOfAllTenants() {
+        return readTopicIds().keySet();
+    }
+
     List<GroupState> readGroups();
 
     AccessRules readAccessRules();

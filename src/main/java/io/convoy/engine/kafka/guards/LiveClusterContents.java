@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.acls.TopicVisibility;
 import io.convoy.engine.kafka.connection.AccessRules;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.LiveTopicLogs;
+import io.convoy.engine.kafka.connection.TenantAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.LiveBrokers;
@@ -43,6 +44,11 @@ final class LiveClusterContents extends LiveTopicLogs implements ClusterContents
     @Override
     public TopicVisibility readVisibility(Collection<Integer> brokers, Set<String> previouslyHidden) {
         return admin.withAdmin(AclReader::new).readVisibility(brokers, previouslyHidden);
+    }
+
+    @Override
+    public Set<String> listTopicsOfAllTenants() {
+        return admin.withAdmin(TenantAdmin::new).listTopicNames();
     }
 
     @Override

@@ -1,23 +1,43 @@
 package io.convoy.engine.kafka.guards;
 
+import io.convoy.engine.kafka.applications.ReleasedGroups;
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.connection.OwnedTopics;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.GroupState;
+import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.engine.kafka.twoclusters.MirrorSettings;
+import io.convoy.engine.kafka.twoclusters.PositionRecorder;
+import io.convoy.engine.kafka.twoclusters.ReleasedTopics;
+import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.guard.RestoreProbe;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
+import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
+import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.migration.plan.model.TwoClusterStep.MakeTopics;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Detects that the source of a restored run is gone, or that clients use the destination earlier than the run expects. */
+/** Detects that the source of a restored run is gone, or that the destination has topics, copies or clients that the run does not expect yet. */
 @Singleton
 final class TwoClusterRestoreProbe implements RestoreProbe {
+
+    private static final Set<String> CONSUMER_GATES = Set.of("start-consumers", "consumers-read-both");
 
     private final ClusterContents.Factory clusters;
 
@@ -38,33 +58,105 @@ final class TwoClusterRestoreProbe implements RestoreProbe {
             return List.of();
         }
         // This read throws unless every partition of the source has a leader.
-        clusters.openSide(context, run.source()).readLogs();
-        boolean hasReachedGate = position.plan().steps().stream()
-                .limit(position.step() + 1L)
-                .anyMatch(step -> ClientGate.ofStep(step).isPresent());
-        if (hasReachedGate) {
+        Set<PartitionId> partitions =
+                clusters.openSide(context, run.source()).readLogs().keySet();
+        if (position.startedSteps(TwoClusterStep.StartService.class).findAny().isPresent()) {
+            // Kafka Connect may use any topic and group.
             return List.of();
         }
         try {
-            return listClients(run, clusters.openSide(context, run.destination()));
+            ClusterContents destination = clusters.openSide(context, run.destination());
+            return Stream.of(
+                            listEarlyClients(run, position, context.notes(), destination),
+                            listEarlyCopies(run, position, partitions, destination),
+                            listUnrecordedTopics(run, position, context, partitions))
+                    .flatMap(List::stream)
+                    .toList();
         } catch (UnreachableKafkaException e) {
-            if (position.startedSteps(MakeTopics.class).findAny().isPresent()) {
-                throw e;
+            // The destination need not exist yet, and clients must be able to leave one that has failed.
+            if (position.startedSteps(MakeTopics.class).findAny().isEmpty() || hasReachedGate(position)) {
+                return List.of();
             }
-            // The destination need not exist yet.
-            return List.of();
+            throw e;
         }
     }
 
-    private static List<Difference> listClients(TwoClusterRun run, ClusterContents destination) {
-        Stream<String> groups =
-                destination.readGroups().stream().filter(GroupState::hasMembers).map(group -> "group " + group.name());
-        Stream<String> topics =
-                destination.listTopicsWithOtherProducers(destination.readLogs().keySet(), run.source()).stream()
-                        .map(topic -> "topic " + topic);
-        return Stream.concat(groups, topics)
+    private static List<Difference> listEarlyClients(
+            TwoClusterRun run, Position position, RunNotes notes, ClusterContents destination) {
+        return Stream.concat(
+                        listEarlyGroups(position, notes, destination).map(group -> "group " + group),
+                        listWrittenTopics(run, position, notes, destination).map(topic -> "topic " + topic))
                 .sorted()
                 .map(subject -> new Difference(subject, "in use in " + run.destination(), "no client there yet"))
                 .toList();
+    }
+
+    private static Stream<String> listEarlyGroups(Position position, RunNotes notes, ClusterContents destination) {
+        if (hasReached(position, step -> CONSUMER_GATES.contains(step.id().word()))) {
+            return Stream.empty();
+        }
+        Set<String> released = ReleasedGroups.listIn(notes);
+        return destination.readGroups().stream()
+                .filter(GroupState::hasMembers)
+                .map(GroupState::name)
+                .filter(group -> !released.contains(group));
+    }
+
+    /** Lists the topics that were written too early. Once MirrorMaker's consumers may have moved, their output is expected. */
+    private static Stream<String> listWrittenTopics(
+            TwoClusterRun run, Position position, RunNotes notes, ClusterContents destination) {
+        if (run.isMirrored()) {
+            return hasReachedGate(position)
+                    ? Stream.empty()
+                    : destination
+                            .listTopicsWithOtherProducers(destination.readLogs().keySet(), run.source())
+                            .stream();
+        }
+        PositionRecorder.record(position, notes);
+        Predicate<TopicDefinition> isReleased = ReleasedTopics.loadFilter(notes);
+        return destination.readLogs().entrySet().stream()
+                .filter(log -> !log.getValue().isEmpty())
+                .map(log -> log.getKey().topic())
+                .distinct()
+                .filter(topic -> !isReleased.test(new TopicDefinition(topic, 1, 1, Map.of())));
+    }
+
+    /** A rollback would not stop a MirrorMaker that was started after the backup. */
+    private static List<Difference> listEarlyCopies(
+            TwoClusterRun run, Position position, Set<PartitionId> partitions, ClusterContents destination) {
+        boolean isEarly = run.isMirrored()
+                && !hasReached(
+                        position,
+                        step -> step.apply() instanceof GeneralStep.ProvisionNodes nodes
+                                && nodes.software().equals(MirrorSettings.SOFTWARE))
+                && partitions.stream()
+                        .map(destination.readCopiedOffsets(run.source()))
+                        .anyMatch(Optional::isPresent);
+        return isEarly
+                ? List.of(new Difference("MirrorMaker", "copying to " + run.destination(), "no copy yet"))
+                : List.of();
+    }
+
+    /** The run's view of an existing destination lacks the topics that it created after the backup, and so their clients. */
+    private List<Difference> listUnrecordedTopics(
+            TwoClusterRun run, Position position, StepContext context, Set<PartitionId> partitions) {
+        if (!ExistingTarget.isAt(context.cluster(), run.destination())
+                || position.completedSteps(MakeTopics.class).findAny().isPresent()) {
+            return List.of();
+        }
+        Set<String> topics = partitions.stream().map(PartitionId::topic).collect(Collectors.toCollection(TreeSet::new));
+        topics.retainAll(clusters.openSide(context, run.destination()).listTopicsOfAllTenants());
+        topics.removeAll(OwnedTopics.load(context.notes()).ids().keySet());
+        return topics.stream()
+                .map(topic -> new Difference("topic " + topic, "present in " + run.destination(), "no such topic yet"))
+                .toList();
+    }
+
+    private static boolean hasReachedGate(Position position) {
+        return hasReached(position, step -> ClientGate.ofStep(step).isPresent());
+    }
+
+    private static boolean hasReached(Position position, Predicate<PlannedStep> condition) {
+        return position.plan().steps().stream().limit(position.step() + 1L).anyMatch(condition);
     }
 }
