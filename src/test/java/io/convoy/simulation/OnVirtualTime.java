@@ -28,27 +28,20 @@ public final class OnVirtualTime implements InvocationInterceptor {
     private static final String STAND_INS = "io/convoy/simulation/StandIns";
 
     /** Maps a method to the class whose static method of the same name is called instead. */
-    private static final Map<String, String> REDIRECTS = Map.of(
-            "java/lang/System.nanoTime",
-            TIME,
-            "java/lang/System.currentTimeMillis",
-            TIME,
-            "java/lang/Thread.sleep",
-            TIME,
-            "java/util/Set.copyOf",
-            STAND_INS,
-            "java/util/Map.copyOf",
-            STAND_INS,
-            "java/util/UUID.randomUUID",
-            STAND_INS,
-            "java/time/Instant.now",
-            TIME,
-            "java/util/concurrent/CompletableFuture.join",
-            TIME,
-            "io/quarkus/narayana/jta/QuarkusTransaction.requiringNew",
-            STAND_INS,
-            "io/quarkus/narayana/jta/QuarkusTransaction.joiningExisting",
-            STAND_INS);
+    private static final Map<String, String> REDIRECTS = Map.ofEntries(
+            Map.entry(
+                    "io/convoy/engine/k8ssandra/client/PodHttpClient.send",
+                    "io/convoy/engine/k8ssandra/simulation/SimulatedManagementApi"),
+            Map.entry("java/lang/System.nanoTime", TIME),
+            Map.entry("java/lang/System.currentTimeMillis", TIME),
+            Map.entry("java/lang/Thread.sleep", TIME),
+            Map.entry("java/util/Set.copyOf", STAND_INS),
+            Map.entry("java/util/Map.copyOf", STAND_INS),
+            Map.entry("java/util/UUID.randomUUID", STAND_INS),
+            Map.entry("java/time/Instant.now", TIME),
+            Map.entry("java/util/concurrent/CompletableFuture.join", TIME),
+            Map.entry("io/quarkus/narayana/jta/QuarkusTransaction.requiringNew", STAND_INS),
+            Map.entry("io/quarkus/narayana/jta/QuarkusTransaction.joiningExisting", STAND_INS));
 
     private static final ClassLoader LOADER = new RedirectingLoader();
 

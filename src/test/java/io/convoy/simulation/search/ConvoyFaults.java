@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** What can happen to Convoy itself, and what its users can do to a run, in every strategy. */
-final class ConvoyFaults {
+public final class ConvoyFaults {
 
     private static final Choice ANSWERS = Choice.of("count", 1, 2, 6);
     private static final Choice BACKUP_AGE = Choice.of("steps-back", 0, 1, 2, 4, 8, 16);
@@ -25,6 +25,15 @@ final class ConvoyFaults {
 
     ConvoyFaults(SimulatedConvoy convoy) {
         this.convoy = convoy;
+    }
+
+    /** Returns one of these faults, so that a world can add it to a family of its own. */
+    public static Fault named(String name, SimulatedConvoy convoy) {
+        return new ConvoyFaults(convoy)
+                .list().stream()
+                        .filter(fault -> fault.name().equals(name))
+                        .findFirst()
+                        .orElseThrow();
     }
 
     List<Fault> list() {

@@ -4,11 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Applies a JSON merge patch (RFC 7386): maps are merged, other values are replaced, and null removes a key. */
-final class MergePatch {
+public final class MergePatch {
 
     private MergePatch() {}
 
-    static Map<String, Object> apply(Map<?, ?> target, Map<?, ?> patch) {
+    public static Map<String, Object> apply(Map<?, ?> target, Map<?, ?> patch) {
         Map<String, Object> merged = new LinkedHashMap<>();
         target.forEach((key, value) -> merged.put(String.valueOf(key), value));
         patch.forEach((key, value) -> {

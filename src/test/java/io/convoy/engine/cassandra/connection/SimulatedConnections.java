@@ -48,7 +48,9 @@ public final class SimulatedConnections extends CassandraConnections {
         super(
                 new CassandraLogins(
                         new CredentialResolver(name -> LOGIN, Set.of(TestClusters.POLICY.password())),
-                        new CassandraLogins.OwnRole(TestClusters.POLICY.superuser(), TestClusters.POLICY.password())),
+                        new CassandraLogins.OwnRole(TestClusters.POLICY.superuser(), TestClusters.POLICY.password()),
+                        cluster -> true,
+                        platforms),
                 Timeouts.DEFAULT);
         this.simulated = simulated;
         this.storedMembers = storedMembers;

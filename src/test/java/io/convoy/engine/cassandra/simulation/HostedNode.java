@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.simulation;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -130,6 +131,8 @@ public final class HostedNode {
                     .toList();
             if (missing.isEmpty()) {
                 result.complete(Optional.empty());
+            } else if (ring.sizeOf(keyspace) == 0) {
+                result.complete(copyAtOnce(source, keyspace, missing));
             } else {
                 CompletableFuture<Void> unused = cluster.streams
                         .rebuild(
@@ -143,5 +146,24 @@ public final class HostedNode {
             }
         });
         return result;
+    }
+
+    /** Copies one of Cassandra's or Reaper's keyspaces, which have no size here and no table that a job drops. */
+    private Optional<String> copyAtOnce(String source, String keyspace, List<Span> spans) {
+        for (Span span : spans) {
+            Optional<Server> sender = ring.listReplicas(keyspace, span.right(), List.of(source)).stream()
+                    .filter(replica -> ring.canReach(server, replica))
+                    .findFirst();
+            if (sender.isEmpty()) {
+                return Optional.of("Unable to find sufficient sources for streaming range " + span);
+            }
+            cluster.rows
+                    .listIn(keyspace, span)
+                    .forEach(row -> cluster.rows.store(row, server, row.readOn(sender.get())));
+            server.availableRanges
+                    .computeIfAbsent(keyspace, key -> new HashSet<>())
+                    .add(span.toBlob());
+        }
+        return Optional.empty();
     }
 }

@@ -37,12 +37,6 @@ public final class HostedRing {
         return cluster.membership.allocateAddress();
     }
 
-    /** Returns whether all nodes that are not lost for good reach each other. */
-    public boolean isConnected() {
-        return ring.areConnected(
-                ring.members.stream().filter(member -> !member.isLost).toList());
-    }
-
     /** Starts an empty node with random tokens and the settings of its seed, if it reaches one. */
     public Optional<HostedNode> join(String address, String datacenter, String rack, List<String> seeds) {
         return ring.members.stream()

@@ -1,0 +1,168 @@
+package io.convoy.engine.k8ssandra.simulation;
+
+import static io.convoy.engine.k8ssandra.model.ResourceKind.VOLUME_CLAIM;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.Provisioning;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.KubernetesStep;
+import io.convoy.migration.plan.model.Step;
+import io.convoy.simulation.Beans;
+import io.convoy.simulation.SimulatedConvoy;
+import io.convoy.simulation.search.ConvoyFaults;
+import io.convoy.simulation.search.Fault;
+import io.convoy.simulation.search.World;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The world of a Cassandra move, with its nodes in the pods of two simulated Kubernetes sides. */
+final class K8ssandraWorld implements World {
+    /** The ring's faults that Kubernetes leaves as they are. The others replace or restart machines, which here only the operators do. */
+    private static final Set<String> RING_FAULTS = Set.of(
+            "isolate",
+            "reboot",
+            "crash",
+            "power-failure",
+            "partition",
+            "truncate",
+            "recreate-table",
+            "create-keyspace",
+            "drop-keyspace",
+            "ask-for-permit",
+            "stray-client");
+
+    private final World cassandra;
+    private final Site oldSite;
+    private final Site newSite;
+    private final ClusterOwners owners;
+    private final KubernetesInvariants invariants;
+    private Optional<SimulatedConvoy> server = Optional.empty();
+
+    K8ssandraWorld(World cassandra, Site oldSite, Site newSite) {
+        this.cassandra = cassandra;
+        this.oldSite = oldSite;
+        this.newSite = newSite;
+        this.owners = new ClusterOwners(oldSite, newSite, cassandra.plan());
+        this.invariants = new KubernetesInvariants(
+                oldSite,
+                newSite,
+                Provisioning.of(cassandra.cluster()).keepOldData().isPresent());
+    }
+
+    @Override
+    public void begin(SimulatedConvoy convoy) {
+        server = Optional.of(convoy);
+        cassandra.begin(convoy);
+    }
+
+    @Override
+    public List<List<Fault>> listFaults(SimulatedConvoy convoy) {
+        KubernetesFaults kubernetes = new KubernetesFaults(oldSite, newSite, convoy);
+        Fault rollback = ConvoyFaults.named("rollback", convoy);
+        return List.of(
+                cassandra.listFaults(convoy).stream()
+                        .flatMap(List::stream)
+                        .filter(fault -> RING_FAULTS.contains(fault.name()))
+                        .distinct()
+                        .map(kubernetes::watch)
+                        .toList(),
+                Stream.concat(kubernetes.list().stream().map(kubernetes::watch), Stream.of(rollback))
+                        .toList(),
+                owners.listFaults(convoy),
+                List.of(rollback, ConvoyFaults.named("kill-in-call", convoy)));
+    }
+
+    @Override
+    public int weigh(Step step) {
+        if (step instanceof KubernetesStep.ApplyCluster
+                || step instanceof KubernetesStep.RebuildPods
+                || step instanceof KubernetesStep.RebuildByOperator) {
+            return 20;
+        }
+        return step instanceof KubernetesStep || step instanceof CassandraStep.DecommissionNode
+                ? 4
+                : cassandra.weigh(step);
+    }
+
+    /** What owners do to the resources matters most around the steps that change them. */
+    @Override
+    public int weigh(Step step, Fault fault) {
+        if (!ClusterOwners.FAULTS.contains(fault.name())) {
+            return weigh(step);
+        }
+        return step instanceof KubernetesStep || step.waitsForOperator() ? 10 : 1;
+    }
+
+    @Override
+    public Duration backOff(Duration waited) {
+        return cassandra.backOff(waited);
+    }
+
+    @Override
+    public boolean followRemedy(String message, SimulatedConvoy convoy) {
+        return owners.followRemedy(message) || cassandra.followRemedy(message, convoy);
+    }
+
+    @Override
+    public void checkInvariants(boolean isConvoyUp) {
+        invariants.check(server.orElseThrow().state());
+        cassandra.checkInvariants(isConvoyUp);
+    }
+
+    @Override
+    public void checkEnd(RunState end) {
+        cassandra.checkEnd(end);
+        invariants.checkOperatorsResumed();
+        if (end instanceof RunState.RolledBack) {
+            invariants.checkRolledBack();
+        } else if (end instanceof RunState.Succeeded && !owners.hasActedTooLate) {
+            invariants.checkMoved();
+            if (invariants.mustKeepOldData) {
+                new OldDataRelease(oldSite, invariants, server.orElseThrow(), plan()).run();
+            }
+            invariants.checkGone(oldSite, VOLUME_CLAIM);
+        }
+    }
+
+    @Override
+    public Beans beans() {
+        return cassandra.beans();
+    }
+
+    @Override
+    public Cluster cluster() {
+        return cassandra.cluster();
+    }
+
+    @Override
+    public ChangePlan plan() {
+        return cassandra.plan();
+    }
+
+    @Override
+    public void act(Position position) {
+        cassandra.act(position);
+    }
+
+    @Override
+    public Optional<Instant> findNextCompletion() {
+        return cassandra.findNextCompletion();
+    }
+
+    @Override
+    public boolean hasStartedWork() {
+        return cassandra.hasStartedWork();
+    }
+
+    @Override
+    public Duration longestSkip() {
+        return cassandra.longestSkip();
+    }
+}
