@@ -10,9 +10,11 @@ import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.migration.plan.model.KubernetesStep.AwaitCluster;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -44,6 +46,20 @@ final class AwaitClusterHandler implements StatelessHandler<AwaitCluster> {
             KubernetesSide side =
                     KubernetesSides.of(context.cluster(), kubernetesClients).target();
             K8ssandraCluster cluster = side.requireCluster();
+            List<String> external = cluster.resource().textsAt("spec", "externalDatacenters");
+            if (context.cluster().replacedDatacenters().stream().anyMatch(old -> external.contains(old.name()))) {
+                // The plan's manifest has been applied again. The operator cannot replicate to a datacenter that is
+                // gone.
+                Outcome detachment = new DetachClusterHandler(kubernetesClients)
+                        .advance(new KubernetesStep.DetachCluster(step.name()), context);
+                return detachment instanceof Outcome.Waiting waiting
+                        ? Outcome.waiting(
+                                step.name()
+                                        + " named the old datacenters again; remove them and their seeds from the repository that applies it. "
+                                        + waiting.progress().detail(),
+                                POLL_INTERVAL)
+                        : detachment;
+            }
             int generation = cluster.resource().intAt("metadata", "generation").orElse(0);
             // k8ssandra-operator before 1.19 does not set status.observedGeneration.
             int observedGeneration =
