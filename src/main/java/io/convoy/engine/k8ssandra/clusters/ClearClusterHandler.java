@@ -5,6 +5,7 @@ import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesSide;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
+import io.convoy.engine.k8ssandra.model.CassandraDatacenter;
 import io.convoy.engine.k8ssandra.model.InstalledOperator;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
@@ -42,6 +43,11 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
         return ApiErrorPolicy.runPoll(() -> {
             KubernetesSide side =
                     KubernetesSides.of(context.cluster(), kubernetesClients).source();
+            if (side.find(ResourceKind.K8SSANDRA_CLUSTER, step.name())
+                    .filter(found -> !found.isBeingDeleted())
+                    .isPresent()) {
+                return askForDeletion(step, side);
+            }
             for (DatacenterLocation location : step.locations().orElse(List.of())) {
                 if (!side.isDatacenterGone(location)) {
                     return waitForOperator(
@@ -92,6 +98,27 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
                             : "Nothing is left of the old cluster " + step.name(),
                     volumes);
         });
+    }
+
+    /** Convoy does not delete the cluster itself, because it may not be the one that the plan has retired. */
+    private static Outcome askForDeletion(ClearCluster step, KubernetesSide side) {
+        boolean keepsVolumes = step.keepData().isPresent()
+                || step.datacenters().size()
+                        < step.locations().orElse(List.of()).size();
+        return new Outcome.Blocked(
+                "The old K8ssandraCluster " + side.location()
+                        + " is not marked for deletion; Argo CD, Flux or Helm may have created it again. Remove it from their source, without pruning. "
+                        + (keepsVolumes
+                                ? "To keep the old data, annotate its CassandraDatacenters with "
+                                        + CassandraDatacenter.DELETE_VOLUMES_ANNOTATION + "=false. "
+                                : "")
+                        + "Then run on the old control plane: kubectl delete k8ssandracluster " + step.name()
+                        + " --namespace " + side.location().namespace()
+                        + side.location()
+                                .context()
+                                .map(name -> " --context " + name)
+                                .orElse(""),
+                POLL_INTERVAL.multipliedBy(5));
     }
 
     private static Outcome recordKeptClaims(ClearCluster step, KubernetesSide side, StepContext context) {

@@ -234,6 +234,9 @@ class ClusterStepsTest {
                 new ClearClusterHandler(sides, new OperatorPauseManager(new InMemoryPauseLedger()));
         ClearCluster step = new ClearCluster(ORDERS, List.of("dc-old"), Optional.empty());
 
+        assertThat(handler.advance(step, context)).isInstanceOf(Outcome.Blocked.class);
+        sides.source.delete(ResourceKind.K8SSANDRA_CLUSTER, ORDERS, ORDERS);
+
         assertThat(handler.advance(step, context)).isInstanceOf(Outcome.Waiting.class);
         assertThat(sides.source.find(ResourceKind.VOLUME_CLAIM, ORDERS, "data-0"))
                 .isPresent();
