@@ -39,7 +39,7 @@ final class KeepVolumesHandler implements StatelessHandler<KeepVolumes> {
     }
 
     @NeedsNoProof("The annotation takes effect only when the datacenter is deleted, which needs a proof.")
-    private static Outcome annotateDatacenters(KeepVolumes step, KubernetesSide side) {
+    static Outcome annotateDatacenters(KeepVolumes step, KubernetesSide side) {
         for (int i = 0; i < step.datacenters().size(); i++) {
             String name = step.datacenters().get(i);
             Place place =
