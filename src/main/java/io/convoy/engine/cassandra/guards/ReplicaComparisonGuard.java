@@ -121,7 +121,10 @@ final class ReplicaComparisonGuard implements DeletionGuard {
         }
         Optional<Outcome> downNodeObjection = StepObjections.raise(
                 context,
-                "No replica is removed while nodes are down. Start " + listAddresses(downNodes),
+                "No replica is removed while nodes are down. Start " + listAddresses(downNodes)
+                        + (context.cluster().movesToKubernetes()
+                                ? ". If its cass-operator is paused, send POST /api/v0/lifecycle/start to the Management API of each restarted pod"
+                                : ""),
                 downNodes.stream().map(ReplicaRemoval::describeNodeLoss).toList(),
                 POLL_INTERVAL);
         if (downNodeObjection.isPresent()) {
