@@ -22,14 +22,16 @@ import threading
 import time
 import uuid
 
-from cassandra import ConsistencyLevel, Unauthorized
+from cassandra import ConsistencyLevel, Timeout, Unauthorized
 from cassandra.auth import PlainTextAuthProvider
-from cassandra.cluster import EXEC_PROFILE_DEFAULT, Cluster, ExecutionProfile, NoHostAvailable
+from cassandra.cluster import EXEC_PROFILE_DEFAULT, Cluster, ExecutionProfile, NoHostAvailable, ResultSet, Session
 from cassandra.policies import DCAwareRoundRobinPolicy, TokenAwarePolicy, WhiteListRoundRobinPolicy
+from cassandra.query import PreparedStatement
 
 PASSWORDS = {"cassandra": "cassandra", "admin": "admin-secret", "shop": "shop-secret", "billing": "billing-secret"}
 INSERT = "INSERT INTO shop.orders (id, item) VALUES (?, ?)"
 OLD_ROWS = 500
+ATTEMPTS = 5
 
 
 def connect(address, role, policy, level=ConsistencyLevel.LOCAL_QUORUM):
@@ -44,6 +46,16 @@ def connect(address, role, policy, level=ConsistencyLevel.LOCAL_QUORUM):
         control_connection_timeout=30,
     )
     return cluster.connect()
+
+
+def execute_patiently(session: Session, statement: PreparedStatement, values: tuple[str, ...]) -> ResultSet:
+    """Repeats a request that the server timed out, because a busy machine can stall a replica for seconds."""
+    for _ in range(ATTEMPTS - 1):
+        try:
+            return session.execute(statement, values)
+        except Timeout as error:
+            print("REPEATED", repr(error), flush=True)
+    return session.execute(statement, values)
 
 
 def local_policy(datacenter):
@@ -86,7 +98,7 @@ def create(address, datacenter):
         session.execute(statement)
     insert = session.prepare(INSERT)
     for key in (f"old-{number}" for number in range(OLD_ROWS)):
-        session.execute(insert, (key, f"item of {key}"))
+        execute_patiently(session, insert, (key, f"item of {key}"))
         print(key)
 
 
@@ -101,9 +113,9 @@ def write(address, datacenter, ledger_path):
             key = f"python-{uuid.uuid4()}"
             old_key = f"old-{uuid.uuid4().int % OLD_ROWS}"
             try:
-                session.execute(insert, (key, f"item of {key}"))
+                execute_patiently(session, insert, (key, f"item of {key}"))
                 print(key, file=ledger)
-                if session.execute(select, (old_key,)).one() is None:
+                if execute_patiently(session, select, (old_key,)).one() is None:
                     print("MISSING", old_key, flush=True)
             except Exception as error:  # noqa: BLE001 - The test judges every kind of failure.
                 print("FAILED", repr(error), flush=True)

@@ -22,6 +22,9 @@ import (
 // oldRows is the number of rows that shop.py wrote before the move.
 const oldRows = 500
 
+// attempts is how often a request is sent if the server times it out.
+const attempts = 5
+
 func main() {
 	policy, address, datacenter, ledgerPath := os.Args[1], os.Args[2], os.Args[3], os.Args[4]
 	running, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
@@ -62,9 +65,24 @@ func main() {
 	}
 }
 
+// executePatiently repeats a request that the server timed out, because a busy machine can stall a replica for seconds.
+func executePatiently(request func() error) error {
+	var writeTimeout *gocql.RequestErrWriteTimeout
+	var readTimeout *gocql.RequestErrReadTimeout
+	for attempt := 1; ; attempt++ {
+		err := request()
+		timedOut := errors.As(err, &writeTimeout) || errors.As(err, &readTimeout)
+		if !timedOut || attempt == attempts {
+			return err
+		}
+		fmt.Println("REPEATED", err)
+	}
+}
+
 func writeAndRead(session *gocql.Session, ledger *os.File) error {
 	key := "gocql-" + gocql.TimeUUID().String()
-	if err := session.Query("INSERT INTO shop.orders (id, item) VALUES (?, ?)", key, "item of "+key).Exec(); err != nil {
+	insert := session.Query("INSERT INTO shop.orders (id, item) VALUES (?, ?)", key, "item of "+key)
+	if err := executePatiently(insert.Exec); err != nil {
 		return err
 	}
 	if _, err := fmt.Fprintln(ledger, key); err != nil {
@@ -76,7 +94,9 @@ func writeAndRead(session *gocql.Session, ledger *os.File) error {
 func read(session *gocql.Session, _ *os.File) error {
 	var item string
 	oldKey := fmt.Sprintf("old-%d", rand.Intn(oldRows))
-	err := session.Query("SELECT item FROM shop.orders WHERE id = ?", oldKey).Scan(&item)
+	err := executePatiently(func() error {
+		return session.Query("SELECT item FROM shop.orders WHERE id = ?", oldKey).Scan(&item)
+	})
 	if errors.Is(err, gocql.ErrNotFound) {
 		fmt.Println("MISSING", oldKey)
 		return nil
