@@ -2,6 +2,7 @@ package io.convoy.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -22,26 +23,25 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Opens the fixture of each release with the packaged current build.
+ * Opens the fixture of each release with the packaged current build, one server at a time.
  *
  * <p>The tests are ordered: the recorded answers are those of the untouched fixture, and the later tests change it.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ParameterizedClass
+@MethodSource("io.convoy.compatibility.Release#all")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReleaseUpgradeIT {
-    private static final String RELEASES = "io.convoy.compatibility.Release#all";
-    private static final Release RELEASE_0_2_0 = new Release("0.2.0");
+
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     /** The messages of a run whose cluster is gone. The ZooKeeper fork waits for its servers to be started. */
     private static final String ABSENCE =
@@ -50,35 +50,36 @@ class ReleaseUpgradeIT {
     private static final String RUNS = "select r.id, r.cluster, r.state, r.step, r.reason, r.wait_until from run r"
             + " join cluster c on c.name = r.cluster where c.fleet ";
 
-    private final Map<Release, UpgradedServer> servers = new HashMap<>();
-    private final Map<Release, List<JsonNode>> realRunsBefore = new HashMap<>();
+    private static UpgradedServer server;
+    private static List<JsonNode> realRunsBefore;
 
-    @BeforeAll
-    void upgrade() throws Exception {
-        for (Release release : Release.all()) {
-            UpgradedServer server = new UpgradedServer(release);
-            servers.put(release, server);
-            realRunsBefore.put(release, server.query(RUNS + "<> 'simulated' and r.state <> 'SUCCEEDED'"));
-            server.start();
-        }
+    private final Release release;
+
+    ReleaseUpgradeIT(Release release) {
+        this.release = release;
     }
 
-    @AfterAll
-    void stop() {
-        servers.values().forEach(UpgradedServer::close);
+    @BeforeParameterizedClassInvocation
+    static void upgrade(Release release) throws Exception {
+        server = new UpgradedServer(release);
+        realRunsBefore = server.query(RUNS + "<> 'simulated' and r.state <> 'SUCCEEDED'");
+        server.start();
+    }
+
+    @AfterParameterizedClassInvocation
+    static void stop() {
+        server.close();
     }
 
     @Order(1)
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void recordedRequestsGetTheRecordedAnswers(Release release) throws Exception {
-        UpgradedServer server = serverOf(release);
+    @Test
+    void recordedRequestsGetTheRecordedAnswers() throws Exception {
         Map<String, String> ids = new HashMap<>();
         server.query("select cluster, id from run").forEach(run -> ids.put(text(run, "cluster"), text(run, "id")));
         List<String> differences = new ArrayList<>();
         for (JsonNode exchange : release.readJsonLines("requests.jsonl")) {
             String request = text(exchange, "request");
-            HttpResponse<String> response = replay(server, exchange, ids);
+            HttpResponse<String> response = replay(exchange, ids);
             boolean isJson =
                     response.headers().firstValue("Content-Type").orElse("").contains("json");
             JsonNode answer = isJson ? Release.parse(response.body()) : TextNode.valueOf(response.body());
@@ -92,10 +93,10 @@ class ReleaseUpgradeIT {
                 ids.put(text(exchange, "creates"), text(answer, "id"));
             }
         }
-        assertExplained(release, "answers", differences);
+        assertExplained("answers", differences);
     }
 
-    private static HttpResponse<String> replay(UpgradedServer server, JsonNode exchange, Map<String, String> ids)
+    private static HttpResponse<String> replay(JsonNode exchange, Map<String, String> ids)
             throws IOException, InterruptedException {
         String[] request = text(exchange, "request").split(" ", 2);
         ids.forEach((name, id) -> request[1] = request[1].replace("{" + name + "}", id));
@@ -110,10 +111,8 @@ class ReleaseUpgradeIT {
     }
 
     @Order(2)
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void theOpenApiDocumentAndTheMetricsAreKept(Release release) throws Exception {
-        UpgradedServer server = serverOf(release);
+    @Test
+    void theOpenApiDocumentAndTheMetricsAreKept() throws Exception {
         String openApi =
                 server.send("GET", "/q/openapi?format=json", Map.of(), "").body();
         String metrics = server.send("GET", "/q/metrics", Map.of("Accept", "text/plain"), "")
@@ -123,15 +122,13 @@ class ReleaseUpgradeIT {
                 SchemaFacts.ofOpenApi(Release.parse(release.read("openapi.json"))),
                 SchemaFacts.ofOpenApi(Release.parse(openApi))));
         breaks.addAll(Facts.findBreaks(MetricFacts.of(release.read("metrics.txt")), MetricFacts.of(metrics)));
-        assertExplained(release, "interfaces", breaks);
+        assertExplained("interfaces", breaks);
     }
 
     /** The server treats memory that it cannot read as forgotten, so no answer would show such a loss. */
     @Order(3)
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void everyPlanAndEveryMemoryIsReadWithoutLoss(Release release) throws Exception {
-        UpgradedServer server = serverOf(release);
+    @Test
+    void everyPlanAndEveryMemoryIsReadWithoutLoss() throws Exception {
         List<String> losses = new ArrayList<>();
         Map<String, JsonNode> plans = new HashMap<>();
         for (JsonNode row : server.query("select cluster, revision, document from plan")) {
@@ -151,7 +148,7 @@ class ReleaseUpgradeIT {
             String kind = findKind(plan, row);
             losses.addAll(findLosses("memory of " + kind, text(row, "memory"), memoryTypes.get(kind)));
         }
-        assertExplained(release, "losses", losses);
+        assertExplained("losses", losses);
     }
 
     private static String findKind(JsonNode plan, JsonNode memory) {
@@ -177,10 +174,8 @@ class ReleaseUpgradeIT {
     }
 
     @Order(4)
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void simulatedRunsContinueToTheirEnds(Release release) throws Exception {
-        UpgradedServer server = serverOf(release);
+    @Test
+    void simulatedRunsContinueToTheirEnds() throws Exception {
         server.call("DELETE", "/holds/cluster:held");
         for (JsonNode run : server.query(RUNS + "= 'simulated' and r.cluster = 'asking' and r.state <> 'SUCCEEDED'")) {
             server.call("POST", "/runs/" + text(run, "id") + "/steps/020-gate/confirmation");
@@ -194,16 +189,14 @@ class ReleaseUpgradeIT {
     }
 
     @Order(5)
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void realRunsWaitInTheirStepsForTheirAbsentClusters(Release release) throws Exception {
-        UpgradedServer server = serverOf(release);
-        assertThat(realRunsBefore.get(release)).hasSizeGreaterThanOrEqualTo(5);
-        for (JsonNode before : Objects.requireNonNull(realRunsBefore.get(release))) {
+    @Test
+    void realRunsWaitInTheirStepsForTheirAbsentClusters() throws Exception {
+        assertThat(realRunsBefore).hasSizeGreaterThanOrEqualTo(5);
+        for (JsonNode before : realRunsBefore) {
             JsonNode run = await().atMost(PATIENCE)
                     .pollInterval(Duration.ofMillis(500))
                     .until(
-                            () -> readAndRetryIfOverdue(server, before),
+                            () -> readAndRetryIfOverdue(before),
                             now -> text(now, "state").equals("WAITING")
                                     && !now.path("wait_until").equals(before.path("wait_until")));
 
@@ -213,7 +206,7 @@ class ReleaseUpgradeIT {
     }
 
     /** A step's time limit has passed unless the fixture is new, and an operator would then retry it. */
-    private static JsonNode readAndRetryIfOverdue(UpgradedServer server, JsonNode before) throws Exception {
+    private static JsonNode readAndRetryIfOverdue(JsonNode before) throws Exception {
         JsonNode run = server.query(RUNS + "<> 'simulated' and r.id = '" + text(before, "id") + "'")
                 .get(0);
         if (text(run, "state").equals("NEEDS_ATTENTION")) {
@@ -227,7 +220,7 @@ class ReleaseUpgradeIT {
     @Order(6)
     @Test
     void leasesOfAbsentClustersAreKept() throws Exception {
-        UpgradedServer server = serverOf(RELEASE_0_2_0);
+        assumeTrue(Files.exists(release.file("exports")), "Older fixtures have no exports and only some leases");
 
         for (String table : List.of("cassandra_lease", "guard_original", "kafka_throttle", "operator_pause")) {
             assertThat(server.query("select 1 from " + table)).as(table).isNotEmpty();
@@ -237,8 +230,8 @@ class ReleaseUpgradeIT {
     @Order(7)
     @Test
     void anExportContinuesAfterTheSegmentsOfTheRelease() throws Exception {
-        UpgradedServer server = serverOf(RELEASE_0_2_0);
-        JsonNode recorded = RELEASE_0_2_0.readJsonLines("requests.jsonl").stream()
+        assumeTrue(Files.exists(release.file("exports")), "Older fixtures have no exports and only some leases");
+        JsonNode recorded = release.readJsonLines("requests.jsonl").stream()
                 .filter(exchange -> text(exchange, "request").equals("GET /exports"))
                 .findFirst()
                 .orElseThrow()
@@ -259,10 +252,8 @@ class ReleaseUpgradeIT {
     }
 
     @Order(8)
-    @ParameterizedTest
-    @MethodSource(RELEASES)
-    void theAuditRecordOfBothBuildsIsIntactAndNothingWasSetAside(Release release) throws Exception {
-        UpgradedServer server = serverOf(release);
+    @Test
+    void theAuditRecordOfBothBuildsIsIntactAndNothingWasSetAside() throws Exception {
         JsonNode verification = server.call("GET", "/audit/verification");
 
         assertThat(verification.path("intact").asBoolean())
@@ -275,16 +266,12 @@ class ReleaseUpgradeIT {
         assertThat(server.readLog()).doesNotContain(" ERROR ", "is not a valid");
     }
 
-    private static void assertExplained(Release release, String subject, List<String> differences) throws IOException {
+    private void assertExplained(String subject, List<String> differences) throws IOException {
         List<String> unexplained = release.withoutExplained(differences);
         Path report = Files.write(Path.of("target", "unexplained-" + subject + "-" + release + ".txt"), unexplained);
         assertThat(unexplained)
                 .as("Restore what %s lists, or give a reason in %s", report, release.file("differences.txt"))
                 .isEmpty();
-    }
-
-    private UpgradedServer serverOf(Release release) {
-        return Objects.requireNonNull(servers.get(release));
     }
 
     private static String text(JsonNode object, String property) {
