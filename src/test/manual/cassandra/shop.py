@@ -109,7 +109,7 @@ def write(address, datacenter, ledger_path):
     insert = session.prepare(INSERT)
     select = session.prepare("SELECT item FROM shop.orders WHERE id = ?")
     with open(ledger_path, "a", buffering=1) as ledger:
-        while not stopping.wait(0.25):
+        while not stopping.wait(0.5):
             key = f"python-{uuid.uuid4()}"
             old_key = f"old-{uuid.uuid4().int % OLD_ROWS}"
             try:

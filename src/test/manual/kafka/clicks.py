@@ -60,7 +60,7 @@ def work(bootstrap: str, generation: str, group: str = GROUP) -> None:
         if role != "consumer":
             producer.produce(TOPIC, f"librdkafka-{generation}.{number}", on_delivery=report_delivery)
         producer.poll(0)
-        for message in consumer.consume(1000, 0.2):
+        for message in consumer.consume(1000, 0.4):
             if message.error():
                 report("consumer_error", str(message.error()))
             else:

@@ -29,10 +29,10 @@ final class CassandraDemoWorkload implements DemoWorkload {
      * The rate of both writes and reads. It is high enough to notice every outage and low enough for two cores that run
      * eight servers.
      */
-    static final int REQUESTS_PER_SECOND = 15;
+    static final int REQUESTS_PER_SECOND = 8;
 
     /** The time between table drops. It is long, because each drop makes every node flush every table. */
-    private static final Duration DROP_INTERVAL = Duration.ofSeconds(12);
+    private static final Duration DROP_INTERVAL = Duration.ofSeconds(20);
 
     /**
      * The client that simulates an application. It writes numbered rows and reads them back, and reports at the end

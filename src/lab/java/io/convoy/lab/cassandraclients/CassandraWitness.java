@@ -28,7 +28,9 @@ public final class CassandraWitness implements AutoCloseable {
     public static final String KEYSPACE = "witness";
 
     private static final int MAX_IN_FLIGHT = 512;
-    private static final long TICK_MILLIS = 50;
+
+    /** The requests of one tick are sent together, because waking a server costs more than a request. */
+    private static final long TICK_MILLIS = 250;
 
     private final SwitchableClient<WitnessStatements> client;
     private final int writesPerSecond;

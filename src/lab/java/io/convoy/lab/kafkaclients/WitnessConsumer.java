@@ -26,8 +26,8 @@ import org.apache.kafka.common.TopicPartition;
  */
 final class WitnessConsumer {
 
-    private static final Duration POLL_TIMEOUT = Duration.ofMillis(100);
-    private static final long COMMIT_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+    private static final Duration POLL_TIMEOUT = Duration.ofMillis(250);
+    private static final long COMMIT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration ASSIGNMENT_TIMEOUT = Duration.ofMinutes(1);
     private static final long REOPEN_DELAY_MILLIS = 500;
 

@@ -29,7 +29,7 @@ final class WitnessProducer {
      * The records that fall due within one tick are sent as one batch per partition. The brokers' work follows the
      * number of requests, not of records.
      */
-    private static final long LONGEST_TICK_MILLIS = 250;
+    private static final long LONGEST_TICK_MILLIS = 500;
 
     private static final int BATCH_SIZE = 50;
 
