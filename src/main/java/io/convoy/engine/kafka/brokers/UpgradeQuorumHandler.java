@@ -15,13 +15,13 @@ import java.time.Duration;
  * Kafka 3.9 acknowledges the request without applying it.
  */
 @Singleton
-class UpgradeQuorumHandler implements StatelessHandler<UpgradeQuorum> {
+public class UpgradeQuorumHandler implements StatelessHandler<UpgradeQuorum> {
 
     private static final Duration POLL_DELAY = Duration.ofSeconds(2);
 
     private final KafkaConnections connections;
 
-    UpgradeQuorumHandler(KafkaConnections connections) {
+    public UpgradeQuorumHandler(KafkaConnections connections) {
         this.connections = connections;
     }
 

@@ -12,6 +12,7 @@ import io.convoy.engine.kafka.brokers.JoinBrokersHandler;
 import io.convoy.engine.kafka.brokers.KafkaChangeProbe;
 import io.convoy.engine.kafka.brokers.LeaveBrokersHandler;
 import io.convoy.engine.kafka.brokers.MoveControllersHandler;
+import io.convoy.engine.kafka.brokers.UpgradeQuorumHandler;
 import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.ExternalReassigner;
@@ -39,6 +40,7 @@ import io.convoy.migration.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.migration.plan.model.KafkaStep.LeaveBrokers;
 import io.convoy.migration.plan.model.KafkaStep.MoveControllers;
 import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
+import io.convoy.migration.plan.model.KafkaStep.UpgradeQuorum;
 import io.convoy.migration.provision.ProvisionerSelector;
 import io.convoy.migration.provision.RetireHandlerFactory;
 import java.time.Duration;
@@ -81,7 +83,7 @@ class SharedClusterMoveIT {
     static void startTheSourceAndItsClients() {
         TestLab.stopSource();
         TestKafka.deleteNodes();
-        TestKafka.source();
+        TestKafka.startSourceWithStaticQuorum();
         TopicLoader.load(SOURCE.bootstrapServers(), new TopicLoadSpec("load", 2, 3, ByteSize.parse("12MiB")));
         KafkaWitness.createTopic(SOURCE.bootstrapServers(), 3);
         TransactionWitness.createTopic(SOURCE.bootstrapServers(), 3);
@@ -112,10 +114,13 @@ class SharedClusterMoveIT {
 
     @Test
     @Order(2)
-    void newBrokersJoin() {
+    void theStaticQuorumIsUpgradedAndNewBrokersJoin() {
         rig.completeStep(
                 new CheckPartitionsHandler(rig.connections()),
                 steps.findStep("check-partitions", CheckPartitions.class));
+        rig.completeStep(
+                new UpgradeQuorumHandler(rig.connections()), steps.findStep("upgrade-quorum", UpgradeQuorum.class));
+        assertThat(rig.readQuorum().isStatic()).isFalse();
         steps.provisionNodes("provision-dc_new");
 
         rig.completeStep(new JoinBrokersHandler(rig.connections()), steps.findStep("join-dc_new", JoinBrokers.class));
