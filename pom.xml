@@ -62,6 +62,8 @@
     <spotless.phase>none</spotless.phase>
     <compiler.lint>-Xlint:none</compiler.lint>
     <compiler.plugin>-XDcompilePolicy=simple</compiler.plugin>
+    <!-- A commit whose files the formatter skips while they are unchanged. -->
+    <spotless.since>NONE</spotless.since>
     <!-- The tags of the *Test classes and of the *IT classes to run. -->
     <tests.tags>!slow</tests.tags>
     <it.tags>demo</it.tags>
@@ -665,6 +667,7 @@
         <artifactId>spotless-maven-plugin</artifactId>
         <version>${spotless.version}</version>
         <configuration>
+          <ratchetFrom>${spotless.since}</ratchetFrom>
           <java>
             <includes>
               <include>src/main/java/**/*.java</include>
