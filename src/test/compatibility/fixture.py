@@ -63,6 +63,14 @@ def check_neutral(directory, work, build):
                 raise RuntimeError(f"{file} contains {text}")
 
 
+def remove_later_segments(exports: Path, database: str) -> None:
+    """Removes the segments that were sealed after the dump, which would make it look like a restored backup."""
+    for segment in list(exports.rglob("*.jsonl.gz")):
+        sealed = re.findall(rf"convoy-export-1 {segment.parent.name} (\d+) ", database)
+        if int(segment.name.split(".")[0]) > max(map(int, sealed)):
+            segment.unlink()
+
+
 def record(build, work, directory):
     """Adds the simulated clusters to a copy of the working directory's home, and writes the fixture."""
     copy = work / "recording"
@@ -83,6 +91,7 @@ def record(build, work, directory):
         # Copied after the dump, so that the destination has everything that the dump counts as delivered.
         if any((copy / "exports").iterdir()):
             shutil.copytree(copy / "exports", directory / "exports")
+            remove_later_segments(directory / "exports", database)
         scenario.record_writes()
         write_lines(directory / "requests.jsonl", scenario.exchanges)
         if server.has_table("capture.memory"):
