@@ -182,6 +182,15 @@ public class OperatorPauseManager {
                 .toList();
     }
 
+    /** Returns whether the operator is paused although no run has recorded that, so that none would resume it. */
+    boolean isPausedWithoutRecord(KubernetesApi api, Operator operator) {
+        return findDeployment(api, operator)
+                .filter(deployment ->
+                        PauseMethod.of(operator).findViolation(deployment).isEmpty()
+                                && findPausesLike(operator, uidOf(deployment)).isEmpty())
+                .isPresent();
+    }
+
     private static Optional<Resource> findDeployment(KubernetesApi api, Operator operator) {
         return api.find(ResourceKind.DEPLOYMENT, operator.namespace(), operator.deployment());
     }

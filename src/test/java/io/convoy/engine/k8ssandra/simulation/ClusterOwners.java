@@ -80,6 +80,11 @@ final class ClusterOwners {
             oldSite.listPods().forEach(StatefulPod::restartCassandra);
             return true;
         }
+        if (message.contains("resume it yourself")) {
+            oldSite.record("the owner resumes the operators");
+            reapplyOperators();
+            return true;
+        }
         return false;
     }
 
