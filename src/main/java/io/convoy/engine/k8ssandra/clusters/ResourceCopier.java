@@ -102,6 +102,13 @@ record ResourceCopier(KubernetesSides sides) {
         return "The " + copy + " stays for " + String.join(", ", otherUsers);
     }
 
+    boolean isUsedByCluster(ResourceCopy copy) {
+        return sides.target()
+                .find(ResourceKind.named(copy.kind()), copy.to(), copy.name())
+                .flatMap(existing -> existing.findLabel(USER_LABEL_PREFIX + cluster()))
+                .isPresent();
+    }
+
     static boolean isCopy(Resource resource) {
         return resource.findLabel(COPY_LABEL).isPresent();
     }
