@@ -7,6 +7,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Set;
 import net.bytebuddy.jar.asm.ClassReader;
 import net.bytebuddy.jar.asm.ClassVisitor;
 import net.bytebuddy.jar.asm.ClassWriter;
@@ -26,6 +27,7 @@ public final class OnVirtualTime implements InvocationInterceptor {
 
     private static final String TIME = "io/convoy/simulation/VirtualTime";
     private static final String STAND_INS = "io/convoy/simulation/StandIns";
+    private static final String ZOOKEEPER = "io/convoy/engine/kafka/zookeeper/";
 
     /** Maps a method to the class whose static method of the same name is called instead. */
     private static final Map<String, String> REDIRECTS = Map.ofEntries(
@@ -42,6 +44,12 @@ public final class OnVirtualTime implements InvocationInterceptor {
             Map.entry("java/util/concurrent/CompletableFuture.join", TIME),
             Map.entry("io/quarkus/narayana/jta/QuarkusTransaction.requiringNew", STAND_INS),
             Map.entry("io/quarkus/narayana/jta/QuarkusTransaction.joiningExisting", STAND_INS));
+
+    /** Convoy connects to ZooKeeper without a bean that could be replaced, so these calls are redirected too. */
+    private static final Set<String> ZOOKEEPER_CALLS = Set.of(
+            ZOOKEEPER + "ZooKeeperSession.connect",
+            ZOOKEEPER + "ZooKeeperAccess.openSocket",
+            ZOOKEEPER + "ZooKeeperAccess.logIn");
 
     private static final ClassLoader LOADER = new RedirectingLoader();
 
@@ -135,7 +143,9 @@ public final class OnVirtualTime implements InvocationInterceptor {
 
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            String substitute = REDIRECTS.get(owner + "." + name);
+            String method = owner + "." + name;
+            String substitute =
+                    ZOOKEEPER_CALLS.contains(method) ? ZOOKEEPER + "SubstitutedZooKeeper" : REDIRECTS.get(method);
             if (substitute == null) {
                 super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
             } else {
