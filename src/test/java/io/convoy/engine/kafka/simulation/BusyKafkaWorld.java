@@ -3,16 +3,6 @@ package io.convoy.engine.kafka.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.common.base.ByteSize;
-import io.convoy.engine.kafka.clients.BrokerMetricsReader;
-import io.convoy.engine.kafka.clients.SubstitutedBrokerMetrics;
-import io.convoy.engine.kafka.connection.KafkaConnections;
-import io.convoy.engine.kafka.connection.KafkaRig;
-import io.convoy.engine.kafka.connection.SubstitutedConnections;
-import io.convoy.engine.kafka.partitions.AssignmentDecisions;
-import io.convoy.engine.kafka.partitions.CanaryRegistry;
-import io.convoy.engine.kafka.partitions.ProducerLatency;
-import io.convoy.engine.kafka.throttle.InMemoryThrottleLedger;
-import io.convoy.engine.kafka.throttle.ThrottleLedger;
 import io.convoy.inventory.importer.binding.InventoryReader;
 import io.convoy.inventory.importer.syntax.ImportFormat;
 import io.convoy.inventory.model.Cluster;
@@ -23,9 +13,8 @@ import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
 import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
 import io.convoy.migration.plan.review.Planner;
-import io.convoy.migration.provision.PortProbe;
-import io.convoy.migration.provision.ProvisionerSelector;
 import io.convoy.simulation.Beans;
+import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.LongMove;
 import io.convoy.simulation.LongMoveWorld;
 import io.convoy.simulation.MoveFigures;
@@ -36,6 +25,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -45,6 +35,7 @@ final class BusyKafkaWorld implements LongMoveWorld {
 
     private static final int PARTITIONS_PER_TOPIC = 20;
     private static final int REPLICAS = 3;
+    private static final Duration REBOOT_TIME = Duration.ofMinutes(4);
     private static final Duration RETENTION = Duration.ofDays(3);
 
     private static final long LONGEST_POLL_DELAY_MILLIS = 3_000;
@@ -91,7 +82,8 @@ final class BusyKafkaWorld implements LongMoveWorld {
         this.brokers = brokers;
         random = new Random(seed);
         kafka = new VirtualKafka(random);
-        machines = new VirtualMachines(kafka);
+        machines = new VirtualMachines(kafka, beans.get(ConvoyLink.class));
+        machines.beforeDeletion = this::assertUnused;
         applications = new VirtualApplications(kafka, brokers);
         cluster = new InventoryReader(ByteSize.parse("1MiB"))
                 .readFleet(
@@ -107,7 +99,7 @@ final class BusyKafkaWorld implements LongMoveWorld {
         for (int topic = 0; topic < partitions / PARTITIONS_PER_TOPIC; topic++) {
             createTopic(PARTITIONS_PER_TOPIC, (long) (meanPartitionSize.bytes() * random.nextExponential()));
         }
-        connect();
+        new VirtualAdmin(kafka, applications, beans.get(ConvoyLink.class)).install(beans, machines);
         plan = ((Planner) beans.get(beans.findType("SharedClusterPlanner"))).createPlan("simulation", cluster);
         assertThat(plan.isBlocked()).as("%s", plan.findings()).isFalse();
     }
@@ -132,30 +124,15 @@ final class BusyKafkaWorld implements LongMoveWorld {
                         "min.insync.replicas", "2",
                         "socket.send.buffer.bytes", "-1"));
         if (id <= REPLICAS) {
-            kafka.voters.add(id);
+            kafka.change(() -> kafka.quorum.voters.put(id, host));
         }
     }
 
-    private void connect() {
-        VirtualAdmin admin = new VirtualAdmin(kafka, applications);
-        beans.put(
-                KafkaConnections.class,
-                new SubstitutedConnections(admin.toClient(), admin.toProducer(), VirtualAdmin.ROUND_TRIP));
-        beans.put(BrokerMetricsReader.class, new SubstitutedBrokerMetrics(host -> {
-            // Opening a JMX connection takes most of these round trips.
-            VirtualTime.spend(VirtualAdmin.ROUND_TRIP.multipliedBy(10));
-            return applications.readRequestCounters(host);
-        }));
-        beans.put(ProvisionerSelector.class, new ProvisionerSelector(() -> machines));
-        beans.put(
-                PortProbe.class,
-                (address, port) -> kafka.live.stream()
-                                .anyMatch(id -> kafka.getNode(id).host().equals(address))
-                        ? PortProbe.PortState.OPEN
-                        : PortProbe.PortState.REFUSED);
-        beans.put(AssignmentDecisions.class, new KafkaRig.InMemoryDecisions());
-        beans.put(ThrottleLedger.class, new InMemoryThrottleLedger());
-        beans.put(ProducerLatency.class, beans.get(CanaryRegistry.class));
+    private void assertUnused(Machine deleted) {
+        assertThat(kafka.listPartitionsOn(deleted.id).map(partition -> partition.id))
+                .as("the replicas on the deleted %s", deleted)
+                .isEmpty();
+        assertThat(kafka.quorum.voters).doesNotContainKey(deleted.id);
     }
 
     /** Starts new and deleted topics, flapping replicas, reboots, and Kafka's periodic election of preferred leaders. */
@@ -166,7 +143,12 @@ final class BusyKafkaWorld implements LongMoveWorld {
             VirtualPartition partition = partitions.get(random.nextInt(partitions.size()));
             repeat(Duration.ofMinutes(3), () -> delayFollower(partition, Duration.ofSeconds(45)));
         }
-        repeat(rebootInterval, () -> machines.reboot(List.copyOf(kafka.live).get(random.nextInt(kafka.live.size()))));
+        repeat(
+                rebootInterval,
+                () -> kafka.reboot(
+                        Objects.requireNonNull(
+                                kafka.brokers.get(List.copyOf(kafka.live).get(random.nextInt(kafka.live.size())))),
+                        REBOOT_TIME));
         repeat(Duration.ofMinutes(5), () -> kafka.listPartitions()
                 .filter(partition -> partition.leader != partition.replicas.get(0))
                 .forEach(VirtualPartition::electPreferredLeader));
@@ -210,13 +192,7 @@ final class BusyKafkaWorld implements LongMoveWorld {
             List<Integer> followers = partition.inSync.stream()
                     .filter(broker -> broker != partition.leader)
                     .toList();
-            int follower = followers.get(random.nextInt(followers.size()));
-            partition.leaveInSync(follower);
-            VirtualTime.after(duration, () -> {
-                if (kafka.live.contains(follower)) {
-                    partition.joinInSync(follower);
-                }
-            });
+            partition.delayFollower(followers.get(random.nextInt(followers.size())), duration);
         }
     }
 
@@ -261,12 +237,12 @@ final class BusyKafkaWorld implements LongMoveWorld {
         return hasMoveBegun && hasReplicasOnOldBrokers() ? Optional.of(VirtualTime.now()) : Optional.empty();
     }
 
-    /** The partitions and machines check for lost replicas themselves. */
     @Override
     public void assertSafe(Position position) {
         position.currentSteps(MovePartitions.class).forEach(step -> delayPoll());
         wereOldBrokersEmptyAtTheLastGate |=
                 position.currentSteps(PointOfNoReturn.class).findAny().isPresent() && !hasReplicasOnOldBrokers();
+        assertThat(kafka.hasController()).as("the quorum has a majority").isTrue();
         hasMoveBegun = position.startedSteps(MovePartitions.class).findAny().isPresent();
         assertThat(beans.get(RunStore.class)
                         .findActiveRun(cluster.name())
@@ -297,7 +273,7 @@ final class BusyKafkaWorld implements LongMoveWorld {
         double copiedPerData = kafka.replication.copiedBytes / bytesToMove;
         System.out.printf(
                 "%s moved, copied / data %.3f, %s%n", new ByteSize((long) bytesToMove), copiedPerData, figures);
-        assertThat(kafka.brokerFiles.keySet()).hasSize(brokers).noneMatch(this::isOld);
+        assertThat(kafka.brokers.keySet()).hasSize(brokers).noneMatch(this::isOld);
         assertThat(kafka.listPartitions()
                         .filter(partition -> partition.replicas.size() != REPLICAS
                                 || partition.replicas.stream()

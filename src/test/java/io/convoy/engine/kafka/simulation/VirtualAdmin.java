@@ -2,11 +2,25 @@ package io.convoy.engine.kafka.simulation;
 
 import static io.convoy.engine.kafka.connection.AdminResults.complete;
 import static io.convoy.engine.kafka.connection.AdminResults.completeEach;
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.Stubs;
+import io.convoy.engine.kafka.clients.BrokerMetricsReader;
+import io.convoy.engine.kafka.clients.SubstitutedBrokerMetrics;
 import io.convoy.engine.kafka.connection.AdminResults;
+import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.connection.KafkaRig;
+import io.convoy.engine.kafka.connection.SubstitutedConnections;
+import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.engine.kafka.partitions.AssignmentDecisions;
+import io.convoy.engine.kafka.partitions.CanaryRegistry;
+import io.convoy.engine.kafka.partitions.ProducerLatency;
+import io.convoy.engine.kafka.throttle.InMemoryThrottleLedger;
+import io.convoy.engine.kafka.throttle.ThrottleLedger;
+import io.convoy.migration.provision.PortProbe;
+import io.convoy.migration.provision.ProvisionerSelector;
+import io.convoy.simulation.Beans;
+import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.StandIns;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
@@ -18,17 +32,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
@@ -39,12 +48,9 @@ import org.apache.kafka.clients.admin.ListGroupsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsResult.ListOffsetsResultInfo;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.LogDirDescription;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.PartitionReassignment;
 import org.apache.kafka.clients.admin.QuorumInfo;
-import org.apache.kafka.clients.admin.RaftVoterEndpoint;
 import org.apache.kafka.clients.admin.ReplicaInfo;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
@@ -58,22 +64,50 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.SecurityDisabledException;
 import org.apache.kafka.common.errors.TimeoutException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /** Answers the admin client's calls from a {@link VirtualKafka}. {@link KafkaContract} compares it with real brokers. */
 @SuppressWarnings("unchecked")
-record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implements Stubs.Behavior {
+record VirtualAdmin(VirtualKafka kafka, ClientState applications, ConvoyLink link) implements Stubs.Behavior {
 
     static final Duration ROUND_TRIP = Duration.ofMillis(70);
 
     private static final Duration API_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration TIME_PER_TOPIC_CONFIG = Duration.ofMillis(4);
     private static final long DISK_BYTES = 4L << 40;
+
+    /** Connects Convoy's beans to the cluster and its machines. */
+    void install(Beans beans, VirtualMachines machines) {
+        beans.putPerProcess(
+                KafkaConnections.class, () -> new SubstitutedConnections(toClient(), toProducer(), ROUND_TRIP));
+        PortProbe ports =
+                (address, port) -> link.isOpen() ? kafka.network.probe(address) : PortProbe.PortState.NO_ANSWER;
+        beans.put(PortProbe.class, ports);
+        beans.put(BrokerMetricsReader.class, new SubstitutedBrokerMetrics(host -> {
+            // Opening a JMX connection takes most of these round trips.
+            VirtualTime.spend(ROUND_TRIP.multipliedBy(10));
+            if (ports.probe(host, 0) != PortProbe.PortState.OPEN) {
+                throw new UnreachableKafkaException("JMX at " + host + " does not answer");
+            }
+            return applications.readRequestCounters(host);
+        }));
+        beans.put(ProvisionerSelector.class, new ProvisionerSelector(() -> machines));
+        beans.putStore(AssignmentDecisions.class, new KafkaRig.InMemoryDecisions());
+        beans.putStore(ThrottleLedger.class, new InMemoryThrottleLedger());
+        beans.putPerProcess(ProducerLatency.class, () -> beans.get(CanaryRegistry.class));
+    }
 
     Admin toClient() {
         return Stubs.create(Admin.class, this);
@@ -82,7 +116,7 @@ record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implem
     @SuppressWarnings("FutureReturnValueIgnored") // The stub returns the future to its caller.
     Producer<byte[], byte[]> toProducer() {
         return Stubs.create(Producer.class, (method, arguments) -> {
-            if (method.equals("send")) {
+            if (method.equals("send") && link.isOpen()) {
                 ProducerRecord<byte[], byte[]> record = (ProducerRecord<byte[], byte[]>) arguments[0];
                 kafka.getPartition(new TopicPartition(record.topic(), record.partition())).size +=
                         record.value().length;
@@ -97,18 +131,51 @@ record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implem
             return null;
         }
         VirtualTime.spend(ROUND_TRIP);
-        kafka.replication.advance();
+        kafka.advance();
+        boolean isRead = method.startsWith("describe") || method.startsWith("list");
+        boolean needsController = !isRead || method.equals("listPartitionReassignments");
+        boolean isDelivered = link.isOpen()
+                && kafka.live.stream().anyMatch(kafka::isResponding)
+                && (kafka.hasController() || !needsController);
+        List<?> result =
+                isRead ? read(method, arguments) : new AdminWrites(kafka, isDelivered).write(method, arguments);
+        if (isDelivered
+                && (isRead
+                        || link.acknowledge(method + " "
+                                + AdminWrites.describe(arguments[method.equals("electLeaders") ? 1 : 0])))) {
+            return AdminResults.ofMethod(method, result);
+        }
+        VirtualTime.spend(API_TIMEOUT);
+        // A listing of groups has its errors among its elements.
         return AdminResults.ofMethod(
                 method,
-                method.startsWith("describe") || method.startsWith("list")
-                        ? read(method, arguments)
-                        : write(method, arguments));
+                method.equals("listGroups")
+                        ? List.of(complete(() -> List.of(createTimeout())))
+                        : result.stream().map(VirtualAdmin::timeOut).toList());
+    }
+
+    /** Replaces a future, or each in a map, with one that has timed out. */
+    private static @Nullable Object timeOut(@Nullable Object result) {
+        if (result instanceof Map<?, ?> futures) {
+            return completeEach(futures.keySet(), key -> {
+                throw createTimeout();
+            });
+        }
+        return result == null
+                ? null
+                : complete(() -> {
+                    throw createTimeout();
+                });
+    }
+
+    private static TimeoutException createTimeout() {
+        return new TimeoutException("Timed out waiting for a node assignment");
     }
 
     private List<?> read(String method, Object[] arguments) {
         return switch (method) {
             case "describeCluster" ->
-                Stream.of(toNodes(kafka.live), Node.noNode(), "virtual-kafka-cluster-A", Set.of())
+                Stream.of(toNodes(kafka.live), Node.noNode(), VirtualKafka.CLUSTER_ID, Set.of())
                         .map(KafkaFuture::completedFuture)
                         .toList();
             case "describeMetadataQuorum" -> List.of(complete(this::describeQuorum));
@@ -130,12 +197,10 @@ record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implem
             case "listOffsets" ->
                 List.of(completeEntries(
                         (Map<TopicPartition, OffsetSpec>) arguments[0],
-                        (id, spec) -> new ListOffsetsResultInfo(
-                                findOffset(kafka.getPartition(id), spec), -1, Optional.empty())));
+                        (id, spec) ->
+                                new ListOffsetsResultInfo(findOffset(askLeader(id), spec), -1, Optional.empty())));
             case "describeProducers" ->
-                List.of(completeEach(
-                        (Collection<TopicPartition>) arguments[0],
-                        id -> new PartitionProducerState(applications.listProducers(kafka.getPartition(id)))));
+                List.of(completeEach((Collection<TopicPartition>) arguments[0], this::describeProducers));
             case "listGroups" ->
                 List.of(complete(() -> arguments.length > 0
                                 && ((ListGroupsOptions) arguments[0]).types().contains(GroupType.SHARE)
@@ -147,47 +212,38 @@ record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implem
                 List.of(listCommittedOffsets((Map<String, ListConsumerGroupOffsetsSpec>) arguments[0]));
             case "listTransactions" -> List.of(complete(() -> Map.of(1, complete(List::of))));
             case "describeClientQuotas" -> List.of(complete(() -> Map.copyOf(kafka.quotas)));
-            case "describeAcls" ->
-                List.of(complete(() -> {
-                    throw new SecurityDisabledException("No authorizer is configured");
-                }));
+            case "describeAcls" -> List.of(complete(this::describeAcls));
             default -> throw new AssertionError("The simulation has no " + method);
         };
     }
 
-    private List<?> write(String method, Object[] arguments) {
-        return switch (method) {
-            case "createTopics" ->
-                List.of(((Collection<NewTopic>) arguments[0])
-                        .stream().collect(Collectors.toMap(NewTopic::name, topic -> run(() -> createTopic(topic)))));
-            case "deleteTopics" -> Arrays.asList(null, runEach((Collection<String>) arguments[0], kafka::deleteTopic));
-            case "incrementalAlterConfigs" ->
-                List.of(runEntries((Map<ConfigResource, Collection<AlterConfigOp>>) arguments[0], this::alterConfig));
-            case "alterPartitionReassignments" ->
-                List.of(runEntries(
-                        (Map<TopicPartition, Optional<NewPartitionReassignment>>) arguments[0],
-                        (id, change) -> change.ifPresentOrElse(
-                                target -> kafka.reassign(id, target.targetReplicas()),
-                                () -> kafka.getPartition(id).cancelReassignment())));
-            case "electLeaders" ->
-                List.of(complete(() -> ((Set<TopicPartition>) arguments[1])
-                        .stream().collect(Collectors.toMap(id -> id, this::electLeader))));
-            case "alterClientQuotas" ->
-                List.of(runEach((Collection<ClientQuotaAlteration>) arguments[0], change -> change.ops()
-                        .forEach(operation -> kafka.quotas.compute(
-                                change.entity(),
-                                (entity, old) -> operation.value() == null
-                                        ? null
-                                        : Map.of(operation.key(), operation.value())))));
-            case "addRaftVoter" -> List.of(run(() -> kafka.voters.add((Integer) arguments[0])));
-            case "removeRaftVoter" -> List.of(run(() -> kafka.voters.remove((Integer) arguments[0])));
-            case "unregisterBroker" -> List.of(run(() -> kafka.registered.remove((Integer) arguments[0])));
-            default -> throw new AssertionError("The simulation has no " + method);
-        };
+    private List<AclBinding> describeAcls() {
+        if (kafka.hiddenTopics.isEmpty()) {
+            throw new SecurityDisabledException("No authorizer is configured");
+        }
+        return kafka.hiddenTopics.stream()
+                .map(topic -> new AclBinding(
+                        new ResourcePattern(ResourceType.TOPIC, topic, PatternType.LITERAL),
+                        new AccessControlEntry("User:convoy", "*", AclOperation.ALL, AclPermissionType.DENY)))
+                .toList();
+    }
+
+    private PartitionProducerState describeProducers(TopicPartition id) {
+        requireSupport(kafka.isAtLeast("2.8"));
+        return new PartitionProducerState(applications.listProducers(askLeader(id)));
+    }
+
+    private VirtualPartition askLeader(TopicPartition id) {
+        VirtualPartition partition = kafka.getPartition(id);
+        if (!kafka.isResponding(partition.leader)) {
+            throw createTimeout();
+        }
+        return partition;
     }
 
     private Map<String, TopicListing> listTopics(boolean withInternal) {
         Map<String, TopicListing> listing = kafka.topics.values().stream()
+                .filter(topic -> !kafka.hiddenTopics.contains(topic.name()))
                 .filter(topic -> withInternal || !new PartitionId(topic.name(), 0).isInternal())
                 .collect(Collectors.toMap(
                         VirtualKafka.Topic::name, topic -> new TopicListing(topic.name(), topic.id(), false)));
@@ -196,15 +252,10 @@ record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implem
         return listing;
     }
 
-    private void createTopic(NewTopic topic) {
-        if (topic.replicasAssignments() == null) {
-            kafka.createTopic(topic.name(), topic.numPartitions(), topic.replicationFactor());
-        } else {
-            kafka.createTopic(topic.name(), List.copyOf(new TreeMap<>(topic.replicasAssignments()).values()));
-        }
-    }
-
     private TopicDescription describeTopic(String name) {
+        if (kafka.hiddenTopics.contains(name)) {
+            throw new TopicAuthorizationException(Set.of(name));
+        }
         VirtualKafka.Topic topic = kafka.getTopic(name);
         return new TopicDescription(
                 name,
@@ -212,28 +263,25 @@ record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implem
                 topic.partitions().stream()
                         .map(partition -> new TopicPartitionInfo(
                                 partition.id.partition(),
-                                kafka.getNode(partition.leader),
+                                partition.leader == VirtualPartition.NO_LEADER ? null : kafka.getNode(partition.leader),
                                 toNodes(partition.replicas),
                                 toNodes(partition.inSync)))
                         .toList(),
                 Set.of(),
-                topic.id());
-    }
-
-    private Optional<Throwable> electLeader(TopicPartition id) {
-        return kafka.topics.containsKey(id.topic())
-                ? kafka.getPartition(id).electPreferredLeader()
-                : Optional.of(new UnknownTopicOrPartitionException(id.topic()));
+                kafka.isAtLeast("2.8") ? topic.id() : Uuid.ZERO_UUID);
     }
 
     private Config describeConfig(ConfigResource resource) {
-        requireResource(resource);
+        requireResource(kafka, resource);
         boolean isTopic = resource.type() == ConfigResource.Type.TOPIC;
         VirtualTime.spend(isTopic ? TIME_PER_TOPIC_CONFIG : Duration.ZERO);
         List<ConfigEntry> entries = new ArrayList<>();
         Map<String, String> file = isTopic
-                ? Map.of("min.insync.replicas", "2")
-                : kafka.brokerFiles.getOrDefault(Integer.valueOf(resource.name()), Map.of());
+                ? Map.of(VirtualKafka.MIN_IN_SYNC, String.valueOf(VirtualKafka.DEFAULT_MIN_IN_SYNC))
+                : Objects.requireNonNull(kafka.brokers.get(Integer.valueOf(resource.name()))).settings;
+        if (!isTopic && kafka.isAtLeast("4.3")) {
+            entries.add(toEntry(VirtualKafka.CORDON, "", ConfigSource.DEFAULT_CONFIG));
+        }
         file.forEach((key, value) -> entries.add(toEntry(key, value, ConfigSource.STATIC_BROKER_CONFIG)));
         kafka.getSettings(resource.type(), resource.name())
                 .forEach((key, value) -> entries.add(toEntry(
@@ -243,16 +291,6 @@ record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implem
 
     private static ConfigEntry toEntry(String key, String value, ConfigSource source) {
         return new ConfigEntry(key, value, source, false, false, List.of(), ConfigEntry.ConfigType.STRING, "");
-    }
-
-    private void alterConfig(ConfigResource resource, Collection<AlterConfigOp> operations) {
-        requireResource(resource);
-        Map<String, String> settings = kafka.dynamicSettings.computeIfAbsent(resource, key -> new HashMap<>());
-        operations.forEach(operation -> settings.compute(
-                operation.configEntry().name(),
-                (key, old) -> operation.opType() == AlterConfigOp.OpType.SET
-                        ? operation.configEntry().value()
-                        : null));
     }
 
     private Map<Integer, ?> describeLogDirs(Collection<Integer> brokers) {
@@ -267,7 +305,7 @@ record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implem
             }
         });
         return completeEntries(logs, (broker, replicas) -> {
-            requireLive(broker);
+            requireLive(kafka, broker);
             return Map.of(
                     "/data",
                     new LogDirDescription(
@@ -283,13 +321,13 @@ record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implem
 
     private static long findOffset(VirtualPartition partition, OffsetSpec spec) {
         if (spec instanceof OffsetSpec.TimestampSpec) {
-            return partition.bytesPerSecond == 0 ? -1 : partition.offsetAt((Long) StandIns.call(spec, "timestamp"));
+            return partition.findOffsetAfter((Long) StandIns.call(spec, "timestamp"));
         }
         return spec instanceof OffsetSpec.EarliestSpec ? partition.startOffset() : partition.endOffset();
     }
 
     private List<GroupListing> listGroups() {
-        return applications.names.stream()
+        return applications.listGroups().stream()
                 .map(name -> new GroupListing(
                         name, Optional.of(GroupType.CLASSIC), "consumer", Optional.of(GroupState.STABLE)))
                 .toList();
@@ -304,46 +342,28 @@ record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implem
     }
 
     private QuorumInfo describeQuorum() {
-        List<Integer> liveVoters =
-                kafka.voters.stream().filter(kafka.live::contains).toList();
-        assertThat(2 * liveVoters.size()).as("twice the live voters").isGreaterThan(kafka.voters.size());
-        return AdminResults.create(
-                QuorumInfo.class,
-                liveVoters.get(0),
-                1L,
-                1L,
-                kafka.voters.stream().map(this::describeQuorumReplica).toList(),
-                kafka.live.stream()
-                        .filter(id -> !kafka.voters.contains(id))
-                        .map(this::describeQuorumReplica)
-                        .toList(),
-                kafka.voters.stream()
-                        .collect(Collectors.toMap(
-                                id -> id,
-                                id -> AdminResults.create(
-                                        QuorumInfo.Node.class,
-                                        id,
-                                        List.of(new RaftVoterEndpoint(
-                                                "CONTROLLER", kafka.getNode(id).host(), 9093))))));
+        requireSupport(!kafka.usesZooKeeper());
+        return kafka.quorum.describe();
     }
 
-    private QuorumInfo.ReplicaState describeQuorumReplica(int id) {
-        OptionalLong caughtUp = OptionalLong.of(kafka.live.contains(id) ? VirtualTime.currentTimeMillis() : 0);
-        return AdminResults.create(QuorumInfo.ReplicaState.class, id, new Uuid(1, id), 1L, caughtUp, caughtUp);
-    }
-
-    private void requireResource(ConfigResource resource) {
-        if (resource.type() == ConfigResource.Type.TOPIC) {
-            kafka.getTopic(resource.name());
-        } else {
-            requireLive(Integer.parseInt(resource.name()));
+    static void requireSupport(boolean isSupported) {
+        if (!isSupported) {
+            throw new UnsupportedVersionException("The broker does not support this request");
         }
     }
 
-    private void requireLive(int broker) {
-        if (!kafka.live.contains(broker)) {
+    static void requireResource(VirtualKafka kafka, ConfigResource resource) {
+        if (resource.type() == ConfigResource.Type.TOPIC) {
+            kafka.getTopic(resource.name());
+        } else {
+            requireLive(kafka, Integer.parseInt(resource.name()));
+        }
+    }
+
+    private static void requireLive(VirtualKafka kafka, int broker) {
+        if (!kafka.live.contains(broker) || !kafka.isResponding(broker)) {
             VirtualTime.spend(API_TIMEOUT);
-            throw new TimeoutException("Timed out waiting for a node assignment");
+            throw createTimeout();
         }
     }
 
@@ -355,21 +375,5 @@ record VirtualAdmin(VirtualKafka kafka, VirtualApplications applications) implem
 
     private static <K, A, V> Map<K, ?> completeEntries(Map<K, A> request, BiFunction<K, A, V> answer) {
         return completeEach(request.keySet(), key -> answer.apply(key, Objects.requireNonNull(request.get(key))));
-    }
-
-    private static <K, A> Map<K, ?> runEntries(Map<K, A> request, BiConsumer<K, A> action) {
-        return runEach(request.keySet(), key -> action.accept(key, Objects.requireNonNull(request.get(key))));
-    }
-
-    private static <K> Map<K, ?> runEach(Collection<K> keys, Consumer<K> action) {
-        return keys.stream().collect(Collectors.toMap(key -> key, key -> run(() -> action.accept(key))));
-    }
-
-    private static KafkaFuture<?> run(Runnable action) {
-        return complete(() -> {
-                    action.run();
-                    return true;
-                })
-                .thenApply(done -> null);
     }
 }

@@ -8,21 +8,14 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.clients.admin.MemberAssignment;
-import org.apache.kafka.clients.admin.MemberDescription;
 import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
-import org.apache.kafka.common.GroupState;
-import org.apache.kafka.common.GroupType;
-import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Correct clients. Each application has an idempotent producer and a consumer group, and sends requests to the leaders of
  * its topics. A topic's name begins with that of its application.
  */
-final class VirtualApplications {
+final class VirtualApplications implements ClientState {
 
     private static final Duration RATE_WINDOW = Duration.ofSeconds(10);
     private static final Duration COUNTER_LIFETIME = Duration.ofHours(1);
@@ -52,31 +45,18 @@ final class VirtualApplications {
         restarts++;
     }
 
-    ConsumerGroupDescription describeGroup(String name) {
-        MemberDescription member = new MemberDescription(
-                name + "-" + restarts,
-                Optional.empty(),
-                Optional.empty(),
-                name,
-                "/127.47.9." + (1 + restarts),
-                new MemberAssignment(Set.of()),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
-        return new ConsumerGroupDescription(
-                name,
-                false,
-                List.of(member),
-                "range",
-                GroupType.CLASSIC,
-                GroupState.STABLE,
-                Node.noNode(),
-                Set.of(),
-                Optional.empty(),
-                Optional.empty());
+    @Override
+    public List<String> listGroups() {
+        return names;
     }
 
-    Map<TopicPartition, OffsetAndMetadata> listCommittedOffsets(
+    @Override
+    public ConsumerGroupDescription describeGroup(String name) {
+        return ClientState.describeStableGroup(name, restarts);
+    }
+
+    @Override
+    public Map<TopicPartition, OffsetAndMetadata> listCommittedOffsets(
             String group, @Nullable Collection<TopicPartition> partitions) {
         String prefix = group + ".";
         return (partitions == null ? kafka.listPartitions().map(partition -> partition.id) : partitions.stream())
@@ -88,7 +68,8 @@ final class VirtualApplications {
                                 kafka.getPartition(id).offsetAt(VirtualTime.currentTimeMillis() / 5_000 * 5_000))));
     }
 
-    List<ProducerState> listProducers(VirtualPartition partition) {
+    @Override
+    public List<ProducerState> listProducers(VirtualPartition partition) {
         return partition.bytesPerSecond == 0
                 ? List.of()
                 : List.of(new ProducerState(
@@ -111,8 +92,8 @@ final class VirtualApplications {
         }
     }
 
-    /** Returns a broker's request metrics: whether each client of the last hour has sent a request just now. */
-    Map<String, Boolean> readRequestCounters(String host) {
+    @Override
+    public Map<String, Boolean> readRequestCounters(String host) {
         Instant now = VirtualTime.now();
         if (!countedAt.plus(RATE_WINDOW).isAfter(now)) {
             countedAt = now;

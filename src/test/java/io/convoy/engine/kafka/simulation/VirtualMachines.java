@@ -1,103 +1,152 @@
 package io.convoy.engine.kafka.simulation;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
+import io.convoy.simulation.ConvoyLink;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
-import java.util.HashSet;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Creates or deletes one broker's machine a minute, as plans assume, and reboots machines. */
+/** Creates or deletes one machine a minute, as plans assume. It does whatever it is told to. */
 final class VirtualMachines implements Provisioner {
 
     private static final Duration TIME_PER_ORDER = Duration.ofMinutes(1);
-    private static final Duration REBOOT_TIME = Duration.ofMinutes(4);
-    private static final Duration CATCH_UP_TIME = Duration.ofMinutes(1);
+    private static final ProvisionState UNREACHABLE = new ProvisionState.Failed("The machine does not answer");
+
+    Consumer<Machine> beforeStop = machine -> {};
+    Consumer<Machine> beforeDeletion = machine -> {};
+
+    /** Whether a machine that does not answer is reported as stopped, as the manual provisioner does. */
+    boolean probesOnlyPorts;
 
     private final VirtualKafka kafka;
-    private final Set<Integer> underway = new HashSet<>();
-    private final Set<Integer> stopped = new HashSet<>();
+    private final ConvoyLink link;
 
-    VirtualMachines(VirtualKafka kafka) {
+    private final Map<String, Optional<String>> marks = new HashMap<>();
+
+    VirtualMachines(VirtualKafka kafka, ConvoyLink link) {
         this.kafka = kafka;
+        this.link = link;
     }
 
     @Override
     public ProvisionState readState(NodeOrder order) {
-        int id = toId(order);
-        String address = order.address().orElseThrow();
-        if (underway.contains(id)) {
+        ProvisionState state = inspect(order);
+        return probesOnlyPorts && state.equals(UNREACHABLE)
+                ? new ProvisionState.Stopped(order.address().orElse(""))
+                : state;
+    }
+
+    private ProvisionState inspect(NodeOrder order) {
+        String address = order.address().orElse("");
+        Machine machine = kafka.network.machines.get(address);
+        if (!link.isOpen() || (machine != null && !machine.isReachable())) {
+            return UNREACHABLE;
+        }
+        if (kafka.network.pendingOrders.containsKey(address)) {
             return new ProvisionState.Underway("ordered");
         }
-        if (!kafka.brokerFiles.containsKey(id)) {
+        if (machine == null) {
             return new ProvisionState.Absent();
         }
-        return kafka.live.contains(id) ? new ProvisionState.Present(address) : new ProvisionState.Stopped(address);
+        return machine.isEnabled
+                ? new ProvisionState.Present(address)
+                : new ProvisionState.Stopped(address, "", marks.getOrDefault(address, Optional.empty()));
     }
 
     @Override
     public ProvisionState provide(NodeOrder order) {
-        if (!kafka.brokerFiles.containsKey(toId(order))) {
-            enqueue(
-                    toId(order),
-                    () -> kafka.addBroker(
-                            toId(order),
-                            order.address().orElseThrow(),
-                            order.placement().rack(),
-                            order.settings()));
+        ProvisionState state = inspect(order);
+        if (state instanceof ProvisionState.Absent) {
+            Machine machine = new Machine(
+                    Integer.parseInt(Objects.requireNonNull(order.settings().get(NodeOrder.NODE_ID_KEY))),
+                    order.address().orElseThrow(),
+                    true,
+                    order.settings());
+            if (kafka.hasRacks) {
+                machine.settings.put("broker.rack", order.placement().rack());
+            }
+            enqueue(machine, () -> kafka.addMachine(machine));
+            return acknowledge("orders", order);
         }
-        return readState(order);
+        return state instanceof ProvisionState.Stopped
+                ? change("starts", order, machine -> kafka.change(() -> machine.isEnabled = true))
+                : state;
+    }
+
+    @Override
+    public ProvisionState reconfigure(NodeOrder order) {
+        return inspect(order) instanceof ProvisionState.Stopped
+                ? change(
+                        "reconfigures",
+                        order,
+                        machine -> kafka.change(() -> {
+                            machine.settings = order.settings();
+                            machine.isEnabled = true;
+                        }))
+                : provide(order);
     }
 
     @Override
     public ProvisionState stop(NodeOrder order) {
-        stopped.add(toId(order));
-        kafka.stopBroker(toId(order));
-        return readState(order);
+        return change("stops", order, machine -> {
+            marks.put(machine.address, order.mark());
+            disable(machine);
+        });
     }
 
     @Override
     public ProvisionState retireUnchecked(NodeOrder order) {
-        int id = toId(order);
-        stop(order);
-        enqueue(id, () -> {
-            assertThat(kafka.listPartitions()
-                            .filter(partition -> partition.replicas.contains(id))
-                            .map(partition -> partition.id))
-                    .as("the replicas on the deleted broker %d", id)
-                    .isEmpty();
-            assertThat(kafka.voters).doesNotContain(id);
-            kafka.brokerFiles.remove(id);
-        });
-        return readState(order);
-    }
-
-    void reboot(int id) {
-        kafka.stopBroker(id);
-        VirtualTime.after(REBOOT_TIME, () -> {
-            kafka.replication.advance();
-            if (!stopped.contains(id)) {
-                kafka.live.add(id);
-                VirtualTime.after(
-                        CATCH_UP_TIME, () -> kafka.listPartitions().forEach(partition -> partition.joinInSync(id)));
-            }
+        return change("deletes", order, machine -> {
+            disable(machine);
+            enqueue(machine, () -> {
+                beforeDeletion.accept(machine);
+                kafka.deleteMachine(machine);
+            });
         });
     }
 
-    private void enqueue(int id, Runnable action) {
-        if (underway.add(id)) {
-            VirtualTime.after(TIME_PER_ORDER.multipliedBy(underway.size()), () -> {
-                underway.remove(id);
-                action.run();
+    Optional<Instant> findNextCompletion() {
+        return kafka.network.pendingOrders.values().stream().min(Comparator.naturalOrder());
+    }
+
+    private void disable(Machine machine) {
+        if (machine.isEnabled) {
+            kafka.change(() -> {
+                beforeStop.accept(machine);
+                machine.isEnabled = false;
             });
         }
     }
 
-    private static int toId(NodeOrder order) {
-        return Integer.parseInt(Objects.requireNonNull(order.settings().get(NodeOrder.NODE_ID_KEY)));
+    private ProvisionState change(String verb, NodeOrder order, Consumer<Machine> action) {
+        Machine machine = kafka.network.machines.get(order.address().orElse(""));
+        if (machine == null
+                || kafka.network.pendingOrders.containsKey(machine.address)
+                || inspect(order).equals(UNREACHABLE)) {
+            return inspect(order);
+        }
+        action.accept(machine);
+        return acknowledge(verb, order);
+    }
+
+    private ProvisionState acknowledge(String verb, NodeOrder order) {
+        return link.acknowledge(verb + " " + order.node()) ? inspect(order) : UNREACHABLE;
+    }
+
+    private void enqueue(Machine machine, Runnable action) {
+        Instant end = VirtualTime.now().plus(TIME_PER_ORDER.multipliedBy(kafka.network.pendingOrders.size() + 1L));
+        kafka.network.pendingOrders.put(machine.address, end);
+        VirtualTime.schedule(end, () -> {
+            kafka.network.pendingOrders.remove(machine.address);
+            action.run();
+        });
     }
 }

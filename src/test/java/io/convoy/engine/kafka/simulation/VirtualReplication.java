@@ -41,17 +41,17 @@ final class VirtualReplication {
         long now = VirtualTime.currentTimeMillis();
         while (now - advancedToMillis >= STEP_MILLIS) {
             reassigned.removeIf(partition -> !partition.isBeingReassigned() && partition.missingBytes.isEmpty());
-            advancedToMillis = reassigned.isEmpty() ? now : advancedToMillis + STEP_MILLIS;
-            copyForOneSecond();
+            advancedToMillis = copyForOneSecond() ? advancedToMillis + STEP_MILLIS : now;
         }
     }
 
-    private void copyForOneSecond() {
+    /** Returns whether any copy could advance. */
+    private boolean copyForOneSecond() {
         List<Copy> copies = new ArrayList<>();
         Map<Channel, Integer> users = new HashMap<>();
         for (VirtualPartition partition : reassigned) {
             partition.missingBytes.keySet().stream()
-                    .filter(kafka.live::contains)
+                    .filter(partition::canFetch)
                     .forEach(follower -> copies.add(new Copy(
                             partition,
                             findChannel(partition, partition.leader, "leader"),
@@ -69,6 +69,7 @@ final class VirtualReplication {
                             copy.sender().bytesPerSecond() / users.getOrDefault(copy.sender(), 1),
                             copy.receiver().bytesPerSecond() / users.getOrDefault(copy.receiver(), 1)));
         }
+        return !copies.isEmpty();
     }
 
     private void fetch(VirtualPartition partition, int follower, double bytes) {

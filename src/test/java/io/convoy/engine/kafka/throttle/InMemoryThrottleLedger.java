@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.throttle;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import io.convoy.common.base.ClusterName;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +16,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class InMemoryThrottleLedger implements ThrottleLedger {
 
     private final Map<ClusterName, ThrottleRow> rows = new ConcurrentHashMap<>();
-    private final Map<ClusterName, Thread> lockHolders = new ConcurrentHashMap<>();
+
+    /** Locks are not stored data, so they are kept where a simulated backup does not copy them. */
+    private final Cache<ClusterName, Thread> lockHolders =
+            CacheBuilder.newBuilder().build();
 
     @Override
     public Optional<Throttle> findThrottle(ClusterName cluster) {
@@ -38,7 +43,7 @@ public final class InMemoryThrottleLedger implements ThrottleLedger {
 
     @Override
     public <T> Optional<T> tryWithLock(ClusterName cluster, Callable<T> work) {
-        if (lockHolders.putIfAbsent(cluster, Thread.currentThread()) != null) {
+        if (lockHolders.asMap().putIfAbsent(cluster, Thread.currentThread()) != null) {
             return Optional.empty();
         }
         try {
@@ -48,7 +53,7 @@ public final class InMemoryThrottleLedger implements ThrottleLedger {
         } catch (Exception e) {
             throw new IllegalStateException(e);
         } finally {
-            lockHolders.remove(cluster);
+            lockHolders.invalidate(cluster);
         }
     }
 

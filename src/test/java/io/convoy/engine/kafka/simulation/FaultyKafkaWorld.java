@@ -1,0 +1,188 @@
+package io.convoy.engine.kafka.simulation;
+
+import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.KafkaStep;
+import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.review.Planner;
+import io.convoy.simulation.Beans;
+import io.convoy.simulation.ConvoyLink;
+import io.convoy.simulation.LongMove;
+import io.convoy.simulation.SimulatedConvoy;
+import io.convoy.simulation.Trace;
+import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.Fault;
+import io.convoy.simulation.search.World;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.SplittableRandom;
+
+/** A small shared cluster with records, clients, faults and invariants, for the simulator's search. */
+final class FaultyKafkaWorld implements World {
+
+    private static final Duration HOUSEKEEPING_INTERVAL = Duration.ofMinutes(5);
+
+    /** Convoy samples clients for this long after a change, and would misjudge them if polls were left out. */
+    private static final Duration TRIAL_TIME = Duration.ofSeconds(50);
+
+    private final Beans beans = LongMove.createBeans("io.convoy.engine.kafka");
+    private final SharedClusterShape shape;
+    private final Random random;
+    private final VirtualKafka kafka;
+    private final RandomClients clients;
+    private final TopicOwners owners;
+    private final VirtualMachines machines;
+    private final SharedClusterInvariants invariants;
+    private final FinalState finalState;
+    private final Cluster cluster;
+    private final ChangePlan plan;
+    private Optional<KafkaOperator> operator = Optional.empty();
+    private Instant changedAt = Instant.EPOCH;
+    private boolean isWatchingClients;
+    private boolean isAtCutover;
+
+    FaultyKafkaWorld(SharedClusterShape shape, long seed) {
+        this.shape = shape;
+        random = new Random(new SplittableRandom(seed).nextLong());
+        kafka = new VirtualKafka(random);
+        clients = new RandomClients(kafka, random);
+        owners = new TopicOwners(kafka, clients);
+        ConvoyLink link = beans.get(ConvoyLink.class);
+        machines = new VirtualMachines(kafka, link);
+        machines.probesOnlyPorts = shape.probesOnlyPorts();
+        shape.startServers(kafka, link);
+        shape.startApplications(kafka, clients);
+        kafka.advanceClients = clients::advance;
+        invariants = new SharedClusterInvariants(kafka, clients, beans.get(Trace.class));
+        invariants.observe(machines, link);
+        finalState = new FinalState(kafka, owners);
+        new VirtualAdmin(kafka, clients, link).install(beans, machines);
+        cluster = shape.createEntry();
+        plan = ((Planner) beans.get(beans.findType("SharedClusterPlanner"))).createPlan("simulation", cluster);
+        if (plan.isBlocked()) {
+            throw new AssertionError("The plan for " + shape + " is blocked: " + plan.findings());
+        }
+    }
+
+    @Override
+    public Beans beans() {
+        return beans;
+    }
+
+    @Override
+    public Cluster cluster() {
+        return cluster;
+    }
+
+    @Override
+    public ChangePlan plan() {
+        return plan;
+    }
+
+    @Override
+    public void begin(SimulatedConvoy convoy) {
+        beans.get(ConvoyLink.class).observeChanges(change -> changedAt = VirtualTime.now());
+        VirtualTime.after(
+                Duration.ofSeconds(random.nextLong(HOUSEKEEPING_INTERVAL.toSeconds())),
+                () -> VirtualTime.every(HOUSEKEEPING_INTERVAL, this::keepHouse));
+        VirtualTime.every(Duration.ofHours(6), owners::applyRetention);
+    }
+
+    private void keepHouse() {
+        kafka.advance();
+        if (shape.rebalancesLeaders() && kafka.hasController()) {
+            kafka.listPartitions()
+                    .filter(partition ->
+                            partition.leader != partition.replicas.get(0) && !partition.isBeingReassigned())
+                    .forEach(VirtualPartition::electPreferredLeader);
+        }
+        operator.orElseThrow().noticeFailingClients();
+    }
+
+    @Override
+    public List<List<Fault>> listFaults(SimulatedConvoy convoy) {
+        operator = Optional.of(new KafkaOperator(kafka, clients, owners, convoy));
+        List<Fault> actions = new ArrayList<>(owners.listFaults());
+        actions.add(Fault.of("skip-step", chosen -> operator.orElseThrow().skipStep()));
+        return List.of(new KafkaMachineFaults(kafka, clients, operator.get()).list(), actions);
+    }
+
+    @Override
+    public int weigh(Step step) {
+        if (step instanceof KafkaStep.MovePartitions) {
+            return 14;
+        }
+        return step instanceof GeneralStep.RetireNodes
+                        || step instanceof KafkaStep.ForkMetadata
+                        || step instanceof KafkaStep.PromoteMetadata
+                        || step instanceof KafkaStep.MoveControllers
+                        || step instanceof GeneralStep.PointOfNoReturn
+                ? 4
+                : 1;
+    }
+
+    @Override
+    public void act(Position position) {
+        if (position.plan().steps().get(position.step()).apply() instanceof KafkaStep.LeaveClients) {
+            operator.orElseThrow().restartClients(position.direction() == RunState.Direction.FORWARD);
+        }
+    }
+
+    @Override
+    public boolean followRemedy(String message, SimulatedConvoy convoy) {
+        return operator.orElseThrow().followRemedy(message);
+    }
+
+    @Override
+    public void assertSafe(Position position) {
+        isWatchingClients = position.direction() == RunState.Direction.FORWARD
+                && position.currentSteps(KafkaStep.MovePartitions.class)
+                        .findAny()
+                        .isPresent();
+        isAtCutover =
+                position.currentSteps(KafkaStep.LeaveClients.class).findAny().isPresent();
+        operator.orElseThrow().correctNamedClients();
+    }
+
+    @Override
+    public Optional<Instant> findNextCompletion() {
+        return isWatchingClients && VirtualTime.since(changedAt).compareTo(TRIAL_TIME) < 0
+                ? Optional.of(VirtualTime.now().plusSeconds(1))
+                : machines.findNextCompletion();
+    }
+
+    /** A pause of two minutes would restart the cutover's quiet time. */
+    @Override
+    public Duration longestSkip() {
+        return isAtCutover ? Duration.ofSeconds(110) : Duration.ofMinutes(10);
+    }
+
+    @Override
+    public Duration backOff(Duration waited) {
+        return isWatchingClients ? waited : waited.multipliedBy(3);
+    }
+
+    @Override
+    public boolean hasStartedWork() {
+        return findNextCompletion().isPresent();
+    }
+
+    @Override
+    public void checkInvariants(boolean isConvoyUp) {
+        invariants.check();
+    }
+
+    @Override
+    public void checkEnd(RunState end) {
+        kafka.advance();
+        invariants.check();
+        finalState.check(end, invariants.listFaults());
+    }
+}

@@ -1,0 +1,47 @@
+package io.convoy.engine.kafka.simulation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A producer with {@code acks=all}, or a consumer group, that uses every partition of one topic at random times. */
+final class RandomClient {
+
+    /** What a producer has written to one partition since its start. */
+    record Sent(long records, long lastMillis) {}
+
+    final String name;
+    final String topic;
+    final boolean isProducer;
+
+    /** The mean time between two records for one partition, or between two polls. */
+    final Duration meanGap;
+
+    final Map<VirtualPartition, Sent> sent = new LinkedHashMap<>();
+
+    /** The log that the group has read and committed. */
+    final Map<VirtualPartition, RecordBatch> committed = new LinkedHashMap<>();
+
+    final Map<String, Instant> lastRequestsByHost = new TreeMap<>();
+
+    boolean reachesNewBrokers = true;
+    boolean hasNewBootstrapServers;
+    int restarts;
+
+    /** Since when a new broker that this client cannot reach has led one of its partitions. */
+    Optional<Instant> cutOffSince = Optional.empty();
+
+    RandomClient(String name, String topic, boolean isProducer, Duration meanGap) {
+        this.name = name;
+        this.topic = topic;
+        this.isProducer = isProducer;
+        this.meanGap = meanGap;
+    }
+
+    boolean isBusy() {
+        return meanGap.toSeconds() < 1;
+    }
+}
