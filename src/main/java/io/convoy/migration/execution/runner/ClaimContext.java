@@ -19,6 +19,7 @@ import java.util.Optional;
  *     The record of a restored run cannot rule that out.
  * @param unreportedDrift external changes to the cluster that the operator has not been notified of
  * @param withholdReason why the run must wait, such as a closed maintenance window; empty if it may proceed
+ * @param isUncomparedRollback whether the run is rolling back and has not been compared with its cluster since a restore
  */
 record ClaimContext(
         ChangePlan plan,
@@ -26,7 +27,8 @@ record ClaimContext(
         List<Attempt> previousAttempts,
         boolean attemptedForward,
         List<Difference> unreportedDrift,
-        Optional<String> withholdReason) {
+        Optional<String> withholdReason,
+        boolean isUncomparedRollback) {
 
     ClaimContext {
         previousAttempts = List.copyOf(previousAttempts);

@@ -89,6 +89,7 @@ final class ClaimContextReader {
                 previousAttempts,
                 !forward.isEmpty() || (upcomingStep.isWayBack() && RestoredRecord.existsIn(notes.open(run.id()))),
                 store.findUnreportedDrift(run.id()),
-                policies.findWithholdReason(run, upcomingStep, now));
+                policies.findWithholdReason(run, upcomingStep, now),
+                upcomingStep.isWayBack() && RestoredRecord.awaitsComparison(notes.open(run.id())));
     }
 }

@@ -21,7 +21,8 @@ import java.util.Optional;
  * <li>The run stops if its cluster has changed in a way that the plan does not explain and the operator has not been
  * told, unless an uninterruptible step is in progress or clients are down.
  * <li>A hold, a closed maintenance window or a concurrency limit makes the run wait.
- * <li>During a rollback, a step with nothing to undo is skipped.
+ * <li>During a rollback, a step with nothing to undo is skipped. A restored run is compared with its cluster only before an undo,
+ * so it stops if it would end without any.
  * <li>The step's handler is called.
  * </ol>
  *
@@ -36,6 +37,10 @@ sealed interface ClaimDecision {
     String UNREADABLE_PLAN_REASON =
             "Its plan cannot be read any more, so the run is stopped until that is fixed (convoy status shows the"
                     + " problem)";
+
+    String UNCOMPARED_ROLLBACK_REASON =
+            "The run was restored from a backup in which it had nothing to undo, but the move may have gone on since."
+                    + " Check the cluster for new nodes and moved data, then end the run with convoy abandon";
 
     /** Calls the step's handler. */
     record CallHandler(ClaimContext context) implements ClaimDecision {}
@@ -100,7 +105,10 @@ sealed interface ClaimDecision {
         }
         if (claimContext.upcomingStep().isWayBack() && !claimContext.needsUndo()) {
             return new ChangeState(
-                    state.stepCompleted(claimContext.plan().steps().size()), Actor.CONVOY);
+                    state.step() == 0 && claimContext.isUncomparedRollback()
+                            ? state.needsAttention(UNCOMPARED_ROLLBACK_REASON)
+                            : state.stepCompleted(claimContext.plan().steps().size()),
+                    Actor.CONVOY);
         }
         return new CallHandler(claimContext);
     }

@@ -175,7 +175,7 @@ class ClaimDecisionTest {
         List<Attempt> earlier = begun ? List.of(Attempt.begin(planned.id(), direction, 1, 3, NOON)) : List.of();
         UpcomingStep upcomingStep =
                 new UpcomingStep(planned, direction, begun, Duration.ofMinutes(1), Optional.empty(), false);
-        return new ClaimContext(PLAN, upcomingStep, earlier, direction == Direction.BACK, changes, withheld);
+        return new ClaimContext(PLAN, upcomingStep, earlier, direction == Direction.BACK, changes, withheld, false);
     }
 
     private static ClaimContext leftNoTraces(ClaimContext seen) {
@@ -185,7 +185,8 @@ class ClaimDecisionTest {
                 seen.previousAttempts(),
                 false,
                 seen.unreportedDrift(),
-                seen.withholdReason());
+                seen.withholdReason(),
+                false);
     }
 
     private static PlannedStep planned(String id, Step apply, Undo undo) {
