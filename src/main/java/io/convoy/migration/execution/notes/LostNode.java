@@ -36,7 +36,13 @@ public record LostNode(
     public static boolean isLost(RunNotes notes, PlannedNode node) {
         return listIn(notes).stream()
                 .anyMatch(lost -> lost.name.equals(node.name())
-                        || node.address().filter(lost.addresses::contains).isPresent());
+                        ? !lost.isReplacedBy(node)
+                        : node.address().filter(lost.addresses::contains).isPresent());
+    }
+
+    /** A broker that replaces a lost one at its address inherits its name, but has another id. */
+    private boolean isReplacedBy(PlannedNode namesake) {
+        return brokerId.isPresent() && namesake.number().isPresent() && !brokerId.equals(namesake.number());
     }
 
     public static List<Integer> listBrokerIds(RunNotes notes) {
