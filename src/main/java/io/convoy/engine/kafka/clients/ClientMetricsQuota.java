@@ -3,10 +3,12 @@ package io.convoy.engine.kafka.clients;
 import io.convoy.common.base.NeedsNoProof;
 import io.convoy.engine.kafka.connection.ClusterStateReader;
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
@@ -49,6 +51,18 @@ public final class ClientMetricsQuota {
             alterQuota(UNREACHABLE_LIMIT);
         } else if (!enabled && currentQuota.equals(Optional.of(UNREACHABLE_LIMIT))) {
             alterQuota(null);
+        }
+    }
+
+    /** Returns whether Convoy's own quota is set. Brokers older than 2.6 cannot have it. */
+    public boolean isSetByConvoy() {
+        try {
+            return readCurrentQuota().equals(Optional.of(UNREACHABLE_LIMIT));
+        } catch (UnreachableKafkaException e) {
+            if (e.getCause() instanceof UnsupportedVersionException) {
+                return false;
+            }
+            throw e;
         }
     }
 

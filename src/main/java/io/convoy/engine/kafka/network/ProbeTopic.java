@@ -21,13 +21,17 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** The topic with which one run tests replication. Each partition has a replica on every broker, and another leader. */
-record ProbeTopic(String name, Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
+public record ProbeTopic(String name, Admin admin, ClusterStateReader.FutureAwaiter awaiter) {
 
     /** A record of this size needs many packets of the full size. */
     static final int RECORD_BYTES = 64 * 1024;
 
     static ProbeTopic of(RunId run, LiveCluster cluster) {
-        return cluster.withAdmin((admin, awaiter) -> new ProbeTopic("convoy-probe-" + run, admin, awaiter));
+        return cluster.withAdmin((admin, awaiter) -> new ProbeTopic(nameFor(run), admin, awaiter));
+    }
+
+    public static String nameFor(RunId run) {
+        return "convoy-probe-" + run;
     }
 
     /** Creates the topic unless it exists. The partition with a broker's index in the list prefers that broker as its leader. */

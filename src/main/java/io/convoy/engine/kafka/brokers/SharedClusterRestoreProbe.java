@@ -1,0 +1,137 @@
+package io.convoy.engine.kafka.brokers;
+
+import io.convoy.engine.kafka.clients.ClientMetricsQuota;
+import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.connection.LiveCluster;
+import io.convoy.engine.kafka.model.BrokerId;
+import io.convoy.engine.kafka.model.KafkaView;
+import io.convoy.engine.kafka.network.ProbeTopic;
+import io.convoy.engine.kafka.partitions.AssignmentDecisions;
+import io.convoy.engine.kafka.placement.AssignmentDecision;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.guard.RestoreProbe;
+import io.convoy.migration.execution.notes.LostNode;
+import io.convoy.migration.execution.run.Difference;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.KafkaStep;
+import io.convoy.migration.plan.model.PlannedNode;
+import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.provision.NodeOrder;
+import io.convoy.migration.provision.ProvisionState;
+import io.convoy.migration.provision.Provisioner;
+import io.convoy.migration.provision.ProvisionerSelector;
+import jakarta.inject.Singleton;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Detects the effects of steps that a restored run of a shared cluster has no record of. Its rollback would leave them
+ * behind, and its move would take the extra replicas of a moving partition for the topic's replication factor.
+ */
+@Singleton
+final class SharedClusterRestoreProbe implements RestoreProbe {
+
+    private final KafkaConnections connections;
+    private final AssignmentDecisions decisions;
+    private final ProvisionerSelector provisioners;
+
+    SharedClusterRestoreProbe(
+            KafkaConnections connections, AssignmentDecisions decisions, ProvisionerSelector provisioners) {
+        this.connections = connections;
+        this.decisions = decisions;
+        this.provisioners = provisioners;
+    }
+
+    @Override
+    public List<Difference> findLaterProgress(Position position, StepContext context) {
+        Optional<KafkaStep.MovePartitions> move =
+                listStepsFrom(0, position, KafkaStep.MovePartitions.class).findFirst();
+        if (move.isEmpty()) {
+            return List.of();
+        }
+        LiveCluster cluster = connections.getCluster(context.cluster());
+        KafkaView view = cluster.readState();
+        int next = position.step() + 1;
+        List<Difference> differences = new ArrayList<>(findUnrecordedMoves(move.get(), view, context));
+        if (position.completedSteps(GeneralStep.PointOfNoReturn.class).findAny().isEmpty()) {
+            differences.addAll(findRetiredBrokers(move.get(), view, context));
+        }
+        listStepsFrom(next, position, GeneralStep.ProvisionNodes.class)
+                .forEach(step -> differences.addAll(findStartedNodes(step, context.cluster())));
+        if (listStepsFrom(next, position, KafkaStep.ProveReplication.class)
+                        .findAny()
+                        .isPresent()
+                && view.hasTopic(ProbeTopic.nameFor(context.run()))) {
+            differences.add(new Difference("topic " + ProbeTopic.nameFor(context.run()), "present", "no probe topic"));
+        }
+        if (listStepsFrom(next, position, KafkaStep.NameClients.class).anyMatch(KafkaStep.NameClients::named)
+                && cluster.withAdmin(ClientMetricsQuota::new).isSetByConvoy()) {
+            differences.add(new Difference(
+                    "the quota of the client id " + KafkaConnections.CLIENT_ID, "set", "none before the cutover"));
+        }
+        return differences;
+    }
+
+    private static <S extends Step> Stream<S> listStepsFrom(int first, Position position, Class<S> type) {
+        return position.plan().steps().stream()
+                .skip(first)
+                .map(PlannedStep::apply)
+                .filter(type::isInstance)
+                .map(type::cast);
+    }
+
+    /**
+     * A move begins by making a new broker the preferred leader. A new topic can have one too, so once the run has recorded its
+     * assignment, only partitions that are on both sides are reported.
+     */
+    private List<Difference> findUnrecordedMoves(KafkaStep.MovePartitions move, KafkaView view, StepContext context) {
+        AssignmentDecision decision = decisions.load(context.run());
+        boolean hasBegun = !decision.equals(AssignmentDecision.NONE);
+        return view.partitions().stream()
+                .filter(partition -> !partition.id().topic().equals(ProbeTopic.nameFor(context.run())))
+                .filter(partition ->
+                        decision.from().findReplicas(partition.id()).isEmpty())
+                .filter(partition -> move.destination()
+                        .contains(partition.replicas().assigned().get(0).value()))
+                .filter(partition -> !hasBegun
+                        || partition.replicas().assigned().stream()
+                                .anyMatch(broker -> move.source().contains(broker.value())))
+                .map(partition -> new Difference(
+                        "partition " + partition.id(),
+                        "on brokers " + partition.replicas().assigned(),
+                        "an old broker first, unless its topic is new"))
+                .toList();
+    }
+
+    /** A rollback would send the clients back to these brokers. */
+    private static List<Difference> findRetiredBrokers(
+            KafkaStep.MovePartitions move, KafkaView view, StepContext context) {
+        List<Integer> lost = LostNode.listBrokerIds(context.notes());
+        return move.source().stream()
+                .filter(id -> !lost.contains(id)
+                        && view.findBroker(id).isEmpty()
+                        && view.countReplicasOn(new BrokerId(id)) == 0)
+                .map(id ->
+                        new Difference("broker " + id, "empty and down", "that it runs until the point of no return"))
+                .toList();
+    }
+
+    private List<Difference> findStartedNodes(GeneralStep.ProvisionNodes step, Cluster cluster) {
+        Provisioner provisioner = provisioners.provisionerFor(cluster);
+        List<Difference> differences = new ArrayList<>();
+        for (PlannedNode node : step.nodes()) {
+            ProvisionState state = provisioner.readState(NodeOrder.of(cluster, step, node));
+            if (state instanceof ProvisionState.Present || state instanceof ProvisionState.Underway) {
+                differences.add(new Difference("node " + node.name(), "running or starting", "no such node"));
+            } else if (state instanceof ProvisionState.Failed) {
+                differences.add(new Difference("node " + node.name(), "in an unknown state", "no such node"));
+            }
+        }
+        return differences;
+    }
+}
