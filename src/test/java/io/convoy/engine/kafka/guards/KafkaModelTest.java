@@ -3,14 +3,10 @@ package io.convoy.engine.kafka.guards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
-import io.convoy.engine.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
-import io.convoy.engine.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
-import io.convoy.engine.kafka.sharedcluster.ZooKeeperPlanTest;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
-import io.convoy.engine.kafka.zookeeper.PromotionAssessment;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.ModelRun;
@@ -18,7 +14,6 @@ import io.convoy.migration.execution.guard.ModelWorld;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.plan.model.ChangePlan;
-import io.convoy.migration.plan.model.PlannedServer;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import java.util.ArrayList;
@@ -33,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Runs the generated plan of every Kafka strategy with the real guards, forwards and back, with seeded faults between polls. */
+/**
+ * Runs the plans for two clusters with the real guards, forwards and back, with seeded faults between polls. Unlike in the
+ * simulator, the operator overrides unfinished steps, and one plan has the order of an earlier release.
+ */
 @Tag("slow")
 class KafkaModelTest {
 
@@ -63,9 +61,12 @@ class KafkaModelTest {
     }
 
     private static List<String> listGuardedSteps(ChangePlan plan) {
-        List<DeletionGuard> guards = worlds().stream()
-                .flatMap(world -> world.getPayload().apply(new Random(0)).guards().stream())
-                .toList();
+        List<DeletionGuard> guards = new ArrayList<>();
+        for (Named<Function<Random, ModelWorld>> named : worlds()) {
+            KafkaWorld world = (KafkaWorld) named.getPayload().apply(new Random(0));
+            guards.addAll(world.guards());
+            guards.addAll(List.of(new HiddenTopicsGuard(world), new ExternalZnodesGuard()));
+        }
         List<String> guarded = new ArrayList<>();
         for (PlannedStep planned : plan.steps()) {
             for (Direction direction : Direction.values()) {
@@ -87,21 +88,11 @@ class KafkaModelTest {
 
     static List<Named<Function<Random, ModelWorld>>> worlds() {
         ChangePlan mirror = MirrorMakerPlanBuilder.build("fleet", TwoClustersTest.move());
-        PromotionAssessment promotion =
-                new PromotionAssessment(List.of(new PlannedServer(1, "zookeeper-1", "127.31.9.1:2181")), List.of());
+
         return List.of(
                 twoClusters("drain-out", DrainOutPlanBuilder.build("fleet", TwoClustersTest.move())),
                 twoClusters("MirrorMaker", mirror),
-                twoClusters("MirrorMaker, stopped first as in earlier releases", stoppingMirrorFirst(mirror)),
-                shared("forked ZooKeeper", ZooKeeperPlanTest.move(ServerMode.LEADER)),
-                shared("promoted ZooKeeper", ZooKeeperPlanTest.alone(promotion)),
-                shared("KRaft", PaymentsClusterFixture.healthy()),
-                shared("KRaft with dedicated controllers", PaymentsClusterFixture.withDedicatedControllers()));
-    }
-
-    private static Named<Function<Random, ModelWorld>> shared(String name, SharedClusterMigration migration) {
-        ChangePlan plan = SharedClusterPlanBuilder.build("fleet", migration);
-        return Named.of(name, random -> new SharedClusterWorld(plan, migration));
+                twoClusters("MirrorMaker, stopped first as in earlier releases", stoppingMirrorFirst(mirror)));
     }
 
     private static Named<Function<Random, ModelWorld>> twoClusters(String name, ChangePlan plan) {

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The base class of the simulated worlds for all Kafka strategies. It holds the plan, the steps without effect, and the
+ * The base class of the simulated world of two Kafka clusters. It holds the plan, the steps without effect, and the
  * record of lost data.
  */
 abstract class KafkaWorld implements ModelWorld, ClusterContents.Factory {
@@ -26,31 +26,20 @@ abstract class KafkaWorld implements ModelWorld, ClusterContents.Factory {
     private static final Set<String> STEPS_WITHOUT_EFFECT = Set.of(
             "await-quiet",
             "await-writes",
-            "check-partitions",
             "copy-access",
-            "delete-probe-topic",
             "drain-topics",
-            "fork-metadata",
             "found-cluster",
             "gate",
-            "join-brokers",
             "join-networks",
-            "join-observers",
-            "leave-brokers",
             "leave-clients",
             "leave-groups",
-            "leave-servers",
             "measure-offsets",
             "mirror-topics",
-            "move-controllers",
             "name-clients",
             "point-of-no-return",
-            "promote-metadata",
-            "prove-replication",
             "read-both",
             "read-there",
-            "translate-groups",
-            "upgrade-quorum");
+            "translate-groups");
 
     private final ChangePlan plan;
     private final Cluster cluster;

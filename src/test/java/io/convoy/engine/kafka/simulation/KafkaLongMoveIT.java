@@ -11,14 +11,28 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Moves a simulated cluster of 30 brokers and 40,000 partitions. */
+/** Compares simulated moves with their estimates. The reference cluster has 30 brokers and 40,000 partitions. */
 @Tag("nightly")
 @ExtendWith(OnVirtualTime.class)
 class KafkaLongMoveIT {
 
+    /** Lists {@code convoy.seeds} seeds, starting with {@code convoy.seed}. */
     static LongStream seeds() {
-        return KafkaLongMoveTest.listSeeds(20);
+        return LongStream.iterate(Long.getLong("convoy.seed", 1), seed -> seed + 1)
+                .limit(Long.getLong("convoy.seeds", 20));
+    }
+
+    /** The window is so short that it closes while partitions move. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 4})
+    void aSmallClusterMovesInShortWindows(long seed) {
+        MoveFigures figures = new BusyKafkaWorld(6, 200, ByteSize.parse("1200MiB"), seed)
+                .withOrdinaryLife(Duration.ofHours(2))
+                .move("{name: nights, from: \"22:00\", to: \"22:40\"}");
+
+        assertThat(figures.workingTimePerEstimate()).isBetween(0.8, 1.25);
     }
 
     @ParameterizedTest
