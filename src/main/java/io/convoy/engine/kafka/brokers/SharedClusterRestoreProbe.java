@@ -74,7 +74,19 @@ final class SharedClusterRestoreProbe implements RestoreProbe {
             differences.add(new Difference(
                     "the quota of the client id " + KafkaConnections.CLIENT_ID, "set", "none before the cutover"));
         }
+        if (mayHaveMovedClientsUnseen(position, move.get(), view)) {
+            differences.add(new Difference("bootstrap.servers of the clients", "unknown", "the old brokers"));
+        }
         return differences;
+    }
+
+    /** A plan without JMX sets no quota, so its cutover leaves no trace. It may have followed once the old brokers are empty. */
+    private static boolean mayHaveMovedClientsUnseen(Position position, KafkaStep.MovePartitions move, KafkaView view) {
+        return listStepsFrom(0, position, KafkaStep.NameClients.class).findAny().isEmpty()
+                && listStepsFrom(position.step() + 1, position, KafkaStep.LeaveClients.class)
+                        .findAny()
+                        .isPresent()
+                && move.source().stream().allMatch(id -> view.countReplicasOn(new BrokerId(id)) == 0);
     }
 
     private static <S extends Step> Stream<S> listStepsFrom(int first, Position position, Class<S> type) {
