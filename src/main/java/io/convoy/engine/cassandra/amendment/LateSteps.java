@@ -127,12 +127,16 @@ final class LateSteps {
                         .orElse(WorkRates.DEFAULT.streamingRate().bytes())
                 * Math.min(3, rebuild.concurrency())
                 / 3;
-        drafts.add(draft(
-                "rebuild-" + target,
-                "Copy " + names + " to " + target,
-                rebuild,
-                SHORT.plusSeconds(bytes / Math.max(1, rate)),
-                "Each new replica reads from another old one, so that a quorum read finds whatever a quorum had."));
+        drafts.add(
+                draft(
+                        "rebuild-" + target,
+                        "Copy " + names + " to " + target,
+                        rebuild,
+                        SHORT.plusSeconds(bytes / Math.max(1, rate)),
+                        "Each new replica reads from another old one, so that a quorum read finds whatever a quorum had."
+                                + " The freeze does not bind superusers. If a table of these keyspaces is truncated during the copy, clients of "
+                                + target
+                                + " can read its deleted rows again. This step then names the table, and waits until it is truncated once more."));
         observed.schema().get().stream()
                 .filter(keyspace -> keyspaces.contains(keyspace.name())
                         && !keyspace.viewNames().isEmpty())

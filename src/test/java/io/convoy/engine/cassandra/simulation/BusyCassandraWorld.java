@@ -48,10 +48,11 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
     final OrdinaryLife life;
     final DroppingJob job;
     final ClusterInvariants clusterInvariants;
+    final DataInvariants dataInvariants;
 
     private final ServerRing ring;
     private final Cluster cluster;
-    private final DataInvariants dataInvariants;
+
     private ChangePlan plan;
 
     BusyCassandraWorld(ClusterShape shape, long seed) {

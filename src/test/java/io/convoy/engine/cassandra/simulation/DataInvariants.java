@@ -29,6 +29,9 @@ final class DataInvariants {
     /** A cutover without downtime cannot wait for the newest hints. The gate allows three minutes, plus a poll. */
     private static final Duration HINTS_IN_FLIGHT = Duration.ofMinutes(4);
 
+    /** Tells for which keyspaces the approved plan warns that truncated rows can be back at the moment. They must go again later. */
+    Predicate<String> mayTruncatedRowsBeBack = keyspace -> false;
+
     private final SimulatedCluster cluster;
     private final ServerRing ring;
     private final SampleRows rows;
@@ -75,6 +78,9 @@ final class DataInvariants {
         }
         if (rows.damaged.contains(row) || (row.canPurge(promised) && isResurrectionNamed.test(row.table.keyspace()))) {
             promises.remove(row);
+            return;
+        }
+        if (promised.kind() == Cell.Kind.ABSENT && mayTruncatedRowsBeBack.test(row.table.keyspace())) {
             return;
         }
         String clients = "clients of " + application.datacenter;

@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.simulation;
 
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.Step;
@@ -56,8 +57,15 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     @Override
     public void begin(SimulatedConvoy convoy) {
         job.begin(convoy::isUp);
+        dataInvariants.mayTruncatedRowsBeBack = keyspace -> warnsOfTruncatedRows(convoy.position(), keyspace);
         simulated.clients.keepWriting(WRITE_INTERVAL);
         VirtualTime.every(COMPACTION_INTERVAL, () -> simulated.rows.compact(life.pick(simulated.ring.members)));
+    }
+
+    private static boolean warnsOfTruncatedRows(Position position, String keyspace) {
+        return position.currentSteps(CassandraStep.RebuildDatacenter.class)
+                        .anyMatch(copy -> copy.keyspaces().contains(keyspace))
+                && position.plan().steps().get(position.step()).why().contains("can read its deleted rows again");
     }
 
     @Override
