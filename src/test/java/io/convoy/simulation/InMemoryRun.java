@@ -85,6 +85,10 @@ final class InMemoryRun implements RunTriggers {
         return run;
     }
 
+    Optional<Run> findLatestRun(ClusterName cluster) {
+        return run;
+    }
+
     Optional<Run> findActiveRun(ClusterName cluster) {
         return run.filter(
                 found -> found.cluster().equals(cluster) && !found.state().isFinal());

@@ -11,12 +11,18 @@ import java.util.Optional;
  *
  * @param startedAt when the probe started
  * @param failure why the probe failed; {@code nodes} is then empty
+ * @param schemaObstacle why schema changes would fail even if all nodes are available
  */
 record ProbeResult(
-        Cluster cluster, Instant startedAt, List<ObservedNode> nodes, Optional<String> failure, boolean simulated) {
+        Cluster cluster,
+        Instant startedAt,
+        List<ObservedNode> nodes,
+        Optional<String> failure,
+        boolean simulated,
+        Optional<String> schemaObstacle) {
 
     static ProbeResult failed(Cluster cluster, Instant startedAt, String reason) {
-        return new ProbeResult(cluster, startedAt, List.of(), Optional.of(reason), false);
+        return new ProbeResult(cluster, startedAt, List.of(), Optional.of(reason), false, Optional.empty());
     }
 
     /**
@@ -34,7 +40,8 @@ record ProbeResult(
         NodeStatusMerger merger = new NodeStatusMerger(cluster, formerDatacenters, previousNodes, startedAt);
         ClusterObservation merged = failure.map(
                         reason -> ClusterObservation.ofFailure(startedAt, reason, merger.mergeFailure(reason)))
-                .orElseGet(() -> ClusterObservation.of(startedAt, merger.mergeObservation(nodes)));
+                .orElseGet(() -> ClusterObservation.of(startedAt, merger.mergeObservation(nodes))
+                        .withSchemaObstacle(schemaObstacle));
         return simulated ? merged.asSimulated() : merged;
     }
 }

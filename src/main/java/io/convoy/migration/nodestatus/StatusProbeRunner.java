@@ -32,6 +32,7 @@ class StatusProbeRunner {
     private final ProbeResultWriter writer;
     private final NodeStatusConfig config;
     private final UnfilledDatacenters unfilled;
+    private final AbandonedRemovals removals;
     private final KeyedTasks<ClusterName> tasks;
 
     /** The probes that wait for one of the {@code config.maxConcurrentProbes()} slots, in order. Guarded by {@code this}. */
@@ -45,8 +46,10 @@ class StatusProbeRunner {
             ProbeResultWriter writer,
             NodeStatusConfig config,
             UnfilledDatacenters unfilled,
+            AbandonedRemovals removals,
             KeyedTasksFactory tasksFactory) {
         this.unfilled = unfilled;
+        this.removals = removals;
         this.probes = probes;
         this.evaluator = evaluator;
         this.writer = writer;
@@ -124,7 +127,8 @@ class StatusProbeRunner {
                     startedAt,
                     probe.isSimulation() ? nodes : unfilled.markUnfilled(cluster, nodes),
                     Optional.empty(),
-                    probe.isSimulation());
+                    probe.isSimulation(),
+                    removals.findSchemaObstacle(cluster, probe));
         } catch (RuntimeException e) {
             LOG.debugf(e, "Convoy could not check cluster %s", cluster.name());
             return ProbeResult.failed(cluster, startedAt, String.valueOf(e.getMessage()));

@@ -37,6 +37,7 @@ record Verdict(boolean fullyAvailable, SchemaPermission schemaChanges, List<Node
         SchemaPermission permissionByNodes = unknownReason
                 .or(() -> describeUnavailableMembers(
                         nodes, node -> !node.fullyAvailable() && !UnfilledDatacenters.isAwaitingData(node)))
+                .or(observation::schemaObstacle)
                 .map(reason -> isRepairing(nodes)
                         ? SchemaPermission.refusedUntilGap(reason, timeToLive)
                         : SchemaPermission.refused(reason, timeToLive))

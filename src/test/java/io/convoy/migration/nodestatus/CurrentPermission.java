@@ -30,9 +30,15 @@ public final class CurrentPermission {
         try {
             List<ObservedNode> nodes = beans.get(UnfilledDatacenters.class)
                     .markUnfilled(cluster, beans.get(StatusProbe.class).observeNodes(cluster));
-            return new ProbeResult(cluster, now, nodes, Optional.empty(), false);
+            return new ProbeResult(
+                    cluster,
+                    now,
+                    nodes,
+                    Optional.empty(),
+                    false,
+                    beans.get(AbandonedRemovals.class).findSchemaObstacle(cluster, beans.get(StatusProbe.class)));
         } catch (RuntimeException e) {
-            return new ProbeResult(cluster, now, List.of(), Optional.of(e.toString()), false);
+            return ProbeResult.failed(cluster, now, e.toString());
         }
     }
 }

@@ -2,16 +2,20 @@ package io.convoy.engine.cassandra.probe;
 
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
+import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.NodeResponses;
+import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.GossipView;
 import io.convoy.engine.cassandra.ring.NodeStatusSample;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.NodeDirectory;
 import io.convoy.migration.nodestatus.ObservedNode;
 import io.convoy.migration.nodestatus.StatusProbe;
+import io.convoy.migration.plan.model.Replication;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -95,6 +99,21 @@ public final class CassandraStatusProbe implements StatusProbe {
                 node -> nodes.add(new NonMemberDiagnosis(node, joining.contains(node), directory.isResolved(node))
                         .diagnose(sampleOf(node.address(), samples))));
         return nodes;
+    }
+
+    /** CREATE TABLE and DROP TABLE write permissions at EACH_QUORUM, which fails if one datacenter has too few nodes. */
+    @Override
+    public Optional<String> findUnfinishedRemoval(Cluster cluster) {
+        ClusterConnections clusterConnections = connections.forCluster(cluster);
+        CqlNode node = clusterConnections.connectToAnyNode();
+        Ring ring = Ring.of(clusterConnections, node);
+        return SchemaReader.readReplication(node, Keyspace.SYSTEM_AUTH).filter(Replication::isPerDatacenter).stream()
+                .flatMap(replication -> replication.factors().entrySet().stream())
+                .filter(factor ->
+                        factor.getValue() > 0 && ring.peersIn(factor.getKey()).size() <= factor.getValue() / 2)
+                .map(factor -> "system_auth has no quorum in " + factor.getKey()
+                        + ", so Cassandra cannot write roles and rights. Correct its replication with ALTER KEYSPACE")
+                .findFirst();
     }
 
     private static NodeStatusSample sampleOf(String address, NodeResponses<NodeStatusSample> samples) {
