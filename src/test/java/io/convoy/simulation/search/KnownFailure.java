@@ -43,7 +43,10 @@ record KnownFailure(String name, Pattern message, Scenario scenario, boolean has
         }
     }
 
-    /** Returns whether a move has this failure's message and kinds of fault, and fails differently or not at all without them. */
+    /**
+     * Returns whether a move has this failure's message and kinds of fault. Without them, it must fail differently, not at all,
+     * or because of another known failure.
+     */
     boolean explains(Simulation.Result result) {
         Scenario other = result.scenario();
         Set<String> faults = hasAnyCause ? Set.of() : scenario.listFaults();
@@ -51,9 +54,13 @@ record KnownFailure(String name, Pattern message, Scenario scenario, boolean has
                 && other.strategy().includes(scenario.strategy())
                 && other.listFaults().containsAll(faults)
                 && (faults.isEmpty()
-                        || !hasMessageOf(Simulation.run(other.withEvents(other.events().stream()
+                        || isAbsentFrom(Simulation.run(other.withEvents(other.events().stream()
                                 .filter(event -> !faults.contains(event.fault()))
                                 .toList()))));
+    }
+
+    private boolean isAbsentFrom(Simulation.Result rest) {
+        return !hasMessageOf(rest) || listAll().stream().anyMatch(other -> other.explains(rest));
     }
 
     boolean hasMessageOf(Simulation.Result result) {
