@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.simulation;
 
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunOverrides;
 import io.convoy.migration.network.LostNodeService;
 import io.convoy.migration.plan.model.CassandraStep;
@@ -37,7 +38,11 @@ final class CassandraOperator {
     }
 
     boolean followRemedy(String message) {
-        return stopStrayClient(message) || repair(message) || truncateAgain(message) || waiveClients(message);
+        return stopStrayClient(message)
+                || moveClientsBack(message)
+                || repair(message)
+                || truncateAgain(message)
+                || waiveClients(message);
     }
 
     private boolean stopStrayClient(String message) {
@@ -49,6 +54,23 @@ final class CassandraOperator {
             convoy.wakeUp();
         }
         return hasStopped;
+    }
+
+    /** A restored run may not know of the cutover, so its rollback names the moved clients instead of opening a gate. */
+    private boolean moveClientsBack(String message) {
+        List<String> named = cluster.clients.listUsedDatacenters().stream()
+                .filter(datacenter -> datacenter.startsWith("new")
+                        && convoy.position().direction() == RunState.Direction.BACK
+                        && message.contains("client:shop/")
+                        && message.contains(" " + datacenter + " ")
+                        && message.contains("the datacenter that stays"))
+                .toList();
+        for (String datacenter : named) {
+            String old = datacenter.replace("new", "old");
+            record("moves the clients back to " + old);
+            cluster.clients.start(old, old);
+        }
+        return !named.isEmpty();
     }
 
     private void requireRealRequests(String datacenter, Instant since) {
