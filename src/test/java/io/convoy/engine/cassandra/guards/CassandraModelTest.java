@@ -5,7 +5,6 @@ import static io.convoy.engine.cassandra.model.TestClusters.perDatacenter;
 
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.RingMember;
-import io.convoy.engine.cassandra.model.SampleTopologyBuilder;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
 import io.convoy.engine.cassandra.ring.Topology;
@@ -16,7 +15,6 @@ import io.convoy.migration.execution.guard.ModelRun;
 import io.convoy.migration.execution.guard.ModelWorld;
 import io.convoy.migration.plan.model.ChangePlan;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Function;
@@ -24,7 +22,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs generated plans forwards and back with injected faults. More seeds: {@code -Dconvoy.seeds=5000}. */
+/**
+ * Runs generated plans forwards and back with what the simulator lacks: counters, SimpleStrategy, a datacenter that stays,
+ * and operators who override steps. More seeds: {@code -Dconvoy.seeds=5000}.
+ */
 @Tag("slow")
 class CassandraModelTest {
 
@@ -40,14 +41,6 @@ class CassandraModelTest {
     @Test
     void aMoveBesideAnotherDatacenterLosesNothing() {
         ModelRun.assertSafe(besideAnotherDatacenter());
-    }
-
-    @Test
-    void aMoveWithLightweightTransactionsLosesNothing() {
-        Topology ring = SampleTopologyBuilder.healthy()
-                .withRequestRates(Map.of("127.0.1.1", Map.of("CASWrite", 1L)))
-                .build();
-        ModelRun.assertSafe(worlds(TestClusters.orders(), ring));
     }
 
     @Test
