@@ -3,6 +3,7 @@ package io.convoy.migration.execution.steps;
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
 import io.convoy.migration.execution.notes.FreezeCycle;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
@@ -81,6 +82,14 @@ class FreezeGaps {
             return Optional.empty();
         }
         Optional<FreezeCycle> cycle = FreezeCycle.find(context.notes(), context.step());
+        if (RestoredRecord.existsIn(context.notes())
+                && cycle.map(found -> found.phase() == FreezeCycle.Phase.FROZEN).orElse(true)) {
+            // The backup may show a freeze that has been released since.
+            FreezeProgress progress = freezes.enforce(context.cluster(), context.run());
+            if (!progress.coversReachableNodes()) {
+                return Optional.of(Outcome.waiting(progress.describe(), POLL_INTERVAL));
+            }
+        }
         if (cycle.isPresent()) {
             if (cycle.get().phase() == FreezeCycle.Phase.FROZEN) {
                 return Optional.empty();
