@@ -25,7 +25,7 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
         return askOperator(
                 "Stop " + server.node(),
                 instruction,
-                "Leave it stopped until Convoy asks for it. Keep the other new ZooKeeper servers as they are.");
+                "Leave it stopped until Convoy asks for it, and disable its service so that a reboot does not start it. Keep the other new ZooKeeper servers as they are.");
     }
 
     Outcome askToStart(PlannedServer server, String instruction) {
@@ -33,7 +33,7 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
                 "Start " + server.node() + " with its new zoo.cfg",
                 instruction,
                 describeConfigReplacement(server)
-                        + " Start no other server yet. It serves no requests until a majority, with "
+                        + " Enable its service again. Start no other server yet. It serves no requests until a majority, with "
                         + step.servers().get(0).node() + ", has the new file.");
     }
 
@@ -45,6 +45,7 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
     Outcome askToRestartAnchor(PlannedServer server) {
         return askOperator(
                 "Restart " + server.node() + " with its new zoo.cfg",
+                "First make sure that no stopped new server can start by itself. A machine that reboots looks stopped to Convoy, and with its old file it would give brokers other metadata than the rest.",
                 describeConfigReplacement(server),
                 "Then stop " + server.node() + " (" + server.endpoint()
                         + ") and start it again at once. The brokers have"
