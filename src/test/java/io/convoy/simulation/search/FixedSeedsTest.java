@@ -22,7 +22,8 @@ class FixedSeedsTest {
     /** A regression that wasted time without breaking an invariant names a text that its trace must not have. */
     private static final Pattern FORBIDDEN_TEXT = Pattern.compile("(?m)^# never shows (.+)$");
 
-    private static final int SEEDS = 30;
+    /** The number of seeds for each strategy. */
+    private static final int SEEDS = 34;
 
     @Test
     void theFirstSeedsHaveOnlyKnownFailures() {
