@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A K8ssandra cluster with two datacenters in separate data planes moves to a new control plane and new data planes under
- * client load: there and back ({@code -Pnightly}: from each phase), and then for good. The operators are simulated, or real
+ * client load: with {@code -Pnightly} first there and back from each phase, then for good. The operators are simulated, or real
  * with {@code -Dconvoy.operators=DIR}.
  */
 @Timeout(3000)
@@ -62,6 +62,7 @@ class K8ssandraMoveIT {
     @ValueSource(
             strings = {
                 "pause-operators",
+                "apply-cluster",
                 "send-roles",
                 "replicate-system_auth",
                 "rebuild-datacenter",
@@ -85,12 +86,6 @@ class K8ssandraMoveIT {
 
     @Test
     @Order(2)
-    void theMoveIsRolledBackWhileTheNewNodesStart() {
-        theMoveIsRolledBackFromEachPhase("apply-cluster");
-    }
-
-    @Test
-    @Order(3)
     void theMoveCompletesAlthoughConvoyIsKilledAndAnOldPodIsLost() {
         K8ssandraLab kubernetes = rig.shop().kubernetes();
         Map<String, String> toolPasswords = readToolPasswords(kubernetes.oldSide());

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A real Kafka cluster with a static quorum is moved by a whole Convoy, from the inventory file on, which is killed meanwhile. */
 @Timeout(900)
-@Tag("kafka")
+@Tag("nightly")
 class KilledConvoyKafkaIT {
 
     // The server's lab is the test's, target/lab.

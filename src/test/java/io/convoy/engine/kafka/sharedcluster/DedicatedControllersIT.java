@@ -50,7 +50,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Timeout(600)
-@Tag("kafka")
+@Tag("nightly")
 class DedicatedControllersIT {
 
     private static final KafkaLayout CONTROLLERS =
