@@ -5,12 +5,16 @@ import static io.convoy.simulation.VirtualTime.since;
 
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunAbandonment;
+import io.convoy.migration.execution.runner.RunOverrides;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The person who looks after a run that makes no progress. This operator does what Convoy's message names and retries a
@@ -20,6 +24,7 @@ final class OnCallOperator {
 
     private static final Duration RESPONSE_TIME = Duration.ofMinutes(20);
     private static final int RETRIES_BEFORE_ABANDONING = 3;
+    private static final Pattern UNKNOWN_CLIENTS = Pattern.compile("restore:clients@[\\dT:-]+Z");
 
     private final SimulatedConvoy convoy;
     private final World world;
@@ -53,7 +58,7 @@ final class OnCallOperator {
         }
         attendedAt = VirtualTime.now();
         String message = readMessage();
-        boolean hasActed = world.followRemedy(message, convoy);
+        boolean hasActed = returnClientsIfAsked(message) || world.followRemedy(message, convoy);
         RunService runs = convoy.get(RunService.class);
         if (message.contains("restored from a backup") && retriesAtStep++ >= RETRIES_BEFORE_ABANDONING) {
             command("abandons the run", () -> convoy.get(RunAbandonment.class)
@@ -63,6 +68,17 @@ final class OnCallOperator {
         } else {
             return hasActed;
         }
+        return true;
+    }
+
+    private boolean returnClientsIfAsked(String message) {
+        Matcher name = UNKNOWN_CLIENTS.matcher(message);
+        if (!name.find()) {
+            return false;
+        }
+        world.returnClients();
+        command("returns the clients", () -> convoy.get(RunOverrides.class)
+                .waiveObjections(convoy.id(), Set.of(name.group()), "checked", OPERATOR));
         return true;
     }
 

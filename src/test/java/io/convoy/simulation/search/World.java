@@ -30,6 +30,9 @@ public interface World extends LongMoveWorld {
     /** Does on the cluster what a message of Convoy asks for, and returns whether it has asked for anything possible. */
     boolean followRemedy(String message, SimulatedConvoy convoy);
 
+    /** Starts all clients on the old nodes, or moves them there. */
+    void returnClients();
+
     /** Throws a {@link Violation} if an invariant is broken. It is called after every event and poll, so it must be cheap. */
     void checkInvariants(boolean isConvoyUp);
 

@@ -7,13 +7,17 @@ import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.DriftChecker;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.ClientGate;
+import io.convoy.migration.plan.model.PlannedStep;
 import io.quarkus.arc.All;
 import jakarta.annotation.Priority;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -41,6 +45,36 @@ final class RestoredRunCheck implements StepPrecondition {
 
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
+        return compareWithCluster(position, context).or(() -> askForClients(position, context));
+    }
+
+    /**
+     * The rollback does not undo a gate that was passed after the backup, and no cluster shows a stopped client. The recorded
+     * gates are undone first, so that this question never prolongs their downtime.
+     */
+    private static Optional<Outcome> askForClients(Position position, StepContext context) {
+        if (position.direction() != RunState.Direction.BACK
+                || !RestoredRecord.existsIn(context.notes())
+                || !precedesFirstGate(position)) {
+            return Optional.empty();
+        }
+        return StepObjections.raise(
+                context,
+                "Clients may have been stopped or moved after the backup of this run. Make sure that all of them run on the old nodes, then waive this check",
+                List.of(RestoredRecord.toClientsObjection(context.notes())),
+                POLL_INTERVAL);
+    }
+
+    private static boolean precedesFirstGate(Position position) {
+        List<PlannedStep> steps = position.plan().steps();
+        int firstGate = IntStream.range(0, steps.size())
+                .filter(index -> ClientGate.ofUndo(steps.get(index)).isPresent())
+                .findFirst()
+                .orElse(-1);
+        return position.step() < firstGate;
+    }
+
+    private Optional<Outcome> compareWithCluster(Position position, StepContext context) {
         if (!RestoredRecord.awaitsComparison(context.notes())) {
             return Optional.empty();
         }

@@ -41,10 +41,25 @@ public record RestoredRecord(Instant at, boolean isCompared) {
 
     /** Names the failed comparison after the restore's time, so that a waiver does not cover a later restore. */
     public static StepObjection toObjection(RunNotes notes) {
-        Instant restoredAt = notes.find(KEY, RestoredRecord.class).orElseThrow().at;
+
         return StepObjection.waivable(
                 "restore",
-                restoredAt.truncatedTo(ChronoUnit.SECONDS).toString(),
+                formatTime(notes),
                 "If it is waived, the run continues from its recorded step. The checks against data loss still apply.");
+    }
+
+    public static StepObjection toClientsObjection(RunNotes notes) {
+        return StepObjection.waivable(
+                "restore",
+                "clients@" + formatTime(notes),
+                "If it is waived, the rollback continues and removes the new side.");
+    }
+
+    private static String formatTime(RunNotes notes) {
+        return notes.find(KEY, RestoredRecord.class)
+                .orElseThrow()
+                .at
+                .truncatedTo(ChronoUnit.SECONDS)
+                .toString();
     }
 }

@@ -68,6 +68,10 @@ final class Clients {
         reconnect();
     }
 
+    void startAllOnOldNodes() {
+        byOldDatacenter.keySet().forEach(old -> start(old, old));
+    }
+
     void stop(String oldDatacenter) {
         Objects.requireNonNull(byOldDatacenter.get(oldDatacenter)).isRunning = false;
         reconnect();

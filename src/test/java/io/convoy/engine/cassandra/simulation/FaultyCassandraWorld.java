@@ -110,6 +110,11 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     }
 
     @Override
+    public void returnClients() {
+        simulated.clients.startAllOnOldNodes();
+    }
+
+    @Override
     public boolean followRemedy(String message, SimulatedConvoy convoy) {
         return new CassandraOperator(simulated, convoy).followRemedy(message);
     }

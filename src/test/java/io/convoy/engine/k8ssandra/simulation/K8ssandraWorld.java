@@ -106,6 +106,11 @@ final class K8ssandraWorld implements World {
     }
 
     @Override
+    public void returnClients() {
+        cassandra.returnClients();
+    }
+
+    @Override
     public boolean followRemedy(String message, SimulatedConvoy convoy) {
         return owners.followRemedy(message) || cassandra.followRemedy(message, convoy);
     }

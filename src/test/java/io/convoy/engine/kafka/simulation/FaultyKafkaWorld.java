@@ -136,6 +136,11 @@ final class FaultyKafkaWorld implements World {
     }
 
     @Override
+    public void returnClients() {
+        operator.orElseThrow().restartClients(false);
+    }
+
+    @Override
     public boolean followRemedy(String message, SimulatedConvoy convoy) {
         return operator.orElseThrow().followRemedy(message);
     }

@@ -6,6 +6,7 @@ import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.kafka.guards.PlanPosition;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.replan.AmendedRun;
 import io.convoy.migration.execution.run.Difference;
@@ -36,6 +37,7 @@ class RestoredRunCheckTest {
         assertThat(check(direction, run -> drift).toString())
                 .contains("keyspace orders is {dc_new=3}", "convoy abandon");
         drift.clear();
+        waive(RestoredRecord.toClientsObjection(notes));
         assertThat(check(direction, run -> drift)).isEmpty();
         assertThat(RestoredRecord.awaitsComparison(notes)).isFalse();
         assertThat(RestoredRecord.existsIn(notes)).isTrue();
@@ -47,12 +49,33 @@ class RestoredRunCheckTest {
             throw new IllegalStateException("no answer");
         };
         new RestoredRecord(Instant.EPOCH, false).saveTo(notes);
-        StepObjections.listIn(check(Direction.BACK, failing).orElseThrow())
-                .forEach(objection -> Waiver.save(notes, new Waiver(objection, "checked", "ann", Instant.EPOCH)));
+        StepObjections.listIn(check(Direction.BACK, failing).orElseThrow()).forEach(this::waive);
+        waive(RestoredRecord.toClientsObjection(notes));
 
         assertThat(check(Direction.BACK, failing)).isEmpty();
         new RestoredRecord(Instant.EPOCH.plusSeconds(1), false).saveTo(notes);
         assertThat(check(Direction.BACK, failing).toString()).contains("no answer");
+    }
+
+    @Test
+    void aRollbackAsksForTheClientsAfterEachRestoreEvenIfTheRunFirstWentOn() {
+        DriftChecker matching = run -> List.of();
+        for (int second = 0; second < 2; second++) {
+            new RestoredRecord(Instant.ofEpochSecond(second), false).saveTo(notes);
+            assertThat(check(Direction.FORWARD, matching)).isEmpty();
+
+            List<StepObjection> objections =
+                    StepObjections.listIn(check(Direction.BACK, matching).orElseThrow());
+            assertThat(objections)
+                    .extracting(StepObjection::name)
+                    .containsExactly("restore:clients@" + Instant.ofEpochSecond(second));
+            objections.forEach(this::waive);
+            assertThat(check(Direction.BACK, matching)).isEmpty();
+        }
+    }
+
+    private void waive(StepObjection objection) {
+        Waiver.save(notes, new Waiver(objection, "checked", "ann", Instant.EPOCH));
     }
 
     private Optional<Outcome> check(Direction direction, DriftChecker checker) {

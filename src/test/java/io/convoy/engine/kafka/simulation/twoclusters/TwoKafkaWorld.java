@@ -168,6 +168,15 @@ final class TwoKafkaWorld implements World {
     }
 
     @Override
+    public void returnClients() {
+        for (Client client : estate.clients) {
+            client.readOnly(List.of(estate.source));
+            client.startProducers(estate.source, topic -> true);
+            workload.read(client);
+        }
+    }
+
+    @Override
     public boolean followRemedy(String message, SimulatedConvoy convoy) {
         boolean hasActed = new Remedies(estate, workload, convoy).follow(message);
         protection.compareAccess();
