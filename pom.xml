@@ -57,7 +57,9 @@
     <!-- The last Error Prone that runs on JDK 17. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.12.10</nullaway.version>
-    <errorprone.arguments>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated.* -Xep:NullAway:ERROR -Xep:InvalidParam:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CustomInitializerAnnotations=org.junit.jupiter.params.BeforeParameterizedClassInvocation -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.persistence.Column,jakarta.persistence.Id,jakarta.persistence.EmbeddedId,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,jakarta.persistence.Version,org.junit.jupiter.api.io.TempDir</errorprone.arguments>
+    <!-- .ci/lint narrows the checks or the files with this. -->
+    <errorprone.scope>-XepExcludedPaths:.*/target/generated.*</errorprone.scope>
+    <errorprone.arguments>-Xplugin:ErrorProne ${errorprone.scope} -Xep:NullAway:ERROR -Xep:InvalidParam:OFF -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:CustomInitializerAnnotations=org.junit.jupiter.params.BeforeParameterizedClassInvocation -XepOpt:NullAway:ExcludedFieldAnnotations=jakarta.persistence.Column,jakarta.persistence.Id,jakarta.persistence.EmbeddedId,picocli.CommandLine.Spec,picocli.CommandLine.Mixin,picocli.CommandLine.ArgGroup,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.ParentCommand,jakarta.persistence.Version,org.junit.jupiter.api.io.TempDir</errorprone.arguments>
     <!-- The profiles "full" and "nightly" switch on the formatter, Error Prone and NullAway with these three properties. -->
     <spotless.phase>none</spotless.phase>
     <compiler.lint>-Xlint:none</compiler.lint>
