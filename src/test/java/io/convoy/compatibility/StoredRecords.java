@@ -3,6 +3,7 @@ package io.convoy.compatibility;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.convoy.migration.aftercare.ItemContext;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.plan.model.Step;
 import java.io.IOException;
@@ -37,7 +38,7 @@ final class StoredRecords {
     }
 
     private static Stream<java.lang.reflect.Type> findTypes(InterfaceDescription build) {
-        Stream<Class<?>> readers = Stream.of(RunNotes.class, ItemContext.class, ObjectMapper.class)
+        Stream<Class<?>> readers = Stream.of(RunNotes.class, NoteKey.class, ItemContext.class, ObjectMapper.class)
                 .flatMap(reader -> build.findClassesMentioning(Type.getInternalName(reader)).stream());
         Stream<java.lang.reflect.Type> references =
                 build.findClassesMentioning(Type.getInternalName(TypeReference.class)).stream()

@@ -10,6 +10,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.replan.Proposal;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Difference;
@@ -116,16 +117,18 @@ public interface RunStoresContract extends StoreFixture {
 
     @Test
     default void notesAreFoundByALiteralPrefixOnceTheyAreSaved() {
+        NoteKey<Note> parent = new NoteKey<>("a_", Note.class);
         insertRun();
         JsonNotes notes = store(NoteStore.class).open(RUN);
-        Map.of("a_1", 1, "a_2", 2, "ab3", 3).forEach((key, value) -> notes.put(key, new Note(value)));
-        assertThat(store(NoteStore.class).open(RUN).findAll("a", Note.class)).isEmpty();
+        Map.of("a_/1", 1, "a_/2", 2, "ab/3", 3)
+                .forEach((key, value) -> notes.put(new NoteKey<>(key, Note.class), new Note(value)));
+        assertThat(store(NoteStore.class).open(RUN).findAll(parent)).isEmpty();
 
         store(NoteStore.class).save(RUN, notes);
-        notes.remove("a_1");
-        notes.put("a_2", new Note(4));
+        notes.remove(parent.child(1));
+        notes.put(parent.child(2), new Note(4));
         store(NoteStore.class).save(RUN, notes);
-        assertThat(store(NoteStore.class).open(RUN).findAll("a_", Note.class)).containsExactly(new Note(4));
+        assertThat(store(NoteStore.class).open(RUN).findAll(parent)).containsExactly(new Note(4));
     }
 
     @Test

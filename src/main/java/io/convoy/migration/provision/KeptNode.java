@@ -1,6 +1,7 @@
 package io.convoy.migration.provision;
 
 import io.convoy.common.base.Texts;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.PlannedNode;
@@ -15,13 +16,13 @@ import java.util.Optional;
  */
 record KeptNode(Optional<String> address, List<String> ipAddresses) {
 
-    private static final String PREFIX = "kept-node/";
+    private static final NoteKey<KeptNode> KEY = new NoteKey<>("kept-node", KeptNode.class);
 
     /** Stores the node with the addresses at which {@link NodeIdentityCheck} has just checked it. */
     static void save(StepContext context, PlannedNode node, ProvisionState.Stopped state) {
         context.notes()
                 .put(
-                        PREFIX + node.name(),
+                        KEY.child(node.name()),
                         new KeptNode(
                                 node.address().or(() -> Texts.findNonBlank(state.address())),
                                 NodeSighting.find(context, node)
@@ -30,6 +31,6 @@ record KeptNode(Optional<String> address, List<String> ipAddresses) {
     }
 
     static Optional<KeptNode> find(RunNotes notes, PlannedNode node) {
-        return notes.find(PREFIX + node.name(), KeptNode.class);
+        return notes.find(KEY.child(node.name()));
     }
 }

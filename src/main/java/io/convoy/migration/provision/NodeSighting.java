@@ -1,5 +1,6 @@
 package io.convoy.migration.provision;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.PlannedNode;
 import java.util.List;
@@ -13,6 +14,8 @@ import java.util.Optional;
  * @param id the id with which the node was identified, if it had one
  */
 public record NodeSighting(List<String> addresses, Verdict verdict, Optional<String> id) {
+
+    private static final NoteKey<NodeSighting> KEY = new NoteKey<>("identity", NodeSighting.class);
 
     /** The result of the attempt to identify the node. */
     public enum Verdict {
@@ -29,14 +32,14 @@ public record NodeSighting(List<String> addresses, Verdict verdict, Optional<Str
     }
 
     public static Optional<NodeSighting> find(StepContext context, PlannedNode node) {
-        return context.notes().find(noteKey(context, node), NodeSighting.class);
+        return context.notes().find(noteKey(context, node));
     }
 
     void save(StepContext context, PlannedNode node) {
         context.notes().put(noteKey(context, node), this);
     }
 
-    private static String noteKey(StepContext context, PlannedNode node) {
-        return "identity/" + context.step() + "/" + node.name();
+    private static NoteKey<NodeSighting> noteKey(StepContext context, PlannedNode node) {
+        return KEY.child(context.step(), node.name());
     }
 }

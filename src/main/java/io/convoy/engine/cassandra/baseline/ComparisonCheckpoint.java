@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.baseline;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Instant;
 import java.util.Comparator;
@@ -13,6 +14,9 @@ import java.util.function.Function;
  * @param transactionsUpTo the start of the last one that also covered uncounted losses in tables with transactions
  */
 public record ComparisonCheckpoint(Instant lossesUpTo, Instant transactionsUpTo) {
+
+    private static final NoteKey<ComparisonCheckpoint> KEY =
+            new NoteKey<>("comparison-checkpoint", ComparisonCheckpoint.class);
 
     /** Returns the checkpoint that holds for all the keyspaces. It is never older than their baseline. */
     public static ComparisonCheckpoint findOldest(
@@ -37,11 +41,10 @@ public record ComparisonCheckpoint(Instant lossesUpTo, Instant transactionsUpTo)
     }
 
     private static ComparisonCheckpoint load(RunNotes notes, WriteFlow flow, String keyspace) {
-        return notes.find(noteKey(flow, keyspace), ComparisonCheckpoint.class)
-                .orElse(new ComparisonCheckpoint(Instant.EPOCH, Instant.EPOCH));
+        return notes.find(noteKey(flow, keyspace)).orElse(new ComparisonCheckpoint(Instant.EPOCH, Instant.EPOCH));
     }
 
-    private static String noteKey(WriteFlow flow, String keyspace) {
-        return "comparison-checkpoint/" + flow.origin() + "/" + flow.destination() + "/" + keyspace;
+    private static NoteKey<ComparisonCheckpoint> noteKey(WriteFlow flow, String keyspace) {
+        return KEY.child(flow.origin(), flow.destination(), keyspace);
     }
 }

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.baseline;
 
 import io.convoy.engine.cassandra.connection.JmxNode;
 import io.convoy.engine.cassandra.connection.StorageService;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,8 @@ import javax.management.ObjectName;
  * @param since when these values were first read
  */
 public record HintCounters(Map<String, Long> written, Instant since) {
+
+    private static final NoteKey<HintCounters> KEY = new NoteKey<>("hint-counters", HintCounters.class);
 
     /**
      * The time after which a hint that a node has written is certain to appear in its list of pending hints. Cassandra
@@ -41,9 +44,9 @@ public record HintCounters(Map<String, Long> written, Instant since) {
      * time that has already passed.
      */
     public static HintCounters trackCounters(StepContext context, String datacenter, Map<String, Long> written) {
-        String key = "hint-counters/" + datacenter;
+        NoteKey<HintCounters> key = KEY.child(datacenter);
         HintCounters counters = context.notes()
-                .find(key, HintCounters.class)
+                .find(key)
                 .filter(stored -> stored.written.equals(written))
                 .orElseGet(() -> new HintCounters(written, context.now()));
         context.notes().put(key, counters);

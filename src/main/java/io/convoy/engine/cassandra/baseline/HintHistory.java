@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.baseline;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot.NodeCounters;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,10 +39,10 @@ public record HintHistory(
     /** Nodes drop hints only after an outage of three hours, by default, so none fits between closer readings. */
     private static final Duration CLOSE_READINGS = Duration.ofHours(2);
 
-    private static final String NOTE = "hint-history";
+    private static final NoteKey<HintHistory> NOTE = new NoteKey<>("hint-history", HintHistory.class);
 
     public static Optional<HintHistory> find(RunNotes notes) {
-        return notes.find(NOTE, HintHistory.class);
+        return notes.find(NOTE);
     }
 
     /**

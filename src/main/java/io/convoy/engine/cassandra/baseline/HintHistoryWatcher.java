@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.connection.UnreachableClusterException;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.guard.RunWatcher;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
@@ -27,7 +28,7 @@ final class HintHistoryWatcher implements RunWatcher {
     /** The interval is shorter than the rolling restart of a large datacenter. */
     private static final Duration INTERVAL = Duration.ofMinutes(30);
 
-    private static final String NOTE = "hint-reading";
+    private static final NoteKey<LastReading> NOTE = new NoteKey<>("hint-reading", LastReading.class);
 
     private final CassandraConnections connections;
 
@@ -56,7 +57,7 @@ final class HintHistoryWatcher implements RunWatcher {
                 || position.startedSteps(VerifyDatacenter.class).findAny().isEmpty()) {
             return;
         }
-        Optional<LastReading> last = context.notes().find(NOTE, LastReading.class);
+        Optional<LastReading> last = context.notes().find(NOTE);
         if (last.isEmpty() || !context.now().isBefore(last.get().at().plus(INTERVAL))) {
             context.notes().put(NOTE, new LastReading(context.now()));
             if (HintHistory.find(context.notes()).isPresent()) {

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.baseline;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.Optional;
 
@@ -13,12 +14,14 @@ import java.util.Optional;
  */
 public record RepairBaseline(HintLossSnapshot begun, boolean isComplete) {
 
+    private static final NoteKey<RepairBaseline> KEY = new NoteKey<>("repair-mark", RepairBaseline.class);
+
     public static void recordStart(RunNotes notes, String keyspace, HintLossSnapshot snapshot) {
         notes.put(noteKey(keyspace), new RepairBaseline(snapshot, false));
     }
 
     public static void recordCompletion(RunNotes notes, String keyspace) {
-        notes.find(noteKey(keyspace), RepairBaseline.class)
+        notes.find(noteKey(keyspace))
                 .ifPresent(repair -> notes.put(noteKey(keyspace), new RepairBaseline(repair.begun, true)));
     }
 
@@ -27,12 +30,10 @@ public record RepairBaseline(HintLossSnapshot begun, boolean isComplete) {
      * succeeded.
      */
     public static Optional<HintLossSnapshot> findComplete(RunNotes notes, String keyspace) {
-        return notes.find(noteKey(keyspace), RepairBaseline.class)
-                .filter(RepairBaseline::isComplete)
-                .map(RepairBaseline::begun);
+        return notes.find(noteKey(keyspace)).filter(RepairBaseline::isComplete).map(RepairBaseline::begun);
     }
 
-    private static String noteKey(String keyspace) {
-        return "repair-mark/" + keyspace;
+    private static NoteKey<RepairBaseline> noteKey(String keyspace) {
+        return KEY.child(keyspace);
     }
 }

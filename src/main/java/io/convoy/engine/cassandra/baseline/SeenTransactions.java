@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.baseline;
 
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.TransactionTables;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.Collection;
 import java.util.Set;
@@ -15,14 +16,13 @@ import java.util.concurrent.Executor;
  * @param tables the names as {@code keyspace.table}
  */
 public record SeenTransactions(Set<String> tables) {
-    private static final String NOTE = "seen-transactions";
+    private static final NoteKey<SeenTransactions> NOTE = new NoteKey<>("seen-transactions", SeenTransactions.class);
 
     /** Adds what the nodes report now. It throws if one of them does not respond. */
     public static SeenTransactions update(
             RunNotes notes, ClusterConnections connections, Collection<String> nodes, Executor executor) {
-        Set<String> tables = new TreeSet<>(notes.find(NOTE, SeenTransactions.class)
-                .map(SeenTransactions::tables)
-                .orElse(Set.of()));
+        Set<String> tables =
+                new TreeSet<>(notes.find(NOTE).map(SeenTransactions::tables).orElse(Set.of()));
         TransactionTables.read(connections, nodes, executor)
                 .forEach((keyspace, names) -> names.forEach(table -> tables.add(keyspace + "." + table)));
         SeenTransactions seen = new SeenTransactions(tables);

@@ -5,6 +5,7 @@ import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.notes.Incident;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -32,6 +33,8 @@ import java.util.stream.Stream;
 @Singleton
 final class CheckUnusedKeyspacesHandler
         implements StatelessHandler<CheckUnusedKeyspaces>, StepPrecondition, RunWatcher {
+
+    private static final NoteKey<Usage> USAGE_KEY = new NoteKey<>("clients/unused", Usage.class);
 
     private final ClientSampler sampler;
 
@@ -84,7 +87,7 @@ final class CheckUnusedKeyspacesHandler
         }
         CheckUnusedKeyspaces step = open.get();
         Usage usage = context.notes()
-                .find(noteKey(step), Usage.class)
+                .find(noteKey(step))
                 .filter(last ->
                         !isEnding && context.now().isBefore(last.at().plus(ClientCheckIntervals.SHORT_QUIET_PERIOD)))
                 .orElseGet(() -> update(
@@ -144,7 +147,7 @@ final class CheckUnusedKeyspacesHandler
     }
 
     private static Usage update(CheckUnusedKeyspaces step, ClientSample sample, StepContext context) {
-        Optional<Usage> previous = context.notes().find(noteKey(step), Usage.class);
+        Optional<Usage> previous = context.notes().find(noteKey(step));
         Map<String, Map<String, Long>> counts = new TreeMap<>();
         Map<String, Instant> lastUse =
                 new TreeMap<>(previous.map(Usage::lastUse).orElse(Map.of()));
@@ -179,7 +182,7 @@ final class CheckUnusedKeyspacesHandler
                 .map(CheckUnusedKeyspaces.class::cast);
     }
 
-    private static String noteKey(CheckUnusedKeyspaces step) {
-        return "clients/unused/" + step.datacenter() + "/" + String.join(",", step.keyspaces());
+    private static NoteKey<Usage> noteKey(CheckUnusedKeyspaces step) {
+        return USAGE_KEY.child(step.datacenter(), String.join(",", step.keyspaces()));
     }
 }

@@ -7,6 +7,7 @@ import io.convoy.inventory.applications.ObservedClient;
 import io.convoy.migration.execution.applications.ApplicationProbe;
 import io.convoy.migration.execution.applications.ApplicationProbe.Verdict.Result;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
@@ -27,6 +28,9 @@ import java.util.function.Predicate;
 @Singleton
 final class DatacenterApplicationProbe implements ApplicationProbe {
 
+    private static final NoteKey<IdleClients> IDLE_CLIENTS_KEY = new NoteKey<>("clients/idle", IdleClients.class);
+    private static final NoteKey<LastSighting> LAST_SIGHTING_KEY =
+            new NoteKey<>("clients/last-sighting", LastSighting.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
 
     private final ClientSampler sampler;
@@ -115,8 +119,8 @@ final class DatacenterApplicationProbe implements ApplicationProbe {
 
     /** An answer causes an immediate poll, and any client looks idle between two close samples. */
     private static Set<String> findIdleClients(String datacenter, ClientSample sample, StepContext context) {
-        String key = "clients/idle/" + datacenter;
-        Optional<IdleClients> earlier = context.notes().find(key, IdleClients.class);
+        NoteKey<IdleClients> key = IDLE_CLIENTS_KEY.child(datacenter);
+        Optional<IdleClients> earlier = context.notes().find(key);
         if (earlier.isPresent()
                 && earlier.get()
                         .sample()
@@ -137,7 +141,7 @@ final class DatacenterApplicationProbe implements ApplicationProbe {
     }
 
     private static Verdict judge(Application application, Side from, Side to, boolean isStop, RunNotes notes) {
-        String key = "clients/last-sighting/" + application.name();
+        NoteKey<LastSighting> key = LAST_SIGHTING_KEY.child(application.name());
         List<String> remaining = describeClaimed(application, from.users());
         List<String> arrived = describeClaimed(application, to.connected());
         if (!remaining.isEmpty()) {
@@ -160,7 +164,7 @@ final class DatacenterApplicationProbe implements ApplicationProbe {
                     : Result.PROVEN.because("Uses no connection to " + from.name() + ". Connected to " + to.name()
                             + ": " + ClientMessages.joinFirstItems(arrived));
         }
-        Optional<LastSighting> last = notes.find(key, LastSighting.class);
+        Optional<LastSighting> last = notes.find(key);
         if (last.isEmpty()) {
             return Result.UNOBSERVABLE.because("No client that matches its patterns has been seen");
         }

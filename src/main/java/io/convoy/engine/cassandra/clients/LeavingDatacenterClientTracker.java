@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.clients;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.StepContext;
 import java.util.ArrayList;
@@ -15,6 +16,8 @@ import java.util.stream.Collectors;
  */
 final class LeavingDatacenterClientTracker {
 
+    private static final NoteKey<ClientActivityLog> CLIENT_ACTIVITY_LOG_KEY =
+            new NoteKey<>("clients/leaving", ClientActivityLog.class);
     private static final String INACTIVE_CLIENT_BLIND_SPOT =
             "A client that sent nothing and held no connection at any sample, such as a job with a longer period, is not seen."
                     + " Neither are a client's contact points.";
@@ -69,7 +72,7 @@ final class LeavingDatacenterClientTracker {
      * none is stored.
      */
     Optional<ClientActivityLog> findLog() {
-        return context.notes().find(logKey(), ClientActivityLog.class);
+        return context.notes().find(logKey());
     }
 
     void saveLog(ClientActivityLog log) {
@@ -91,14 +94,14 @@ final class LeavingDatacenterClientTracker {
     void recordEvidenceSinceProof(ClientActivityLog log) {
         context.notes()
                 .putMeasurement(
-                        logKey(),
+                        logKey().text(),
                         log.toMeasurement(
                                 "Clients of " + datacenter + " until its replicas were withdrawn",
                                 context,
                                 List.of(INACTIVE_CLIENT_BLIND_SPOT, ClientMessages.COMPARISON_BLIND_SPOT)));
     }
 
-    private String logKey() {
-        return "clients/leaving/" + datacenter + "/" + context.direction();
+    private NoteKey<ClientActivityLog> logKey() {
+        return CLIENT_ACTIVITY_LOG_KEY.child(datacenter, context.direction());
     }
 }

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.clients;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.RunState;
@@ -16,6 +17,10 @@ import java.util.stream.Stream;
  */
 final class NewDatacenterClientTracker {
 
+    private static final NoteKey<ClientActivityLog> CLIENT_ACTIVITY_LOG_KEY =
+            new NoteKey<>("clients/filling", ClientActivityLog.class);
+    private static final NoteKey<Verified> VERIFIED_KEY = new NoteKey<>("clients/verified", Verified.class);
+
     private final String datacenter;
     private final StepContext context;
 
@@ -31,7 +36,7 @@ final class NewDatacenterClientTracker {
     }
 
     Optional<ClientActivityLog> findLog() {
-        return context.notes().find(logKey(), ClientActivityLog.class);
+        return context.notes().find(logKey());
     }
 
     /**
@@ -48,7 +53,7 @@ final class NewDatacenterClientTracker {
                 List.of("The counters do not tell whether a read found its row.", ClientMessages.COMPARISON_BLIND_SPOT);
         context.notes()
                 .putMeasurement(
-                        logKey(),
+                        logKey().text(),
                         log.toMeasurement("Clients of " + datacenter + " before it was verified", context, blindSpots));
     }
 
@@ -69,7 +74,7 @@ final class NewDatacenterClientTracker {
     }
 
     boolean isVerified() {
-        return context.notes().find(verifiedKey(), Verified.class).isPresent();
+        return context.notes().find(verifiedKey()).isPresent();
     }
 
     /**
@@ -87,11 +92,11 @@ final class NewDatacenterClientTracker {
         context.notes().put(verifiedKey(), new Verified(context.now()));
     }
 
-    private String logKey() {
-        return "clients/filling/" + datacenter;
+    private NoteKey<ClientActivityLog> logKey() {
+        return CLIENT_ACTIVITY_LOG_KEY.child(datacenter);
     }
 
-    private String verifiedKey() {
-        return "clients/verified/" + datacenter;
+    private NoteKey<Verified> verifiedKey() {
+        return VERIFIED_KEY.child(datacenter);
     }
 }

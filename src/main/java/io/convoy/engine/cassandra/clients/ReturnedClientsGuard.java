@@ -4,6 +4,7 @@ import io.convoy.common.base.DurationText;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -35,6 +36,8 @@ import java.util.stream.Stream;
  */
 @Singleton
 final class ReturnedClientsGuard implements DeletionGuard {
+
+    private static final NoteKey<LateProof> LATE_PROOF_KEY = new NoteKey<>("clients/unproven", LateProof.class);
 
     private final ClientSampler sampler;
 
@@ -84,7 +87,7 @@ final class ReturnedClientsGuard implements DeletionGuard {
         if (!sample.unreadLiveNodes().isEmpty()) {
             return Optional.of(ClientMessages.blockOnUnreadNodes(sample.unreadLiveNodes()));
         }
-        String unprovenKey = "clients/unproven/" + datacenter + "/" + context.direction();
+        NoteKey<LateProof> unprovenKey = LATE_PROOF_KEY.child(datacenter, context.direction());
         if (storedLog.isEmpty() && !sample.nodes().isEmpty()) {
             context.notes().put(unprovenKey, new LateProof(context.now().plus(quietPeriod)));
         }
@@ -100,9 +103,8 @@ final class ReturnedClientsGuard implements DeletionGuard {
         String summary = "Clients have used " + datacenter
                 + " since the check that none is left; they would fail once its replicas are withdrawn";
         return StepObjections.raise(context, summary, objections, ClientCheckIntervals.POLL_INTERVAL)
-                .or(() -> context.notes()
-                        .find(unprovenKey, LateProof.class)
-                        .flatMap(proof -> proof.awaitEnd(datacenter, context.now())));
+                .or(() ->
+                        context.notes().find(unprovenKey).flatMap(proof -> proof.awaitEnd(datacenter, context.now())));
     }
 
     /**

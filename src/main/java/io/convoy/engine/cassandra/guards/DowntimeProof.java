@@ -3,12 +3,14 @@ package io.convoy.engine.cassandra.guards;
 import io.convoy.common.base.DurationText;
 import io.convoy.engine.cassandra.baseline.HintCounters;
 import io.convoy.engine.cassandra.baseline.HintHistory;
+import io.convoy.engine.cassandra.verify.ComparisonMemory;
 import io.convoy.engine.cassandra.verify.FinishTransactionsHandler;
 import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.migration.execution.applications.ApplicationCutover;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.NestedStep;
 import io.convoy.migration.execution.notes.GateBriefing;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -41,6 +43,14 @@ import java.util.function.BiFunction;
  */
 @Singleton
 final class DowntimeProof implements ClientGateProof {
+
+    private static final NoteKey<FinishTransactionsHandler.PaxosRepairMemory> REHEARSAL_KEY =
+            new NoteKey<>("downtime-rehearsal", FinishTransactionsHandler.PaxosRepairMemory.class);
+    private static final NoteKey<ComparisonMemory> COMPARISON_KEY =
+            new NoteKey<>("downtime-comparison", ComparisonMemory.class);
+    private static final NoteKey<RollingRestart> ROLLING_RESTART_KEY =
+            new NoteKey<>("downtime-restarts", RollingRestart.class);
+    private static final NoteKey<Preparation> PREPARATION_KEY = new NoteKey<>("downtime", Preparation.class);
 
     /** The time to see that no client is left, and that no hint is. */
     private static final Duration OBSERVATION_TIME = Duration.ofSeconds(15).plus(HintCounters.LISTING_DELAY);
@@ -79,9 +89,9 @@ final class DowntimeProof implements ClientGateProof {
     DowntimeProof(FinishTransactionsHandler transactions, VerifyDatacenterHandler comparisons) {
         this(
                 (step, context) -> step instanceof FinishTransactions finish
-                        ? NestedStep.poll(transactions, finish, context, "downtime-rehearsal/" + context.step())
+                        ? NestedStep.poll(transactions, finish, context, REHEARSAL_KEY.child(context.step()))
                         : NestedStep.poll(
-                                comparisons, (VerifyDatacenter) step, context, "downtime-comparison/" + context.step()),
+                                comparisons, (VerifyDatacenter) step, context, COMPARISON_KEY.child(context.step())),
                 comparisons::estimateRemaining);
     }
 
@@ -109,7 +119,7 @@ final class DowntimeProof implements ClientGateProof {
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         Preparation state = context.notes()
-                .find(noteKey(context), Preparation.class)
+                .find(noteKey(context))
                 .orElseGet(() -> new Preparation(Stage.REHEARSING, Duration.ZERO, context.now(), 0));
         if (context.confirmation().isPresent()
                 || ApplicationCutover.hasAnyActed(context)
@@ -132,12 +142,12 @@ final class DowntimeProof implements ClientGateProof {
     }
 
     private static RollingRestart observeRestarts(StepContext context) {
-        String key = "downtime-restarts/" + context.step();
+        NoteKey<RollingRestart> key = ROLLING_RESTART_KEY.child(context.step());
         Instant latest = HintHistory.find(context.notes())
                 .flatMap(history -> history.restartAt().values().stream().max(Instant::compareTo))
                 .orElse(Instant.EPOCH);
         RollingRestart restarts = context.notes()
-                .find(key, RollingRestart.class)
+                .find(key)
                 .map(seen -> seen.withLatest(latest))
                 .orElseGet(() -> new RollingRestart(latest, false));
         context.notes().put(key, restarts);
@@ -245,7 +255,7 @@ final class DowntimeProof implements ClientGateProof {
         context.notes().put(noteKey(context), state);
     }
 
-    private static String noteKey(StepContext context) {
-        return "downtime/" + context.step();
+    private static NoteKey<Preparation> noteKey(StepContext context) {
+        return PREPARATION_KEY.child(context.step());
     }
 }

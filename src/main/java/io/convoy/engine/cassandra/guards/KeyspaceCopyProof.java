@@ -4,6 +4,7 @@ import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -28,6 +29,8 @@ import java.util.TreeSet;
 @Singleton
 final class KeyspaceCopyProof implements ClientGateProof {
 
+    private static final NoteKey<Findings> FINDINGS_KEY = new NoteKey<>("gate-keyspaces", Findings.class);
+
     private final GuardClusterAccess clusterAccess;
 
     /**
@@ -39,11 +42,11 @@ final class KeyspaceCopyProof implements ClientGateProof {
     record Findings(Set<String> unfilled, Set<String> compared) {
 
         static Findings load(ClientCutover cutover, StepContext context) {
-            return context.notes().find(noteKey(cutover), Findings.class).orElse(new Findings(Set.of(), Set.of()));
+            return context.notes().find(noteKey(cutover)).orElse(new Findings(Set.of(), Set.of()));
         }
 
-        private static String noteKey(ClientCutover cutover) {
-            return "gate-keyspaces/" + cutover.destination();
+        private static NoteKey<Findings> noteKey(ClientCutover cutover) {
+            return FINDINGS_KEY.child(cutover.destination());
         }
     }
 

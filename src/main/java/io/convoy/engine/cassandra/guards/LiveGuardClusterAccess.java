@@ -13,10 +13,13 @@ import io.convoy.engine.cassandra.ring.GossipView;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaReader;
+import io.convoy.engine.cassandra.verify.ComparisonMemory;
+import io.convoy.engine.cassandra.verify.KeyspaceRepairProgress;
 import io.convoy.engine.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.NestedStep;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
@@ -39,9 +42,14 @@ import java.util.stream.IntStream;
 @Singleton
 final class LiveGuardClusterAccess implements GuardClusterAccess {
 
+    private static final NoteKey<ComparisonMemory> COMPARISON_KEY =
+            new NoteKey<>("guard-memory", ComparisonMemory.class);
+    private static final NoteKey<KeyspaceRepairProgress> REPAIR_KEY =
+            new NoteKey<>("guard-memory", KeyspaceRepairProgress.class);
+
     private final CassandraConnections connections;
-    private final StepHandler<VerifyDatacenter, ?> comparisonHandler;
-    private final StepHandler<RepairKeyspace, ?> repairHandler;
+    private final StepHandler<VerifyDatacenter, ComparisonMemory> comparisonHandler;
+    private final StepHandler<RepairKeyspace, KeyspaceRepairProgress> repairHandler;
     private final ToIntFunction<RunId> furthestStepLookup;
 
     @Inject
@@ -134,7 +142,8 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
 
     @Override
     public Outcome pollRepair(RepairKeyspace repair, StepContext context) {
-        return NestedStep.poll(repairHandler, repair, context, memoryKey("repair/" + repair.keyspace(), context));
+        return NestedStep.poll(
+                repairHandler, repair, context, REPAIR_KEY.child(context.step(), "repair", repair.keyspace()));
     }
 
     @Override
@@ -142,12 +151,9 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
         return furthestStepLookup.applyAsInt(run);
     }
 
-    private static String memoryKey(VerifyDatacenter comparison, StepContext context) {
-        String kind = comparison.standstill().orElse(false) ? "standstill/" : "comparison/";
-        return memoryKey(kind + comparison.datacenter() + "/" + String.join(",", comparison.keyspaces()), context);
-    }
-
-    private static String memoryKey(String subject, StepContext context) {
-        return "guard-memory/" + context.step() + "/" + subject;
+    private static NoteKey<ComparisonMemory> memoryKey(VerifyDatacenter comparison, StepContext context) {
+        String kind = comparison.standstill().orElse(false) ? "standstill" : "comparison";
+        return COMPARISON_KEY.child(
+                context.step(), kind, comparison.datacenter(), String.join(",", comparison.keyspaces()));
     }
 }

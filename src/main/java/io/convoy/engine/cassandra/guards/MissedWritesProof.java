@@ -8,6 +8,7 @@ import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.guard.ClientGateProof;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
@@ -37,6 +38,8 @@ import java.util.stream.Stream;
  */
 @Singleton
 final class MissedWritesProof implements ClientGateProof {
+
+    private static final NoteKey<Watch> WATCH_KEY = new NoteKey<>("gate-hints", Watch.class);
 
     /** The time after which a hint that is neither delivered nor listed as pending counts as lost. */
     private static final Duration VANISHED_AFTER = Duration.ofMinutes(1);
@@ -84,7 +87,7 @@ final class MissedWritesProof implements ClientGateProof {
     @Override
     public Optional<Outcome> check(ClientGate gate, Position position, StepContext context) {
         ClientCutover cutover = ClientCutover.find(position).orElseThrow();
-        Optional<Watch> stored = context.notes().find(noteKey(context), Watch.class);
+        Optional<Watch> stored = context.notes().find(noteKey(context));
         Optional<Recheck> recheck = stored.flatMap(Watch::recheck);
         Optional<Outcome> comparing = recheck.flatMap(started ->
                 cutover.compare(started.keyspaces(), started.isFull(), started.reason(), clusterAccess, context));
@@ -258,7 +261,7 @@ final class MissedWritesProof implements ClientGateProof {
         return watch;
     }
 
-    private static String noteKey(StepContext context) {
-        return "gate-hints/" + context.step();
+    private static NoteKey<Watch> noteKey(StepContext context) {
+        return WATCH_KEY.child(context.step());
     }
 }

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.guards;
 
 import io.convoy.common.base.DurationText;
 import io.convoy.migration.execution.notes.Measurement;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Instant;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.List;
  * form one table in the run's evidence report.
  */
 final class ProofLog {
+
+    private static final NoteKey<Entry> KEY = new NoteKey<>("replica-proofs", Entry.class);
 
     /**
      * A caveat for the run's evidence report: the kinds of write loss that Convoy cannot detect. A "mark" in this text
@@ -31,11 +34,11 @@ final class ProofLog {
     record Entry(String keyspace, Instant checked, String proof) {}
 
     static void recordProof(StepContext context, ReplicaRemoval removal, String proof) {
-        String prefix = keyPrefix(removal);
-        context.notes().put(prefix + removal.keyspace(), new Entry(removal.keyspace(), context.now(), proof));
+        NoteKey<Entry> key = KEY.child(removal.leavingDatacenter());
+        context.notes().put(key.child(removal.keyspace()), new Entry(removal.keyspace(), context.now(), proof));
         context.notes()
                 .putMeasurement(
-                        prefix,
+                        key.childPrefix(),
                         new Measurement(
                                 "Proofs before " + removal.leavingDatacenter() + " gave up replicas",
                                 context.now(),
@@ -43,7 +46,7 @@ final class ProofLog {
                                         + removal.remainingDatacenter() + ". If a write through "
                                         + removal.leavingDatacenter() + " could have been missed, it compared again.",
                                 List.of("keyspace", "checked", "proof"),
-                                context.notes().findAll(prefix, Entry.class).stream()
+                                context.notes().findAll(key).stream()
                                         .map(entry -> List.of(
                                                 entry.keyspace(),
                                                 DurationText.formatInstant(entry.checked()),
@@ -53,9 +56,5 @@ final class ProofLog {
                                         HINT_ASSUMPTION,
                                         "Clients are assumed to use LOCAL_ consistency levels. A write at ONE, TWO or ANY can be acknowledged by the other datacenter alone.",
                                         "A comparison does not cover waived tables, accepted rows, or the parts outside a sample. system_distributed and system_traces are not compared.")));
-    }
-
-    private static String keyPrefix(ReplicaRemoval removal) {
-        return "replica-proofs/" + removal.leavingDatacenter() + "/";
     }
 }

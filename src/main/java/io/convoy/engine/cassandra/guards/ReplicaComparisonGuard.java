@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -46,6 +47,7 @@ import java.util.stream.Stream;
 @Singleton
 final class ReplicaComparisonGuard implements DeletionGuard {
 
+    private static final NoteKey<Pass> PASS_KEY = new NoteKey<>("guard-pass", Pass.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     /** How often the counters are read during a comparison, to end one early that can no longer prove anything. */
@@ -138,7 +140,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
                             + " was down, and an operator accepted their loss");
             return Optional.empty();
         }
-        Optional<Pass> running = context.notes().find(passKey(removal, context), Pass.class);
+        Optional<Pass> running = context.notes().find(passKey(removal, context));
         if (running.isPresent()
                 && downNodes.isEmpty()
                 && context.now().isBefore(running.get().checkedAt().plus(COUNTER_INTERVAL))) {
@@ -191,8 +193,8 @@ final class ReplicaComparisonGuard implements DeletionGuard {
         return pass;
     }
 
-    private static String passKey(ReplicaRemoval removal, StepContext context) {
-        return "guard-pass/" + context.step() + "/" + removal.leavingDatacenter() + "/" + removal.keyspace();
+    private static NoteKey<Pass> passKey(ReplicaRemoval removal, StepContext context) {
+        return PASS_KEY.child(context.step(), removal.leavingDatacenter(), removal.keyspace());
     }
 
     /**

@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.settings.EffectiveSettings;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
@@ -46,7 +47,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
 
     private static final String REQUEST_TITLE = "Edit the seed lists";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
-    private static final String CLEARANCE_KEY = "cassandra/seeds";
+    private static final NoteKey<SeedClearance> CLEARANCE_KEY = new NoteKey<>("cassandra/seeds", SeedClearance.class);
     private static final int SEEDS_PER_DATACENTER = 3;
 
     private final CassandraConnections connections;
@@ -81,9 +82,8 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                             + ", and remove auto_bootstrap and initial_token from that file and from its template");
         }
         OperatorAcceptance acceptance = OperatorAcceptance.of(context);
-        Optional<String> reason = acceptance.reason().or(() -> context.notes()
-                .find(CLEARANCE_KEY, SeedClearance.class)
-                .flatMap(SeedClearance::acceptance));
+        Optional<String> reason =
+                acceptance.reason().or(() -> context.notes().find(CLEARANCE_KEY).flatMap(SeedClearance::acceptance));
         return evaluateSeeds(
                 ring.peers(),
                 readAll(clusterConnections, ring.peers()),
@@ -92,7 +92,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
 
     /** Returns the request to the operator while a node outside these datacenters has seeds only in them. */
     Optional<Outcome> checkBeforeDeparture(Set<String> leavingDatacenters, StepContext context) {
-        if (context.notes().find(CLEARANCE_KEY, SeedClearance.class).isPresent()) {
+        if (context.notes().find(CLEARANCE_KEY).isPresent()) {
             return Optional.empty();
         }
         Optional<Outcome> request = Optional.empty();

@@ -12,10 +12,12 @@ import io.convoy.engine.cassandra.ring.LostMember;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaReader;
+import io.convoy.engine.cassandra.verify.KeyspaceRepairProgress;
 import io.convoy.engine.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.migration.execution.guard.NestedStep;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.notes.LostNode;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -46,7 +48,8 @@ final class LostNodeRemoval implements StepPrecondition {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final String ROLES = "system_auth";
-    private static final String REPAIR_NOTE = "lost-member-repair";
+    private static final NoteKey<KeyspaceRepairProgress> REPAIR_NOTE =
+            new NoteKey<>("lost-member-repair", KeyspaceRepairProgress.class);
 
     private final CassandraConnections connections;
     private final RepairKeyspaceHandler repairs;

@@ -8,6 +8,7 @@ import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.RunWatcher;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
@@ -30,7 +31,7 @@ import java.util.function.Predicate;
 @Singleton
 final class ReaperPauseWatcher implements RunWatcher {
 
-    private static final String NOTE = "reaper-pause";
+    private static final NoteKey<ReaperPause> NOTE = new NoteKey<>("reaper-pause", ReaperPause.class);
     private static final int WARNING_PERCENT = 80;
     private static final int MAX_LISTED_TABLES = 5;
 
@@ -87,7 +88,7 @@ final class ReaperPauseWatcher implements RunWatcher {
 
     private ReaperPause updatePause(StepContext context) {
         Instant now = context.now();
-        Optional<ReaperPause> stored = context.notes().find(NOTE, ReaperPause.class);
+        Optional<ReaperPause> stored = context.notes().find(NOTE);
         if (stored.isPresent() && now.isBefore(stored.get().checkedAt().plus(CHECK_INTERVAL))) {
             return stored.get();
         }

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.rebuild;
 
 import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.preflight.WorkRates;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.function.DoubleSupplier;
  * @param sectors no piece is wider than the ring divided by this number; 1 leaves all ranges whole
  */
 record RangeSplit(int sectors) {
+
+    private static final NoteKey<RangeSplit> KEY = new NoteKey<>("rebuild/split", RangeSplit.class);
 
     static final RangeSplit NONE = new RangeSplit(1);
 
@@ -28,8 +31,8 @@ record RangeSplit(int sectors) {
         if (step.longestFreeze().isEmpty()) {
             return NONE;
         }
-        String key = "rebuild/split/" + context.step();
-        return context.notes().find(key, RangeSplit.class).orElseGet(() -> {
+        NoteKey<RangeSplit> key = KEY.child(context.step());
+        return context.notes().find(key).orElseGet(() -> {
             long rate = step.bytesPerSecond()
                     .orElse(WorkRates.DEFAULT.streamingRate().bytes());
             long pieceBytes = Math.max(

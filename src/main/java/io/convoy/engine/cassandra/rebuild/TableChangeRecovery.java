@@ -16,6 +16,7 @@ import io.convoy.migration.execution.guard.GateHistory;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Incident;
 import io.convoy.migration.execution.notes.Measurement;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
@@ -46,6 +47,9 @@ import java.util.stream.Stream;
  */
 final class TableChangeRecovery {
 
+    private static final NoteKey<TableChangeLog> TABLE_CHANGE_LOG_KEY =
+            new NoteKey<>("rebuild/table-changes", TableChangeLog.class);
+    private static final NoteKey<TableStates> TABLE_STATES_KEY = new NoteKey<>("rebuild/tables", TableStates.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
@@ -228,13 +232,13 @@ final class TableChangeRecovery {
     }
 
     private TableStates loadStates() {
-        return context.notes().find(statesKey(), TableStates.class).orElseThrow();
+        return context.notes().find(statesKey()).orElseThrow();
     }
 
     private void saveLog(TableChangeLog earlier, TableChangeLog log) {
         context.notes().put(logKey(), log);
         if (!log.rows().equals(earlier.rows())) {
-            context.notes().putMeasurement(logKey(), toMeasurement(log));
+            context.notes().putMeasurement(logKey().text(), toMeasurement(log));
         }
     }
 
@@ -307,14 +311,14 @@ final class TableChangeRecovery {
     }
 
     private Optional<TableChangeLog> findLog() {
-        return context.notes().find(logKey(), TableChangeLog.class);
+        return context.notes().find(logKey());
     }
 
-    private String logKey() {
-        return "rebuild/table-changes/" + context.step();
+    private NoteKey<TableChangeLog> logKey() {
+        return TABLE_CHANGE_LOG_KEY.child(context.step());
     }
 
-    private String statesKey() {
-        return "rebuild/tables/" + context.step();
+    private NoteKey<TableStates> statesKey() {
+        return TABLE_STATES_KEY.child(context.step());
     }
 }

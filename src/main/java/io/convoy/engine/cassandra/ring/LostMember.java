@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.ring;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.List;
 
@@ -10,18 +11,18 @@ import java.util.List;
  */
 public record LostMember(String address, String datacenter, String rack, List<String> keyspacesToRepair) {
 
-    private static final String PREFIX = "lost-member/";
+    private static final NoteKey<LostMember> KEY = new NoteKey<>("lost-member", LostMember.class);
 
     public LostMember {
         keyspacesToRepair = List.copyOf(keyspacesToRepair);
     }
 
     public static List<LostMember> listIn(RunNotes notes) {
-        return notes.findAll(PREFIX, LostMember.class);
+        return notes.findAll(KEY);
     }
 
     public void saveTo(RunNotes notes) {
-        notes.put(PREFIX + address, this);
+        notes.put(KEY.child(address), this);
     }
 
     public LostMember withFirstKeyspaceRepaired() {

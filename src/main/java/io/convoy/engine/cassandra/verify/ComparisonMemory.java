@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * @param openedScans how many of the scope's scanned tables, in the order of their names, have been given parts
  * @param reconciliation the repair of differing partitions that is in progress
  */
-record ComparisonMemory(
+public record ComparisonMemory(
         Map<String, KeyspaceRepairProgress> trees,
         @JsonProperty("open") Map<TablePart, SubrangeProgress> openParts,
         @JsonProperty("equal") Map<String, ComparedRows> equalRows,
@@ -45,7 +45,7 @@ record ComparisonMemory(
 
     static final int MAX_DIFFERING_ROWS = 200;
 
-    ComparisonMemory {
+    public ComparisonMemory {
         trees = Map.copyOf(trees);
         openParts = Collections.unmodifiableMap(new TreeMap<>(openParts));
         equalRows = Map.copyOf(equalRows);

@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.SchemaReader;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
@@ -36,6 +37,9 @@ record ComparisonScopes(
         RepairClusterSnapshot snapshot,
         ComparisonBaselines baselines,
         Executor executor) {
+
+    private static final NoteKey<AcceptedTables> ACCEPTED_TABLES_KEY =
+            new NoteKey<>("accepted-tables", AcceptedTables.class);
 
     /** The tables whose last comparison left out rows that changed too often. */
     record AcceptedTables(Set<String> tables) {}
@@ -171,14 +175,11 @@ record ComparisonScopes(
     }
 
     private Set<String> listAcceptedTables() {
-        return context.notes()
-                .find(acceptedKey(), AcceptedTables.class)
-                .map(AcceptedTables::tables)
-                .orElse(Set.of());
+        return context.notes().find(acceptedKey()).map(AcceptedTables::tables).orElse(Set.of());
     }
 
-    private String acceptedKey() {
-        return "accepted-tables/" + step.datacenter();
+    private NoteKey<AcceptedTables> acceptedKey() {
+        return ACCEPTED_TABLES_KEY.child(step.datacenter());
     }
 
     private Set<String> selectTables(BiPredicate<Keyspace, Keyspace.Table> condition) {

@@ -59,12 +59,12 @@ public final class FinishTransactionsHandler
      * @param scansByHostId the progress of each node's {@link PaxosScan}, on versions without a Paxos repair
      * @param tablesByKeyspace the tables to repair; empty in the memory of older releases
      */
-    record PaxosRepairMemory(
+    public record PaxosRepairMemory(
             @JsonProperty("used") List<String> keyspacesWithTransactions,
             Map<String, KeyspaceRepairProgress> byKeyspace,
             Optional<Map<String, PaxosScan.Position>> scansByHostId,
             Optional<Map<String, Set<String>>> tablesByKeyspace) {
-        PaxosRepairMemory {
+        public PaxosRepairMemory {
             keyspacesWithTransactions = List.copyOf(keyspacesWithTransactions);
             byKeyspace = Map.copyOf(byKeyspace);
         }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param attempts the failed attempts of each command, by index
  * @param coverage the token ranges and hosts behind the indexes; empty in the progress of older releases
  */
-record KeyspaceRepairProgress(
+public record KeyspaceRepairProgress(
         @JsonProperty("ring") String placementFingerprint,
         RepairSize size,
         @JsonProperty("commands") int commandCount,
@@ -24,7 +24,7 @@ record KeyspaceRepairProgress(
         @JsonProperty("tries") Map<Integer, RepairAttempts> attempts,
         Optional<CommandCoverage> coverage) {
 
-    KeyspaceRepairProgress {
+    public KeyspaceRepairProgress {
         running = Map.copyOf(running);
         attempts = Map.copyOf(attempts);
     }

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.verify;
 
 import io.convoy.common.base.Plurals;
 import io.convoy.migration.execution.notes.Measurement;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StepContext;
 import java.util.List;
@@ -16,11 +17,12 @@ import java.util.stream.Collectors;
  * @param rowsByTable the counts by {@code keyspace.table}
  */
 public record OldInconsistencies(Map<String, Long> rowsByTable) {
-    private static final String NOTE = "old-inconsistencies";
+    private static final NoteKey<OldInconsistencies> NOTE =
+            new NoteKey<>("old-inconsistencies", OldInconsistencies.class);
     private static final int MAX_NAMED_TABLES = 5;
 
     public static OldInconsistencies load(RunNotes notes) {
-        return notes.find(NOTE, OldInconsistencies.class).orElse(new OldInconsistencies(Map.of()));
+        return notes.find(NOTE).orElse(new OldInconsistencies(Map.of()));
     }
 
     static void add(Map<String, Long> rowsByTable, StepContext context) {
@@ -32,7 +34,7 @@ public record OldInconsistencies(Map<String, Long> rowsByTable) {
         context.notes().put(NOTE, new OldInconsistencies(total));
         context.notes()
                 .putMeasurement(
-                        NOTE,
+                        NOTE.text(),
                         new Measurement(
                                 "Rows on which the replicas within a datacenter disagreed",
                                 context.now(),

@@ -1,6 +1,7 @@
 package io.convoy.engine.k8ssandra.clusters;
 
 import io.convoy.engine.k8ssandra.model.Resource;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +9,7 @@ import java.util.Optional;
 /** A run's note of the old volume claims that it has kept. They are known by their uids, because a new claim can take a name. */
 record KeptClaims(List<String> uids) {
 
-    private static final String KEY = "kept-claims";
+    private static final NoteKey<KeptClaims> KEY = new NoteKey<>("kept-claims", KeptClaims.class);
 
     static void save(RunNotes notes, List<Resource> claims) {
         notes.put(
@@ -19,7 +20,7 @@ record KeptClaims(List<String> uids) {
     }
 
     static Optional<KeptClaims> find(RunNotes notes) {
-        return notes.find(KEY, KeptClaims.class);
+        return notes.find(KEY);
     }
 
     boolean contains(Resource claim) {

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.applications;
 
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.inventory.applications.ClientPatterns;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Instant;
 import java.util.List;
@@ -36,7 +37,7 @@ record ApplicationMove(
         Map<String, Long> finalEnds,
         List<String> evidence) {
 
-    private static final String KEY_PREFIX = "kafka/application-move/";
+    private static final NoteKey<ApplicationMove> KEY = new NoteKey<>("kafka/application-move", ApplicationMove.class);
 
     /** The stages of a move in either direction. An application that needs no stop skips the second and third. */
     enum Stage {
@@ -54,11 +55,11 @@ record ApplicationMove(
     }
 
     static List<ApplicationMove> listIn(RunNotes notes) {
-        return notes.findAll(KEY_PREFIX, ApplicationMove.class);
+        return notes.findAll(KEY);
     }
 
     void storeIn(RunNotes notes) {
-        notes.put(KEY_PREFIX + name, this);
+        notes.put(KEY.child(name), this);
     }
 
     boolean hasReached(Stage other) {

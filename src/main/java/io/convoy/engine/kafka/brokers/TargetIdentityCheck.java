@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.sharedcluster.PlannedTarget;
 import io.convoy.migration.execution.guard.StepPrecondition;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -37,8 +38,8 @@ import java.util.Optional;
 @Singleton
 public final class TargetIdentityCheck implements StepPrecondition {
 
-    private static final String FREE_KEY = "kafka/target-was-free";
-    private static final String IDENTIFIED_KEY = "kafka/target-was-identified";
+    private static final NoteKey<Passed> FREE_KEY = new NoteKey<>("kafka/target-was-free", Passed.class);
+    private static final NoteKey<Passed> IDENTIFIED_KEY = new NoteKey<>("kafka/target-was-identified", Passed.class);
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final KafkaConnections connections;
@@ -166,8 +167,8 @@ public final class TargetIdentityCheck implements StepPrecondition {
         return probe.probe(MigrationNodes.of(context.cluster()), target.clusterId(), target.isSeparate());
     }
 
-    private static boolean hasPassed(String key, RunNotes notes) {
-        return notes.find(key, Passed.class).isPresent();
+    private static boolean hasPassed(NoteKey<Passed> key, RunNotes notes) {
+        return notes.find(key).isPresent();
     }
 
     private static Outcome block(ForeignCluster foreign, RunNotes notes) {

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.clients;
 
 import io.convoy.engine.kafka.model.MigrationBlocker;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import java.util.List;
@@ -15,10 +16,10 @@ import java.util.stream.Stream;
 /** The consumer groups that had members before the first leader moved, with their members' hosts. */
 public record ActiveGroups(Map<String, Set<String>> hostsByGroup) {
 
-    private static final String KEY = "kafka-clients/active-groups";
+    private static final NoteKey<ActiveGroups> KEY = new NoteKey<>("kafka-clients/active-groups", ActiveGroups.class);
 
     public static void recordOnce(RunNotes notes, Supplier<List<GroupMember>> members) {
-        if (notes.find(KEY, ActiveGroups.class).isEmpty()) {
+        if (notes.find(KEY).isEmpty()) {
             notes.put(
                     KEY,
                     new ActiveGroups(members.get().stream()
@@ -29,9 +30,8 @@ public record ActiveGroups(Map<String, Set<String>> hostsByGroup) {
 
     /** Lists the groups that have lost all members. They may have died of the move, so they do not count as moved. */
     public static List<StepObjection> listVanished(RunNotes notes, Stream<GroupMember> present) {
-        Map<String, Set<String>> vanished = new TreeMap<>(notes.find(KEY, ActiveGroups.class)
-                .map(ActiveGroups::hostsByGroup)
-                .orElse(Map.of()));
+        Map<String, Set<String>> vanished =
+                new TreeMap<>(notes.find(KEY).map(ActiveGroups::hostsByGroup).orElse(Map.of()));
         present.map(GroupMember::group).forEach(vanished::remove);
         return vanished.entrySet().stream()
                 .map(group -> StepObjection.waivable(

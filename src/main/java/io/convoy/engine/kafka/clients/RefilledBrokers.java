@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.clients;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.PlannedBroker;
 import java.time.Instant;
@@ -17,14 +18,13 @@ import java.util.stream.Collectors;
  */
 public record RefilledBrokers(Map<Integer, Instant> lastSeen) {
 
-    private static final String KEY = "kafka-clients/refilled-brokers";
+    private static final NoteKey<RefilledBrokers> KEY =
+            new NoteKey<>("kafka-clients/refilled-brokers", RefilledBrokers.class);
 
     /** Adds the old brokers that have replicas now to the run's notes, and returns all that are noted. */
     public static RefilledBrokers record(StepContext context, Collection<Integer> brokers) {
-        Map<Integer, Instant> lastSeen = new TreeMap<>(context.notes()
-                .find(KEY, RefilledBrokers.class)
-                .map(RefilledBrokers::lastSeen)
-                .orElse(Map.of()));
+        Map<Integer, Instant> lastSeen = new TreeMap<>(
+                context.notes().find(KEY).map(RefilledBrokers::lastSeen).orElse(Map.of()));
         brokers.forEach(broker -> lastSeen.put(broker, context.now()));
         RefilledBrokers updated = new RefilledBrokers(lastSeen);
         if (!brokers.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.connection;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.Collections;
 import java.util.HashSet;
@@ -13,8 +14,10 @@ public record ClientIdentities(Set<String> groups, Set<String> transactionalIds)
 
     public static final ClientIdentities NONE = new ClientIdentities(Set.of(), Set.of());
 
-    private static final String MOVED_KEY = "kafka/moved-identities";
-    private static final String FOREIGN_KEY = "kafka/foreign-identities";
+    private static final NoteKey<ClientIdentities> MOVED_KEY =
+            new NoteKey<>("kafka/moved-identities", ClientIdentities.class);
+    private static final NoteKey<ClientIdentities> FOREIGN_KEY =
+            new NoteKey<>("kafka/foreign-identities", ClientIdentities.class);
 
     public ClientIdentities {
         groups = Collections.unmodifiableSet(new TreeSet<>(groups));
@@ -28,12 +31,12 @@ public record ClientIdentities(Set<String> groups, Set<String> transactionalIds)
 
     /** Returns all that the run has ever seen in the source, except other tenants' names. */
     public static ClientIdentities loadMoved(RunNotes notes) {
-        return notes.find(MOVED_KEY, ClientIdentities.class).orElse(NONE);
+        return notes.find(MOVED_KEY).orElse(NONE);
     }
 
     /** Returns those that other tenants were using in an existing destination when the run began, and later collisions. */
     public static Optional<ClientIdentities> findForeign(RunNotes notes) {
-        return notes.find(FOREIGN_KEY, ClientIdentities.class);
+        return notes.find(FOREIGN_KEY);
     }
 
     public void addToMoved(RunNotes notes) {

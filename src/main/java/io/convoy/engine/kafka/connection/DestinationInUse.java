@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.connection;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 
 /**
@@ -8,13 +9,14 @@ import io.convoy.migration.execution.notes.RunNotes;
  */
 public record DestinationInUse() {
 
-    private static final String KEY = "kafka/destination-in-use";
+    private static final NoteKey<DestinationInUse> KEY =
+            new NoteKey<>("kafka/destination-in-use", DestinationInUse.class);
 
     public static void recordIn(RunNotes notes) {
         notes.put(KEY, new DestinationInUse());
     }
 
     public static boolean isRecordedIn(RunNotes notes) {
-        return notes.find(KEY, DestinationInUse.class).isPresent();
+        return notes.find(KEY).isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.connection;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.Optional;
 
@@ -12,7 +13,7 @@ import java.util.Optional;
  */
 public record ForeignCluster(Optional<String> clusterId, String description) {
 
-    private static final String KEY = "kafka/foreign-cluster";
+    private static final NoteKey<ForeignCluster> KEY = new NoteKey<>("kafka/foreign-cluster", ForeignCluster.class);
 
     public static ForeignCluster withId(String address, String clusterId, String plannedId) {
         return new ForeignCluster(
@@ -21,7 +22,7 @@ public record ForeignCluster(Optional<String> clusterId, String description) {
     }
 
     public static Optional<ForeignCluster> find(RunNotes notes) {
-        return notes.find(KEY, ForeignCluster.class);
+        return notes.find(KEY);
     }
 
     public void recordIn(RunNotes notes) {

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.connection;
 
 import io.convoy.engine.kafka.model.InternalTopics;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,7 +25,7 @@ import org.apache.kafka.common.Uuid;
  */
 public record OwnedTopics(Map<String, String> ids, Set<String> borrowed, Set<String> pending) {
 
-    private static final String KEY = "kafka/owned-topics";
+    private static final NoteKey<OwnedTopics> KEY = new NoteKey<>("kafka/owned-topics", OwnedTopics.class);
 
     public OwnedTopics {
         ids = Collections.unmodifiableMap(new TreeMap<>(ids));
@@ -33,7 +34,7 @@ public record OwnedTopics(Map<String, String> ids, Set<String> borrowed, Set<Str
     }
 
     public static OwnedTopics load(RunNotes notes) {
-        return notes.find(KEY, OwnedTopics.class).orElseGet(() -> new OwnedTopics(Map.of(), Set.of(), Set.of()));
+        return notes.find(KEY).orElseGet(() -> new OwnedTopics(Map.of(), Set.of(), Set.of()));
     }
 
     public void save(RunNotes notes) {

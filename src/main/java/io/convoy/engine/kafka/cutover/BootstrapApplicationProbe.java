@@ -11,6 +11,7 @@ import io.convoy.inventory.applications.Application;
 import io.convoy.migration.execution.applications.ApplicationProbe;
 import io.convoy.migration.execution.applications.ApplicationProbe.Verdict.Result;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -36,6 +37,8 @@ import java.util.stream.Stream;
 @Singleton
 public final class BootstrapApplicationProbe implements ApplicationProbe {
 
+    private static final NoteKey<ApplicationWatch> APPLICATION_WATCH_KEY =
+            new NoteKey<>("kafka-clients/application", ApplicationWatch.class);
     private static final Verdict RETURN_IS_INVISIBLE =
             Result.UNOBSERVABLE.because("Brokers do not show that a client has returned to the old bootstrap list");
 
@@ -112,11 +115,10 @@ public final class BootstrapApplicationProbe implements ApplicationProbe {
         }
 
         private ApplicationWatch updateHistory(Application application, boolean usesOldList, boolean isGoingBack) {
-            String key = "kafka-clients/application/" + application.name();
+            NoteKey<ApplicationWatch> key = APPLICATION_WATCH_KEY.child(application.name());
             Instant now = context.now();
-            ApplicationWatch before = context.notes()
-                    .find(key, ApplicationWatch.class)
-                    .orElse(new ApplicationWatch(now, now, false, false, false));
+            ApplicationWatch before =
+                    context.notes().find(key).orElse(new ApplicationWatch(now, now, false, false, false));
             boolean isPresent = Stream.concat(
                             listMembers().map(GroupMember::toObservedClient),
                             watch.producers().writing().stream().map(ProducerTrace::toObservedClient))

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.cutover;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.Optional;
 import java.util.Set;
@@ -14,10 +15,11 @@ import java.util.stream.Collectors;
  */
 record ClientConfirmation(Set<String> clients, boolean includesUnobserved) {
 
-    private static final String NOTE_KEY = "kafka-clients/confirmation";
+    private static final NoteKey<ClientConfirmation> NOTE_KEY =
+            new NoteKey<>("kafka-clients/confirmation", ClientConfirmation.class);
 
     static Optional<ClientConfirmation> find(RunNotes notes) {
-        return notes.find(NOTE_KEY, ClientConfirmation.class);
+        return notes.find(NOTE_KEY);
     }
 
     static void saveTo(RunNotes notes, ClientWatch watch) {

@@ -12,6 +12,7 @@ import io.convoy.engine.kafka.cutover.ClientObservation.Kind;
 import io.convoy.engine.kafka.cutover.RequestLog.ClientSighting;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.inventory.applications.ObservedClient;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,7 +57,7 @@ record ClientWatch(
      */
     static final Duration MAX_POLL_GAP = Duration.ofMinutes(2);
 
-    private static final String NOTE_KEY = "kafka-clients/watch";
+    private static final NoteKey<ClientWatch> NOTE_KEY = new NoteKey<>("kafka-clients/watch", ClientWatch.class);
 
     /**
      * The timestamps of the observation of the old brokers' clients.
@@ -69,7 +70,7 @@ record ClientWatch(
     record WatchTimes(Instant begun, Instant quietSince, Instant polled) {}
 
     static Optional<ClientWatch> find(RunNotes notes) {
-        return notes.find(NOTE_KEY, ClientWatch.class);
+        return notes.find(NOTE_KEY);
     }
 
     void saveTo(RunNotes notes) {

@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -46,7 +47,7 @@ public class ReturnedClientsGuard implements DeletionGuard {
     private static final Duration CLEARANCE_VALIDITY = Duration.ofSeconds(30);
 
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
-    private static final String NOTE_KEY = "kafka-clients/clearance";
+    private static final NoteKey<Clearance> NOTE_KEY = new NoteKey<>("kafka-clients/clearance", Clearance.class);
 
     /**
      * The time of the latest check that found no client depending on the old brokers, and the ids of the old brokers
@@ -95,9 +96,8 @@ public class ReturnedClientsGuard implements DeletionGuard {
     @Override
     public Optional<Outcome> check(Step step, Position position, StepContext context) {
         LeaveClients cutover = findCutover(step, position).orElseThrow();
-        Optional<Clearance> clearance = context.notes()
-                .find(NOTE_KEY, Clearance.class)
-                .filter(last -> !RestoredRecord.invalidates(last.at(), context.notes()));
+        Optional<Clearance> clearance =
+                context.notes().find(NOTE_KEY).filter(last -> !RestoredRecord.invalidates(last.at(), context.notes()));
         if (clearance
                 .filter(last -> last.at().plus(CLEARANCE_VALIDITY).isAfter(context.now()))
                 .isPresent()) {

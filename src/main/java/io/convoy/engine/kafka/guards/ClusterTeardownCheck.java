@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.guards;
 
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
@@ -34,7 +35,7 @@ import java.util.function.Supplier;
  */
 record ClusterTeardownCheck(ProvisionerSelector provisioners) {
 
-    private static final String KEY_PREFIX = "kafka/teardown/";
+    private static final NoteKey<StoredProof> KEY = new NoteKey<>("kafka/teardown", StoredProof.class);
     private static final Duration IMMEDIATE_RECHECK = Duration.ofMillis(100);
 
     /**
@@ -73,9 +74,9 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
                 .filter(node -> !isDown(node.getValue()))
                 .map(Map.Entry::getKey)
                 .toList();
-        String key = KEY_PREFIX + step.datacenter();
+        NoteKey<StoredProof> key = KEY.child(step.datacenter());
         Optional<StoredProof> stored = context.notes()
-                .find(key, StoredProof.class)
+                .find(key)
                 .filter(storedProof -> !RestoredRecord.invalidates(storedProof.at(), context.notes()));
         Optional<StoredProof> proofInUse = stored.filter(
                         storedProof -> !runningNodeNames.containsAll(storedProof.runningNodes()))
@@ -136,6 +137,6 @@ record ClusterTeardownCheck(ProvisionerSelector provisioners) {
 
     /** Returns whether the datacenter's brokers may be stopping. */
     static boolean hasProof(String datacenter, RunNotes notes) {
-        return notes.find(KEY_PREFIX + datacenter, StoredProof.class).isPresent();
+        return notes.find(KEY.child(datacenter)).isPresent();
     }
 }

@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.offsets.ContentSampler;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
 import io.convoy.migration.execution.notes.Measurement;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Duration;
@@ -25,7 +26,7 @@ import java.util.function.Predicate;
  * cluster is sampled over several polls. A topic is sampled again when it has grown, or when its sample has expired.
  */
 record ContentSamples(Map<String, TopicSample> topics) {
-    private static final String KEY = "kafka/content-samples";
+    private static final NoteKey<ContentSamples> KEY = new NoteKey<>("kafka/content-samples", ContentSamples.class);
     private static final int PARTITIONS_PER_POLL = 500;
     private static final Duration EXPECTED_DELAY = Duration.ofMinutes(5);
     private static final Duration VALIDITY = Duration.ofDays(1);
@@ -71,10 +72,8 @@ record ContentSamples(Map<String, TopicSample> topics) {
                 partitions.merge(partition.topic(), 1, Integer::sum);
             }
         });
-        Map<String, TopicSample> samples = new TreeMap<>(context.notes()
-                .find(KEY, ContentSamples.class)
-                .map(ContentSamples::topics)
-                .orElse(Map.of()));
+        Map<String, TopicSample> samples = new TreeMap<>(
+                context.notes().find(KEY).map(ContentSamples::topics).orElse(Map.of()));
         // The sample of an exempt topic stays in the report, since it may be the reason for the exemption.
         samples.entrySet()
                 .removeIf(sample -> copied.containsKey(sample.getKey())
@@ -99,7 +98,7 @@ record ContentSamples(Map<String, TopicSample> topics) {
                                     result)));
             ContentSamples updated = new ContentSamples(Map.copyOf(samples));
             context.notes().put(KEY, updated);
-            context.notes().putMeasurement(KEY, updated.toMeasurement(context.now()));
+            context.notes().putMeasurement(KEY.text(), updated.toMeasurement(context.now()));
         }
         samples.keySet().retainAll(copied.keySet());
         Map<String, String> differences = new TreeMap<>();

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.guards;
 import io.convoy.engine.kafka.acls.LoginRights;
 import io.convoy.engine.kafka.acls.TopicVisibility;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Duration;
@@ -17,6 +18,8 @@ import java.util.Set;
  */
 record HiddenTopics(List<String> names) {
 
+    private static final NoteKey<HiddenTopics> KEY = new NoteKey<>("kafka/hidden-topics", HiddenTopics.class);
+
     static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
     /**
@@ -25,11 +28,9 @@ record HiddenTopics(List<String> names) {
      */
     static TopicVisibility readVisibility(
             ClusterContents contents, Collection<Integer> brokers, String datacenter, StepContext context) {
-        String key = "kafka/hidden-topics/" + datacenter;
-        List<String> knownTopics = context.notes()
-                .find(key, HiddenTopics.class)
-                .map(HiddenTopics::names)
-                .orElse(List.of());
+        NoteKey<HiddenTopics> key = KEY.child(datacenter);
+        List<String> knownTopics =
+                context.notes().find(key).map(HiddenTopics::names).orElse(List.of());
         TopicVisibility visibility = contents.readVisibility(brokers, Set.copyOf(knownTopics));
         context.notes().put(key, new HiddenTopics(List.copyOf(visibility.hidden())));
         // While brokers are stopping, only some log directories can be read. Store such a result under a separate key,

@@ -7,6 +7,7 @@ import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.twoclusters.EndOffsets;
 import io.convoy.migration.execution.guard.DeletionGuard;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -41,7 +42,7 @@ import java.util.function.Function;
 @Singleton
 public final class MirrorRollbackGuard implements DeletionGuard {
 
-    private static final String BASELINE_KEY = "kafka/ends-after-mirror";
+    private static final NoteKey<Baseline> BASELINE_KEY = new NoteKey<>("kafka/ends-after-mirror", Baseline.class);
 
     private final ClusterContents.Factory clusters;
     private final ClusterTeardownCheck teardown;
@@ -144,7 +145,7 @@ public final class MirrorRollbackGuard implements DeletionGuard {
     }
 
     private static Baseline getOrCreateBaseline(Map<PartitionId, LogSpan> logs, StepContext context) {
-        return context.notes().find(BASELINE_KEY, Baseline.class).orElseGet(() -> {
+        return context.notes().find(BASELINE_KEY).orElseGet(() -> {
             Map<String, Long> ends = new TreeMap<>();
             logs.forEach((partition, log) -> ends.put(partition.toString(), log.end()));
             Baseline newBaseline = new Baseline(ends, context.now());

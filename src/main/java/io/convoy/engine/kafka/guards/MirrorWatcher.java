@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.twoclusters.MirrorHistory;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
 import io.convoy.engine.kafka.twoclusters.MirrorSettings;
 import io.convoy.migration.execution.guard.RunWatcher;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -26,7 +27,7 @@ import java.util.Optional;
 @Singleton
 public final class MirrorWatcher implements RunWatcher {
 
-    private static final String KEY = "kafka/next-mirror-reading";
+    private static final NoteKey<NextReading> KEY = new NoteKey<>("kafka/next-mirror-reading", NextReading.class);
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
     private static final Duration INTERVAL_PER_PARTITION = Duration.ofMillis(2);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofMinutes(1);
@@ -62,7 +63,7 @@ public final class MirrorWatcher implements RunWatcher {
 
     private static boolean isDue(StepContext context) {
         return context.notes()
-                .find(KEY, NextReading.class)
+                .find(KEY)
                 .filter(next -> context.now().isBefore(next.at()))
                 .isEmpty();
     }

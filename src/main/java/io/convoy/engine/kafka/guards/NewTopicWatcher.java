@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.twoclusters.PositionRecorder;
 import io.convoy.engine.kafka.twoclusters.SettingsSync;
 import io.convoy.engine.kafka.twoclusters.TenantTopicAligner;
 import io.convoy.migration.execution.guard.RunWatcher;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -27,7 +28,7 @@ import java.util.Optional;
 @Singleton
 public final class NewTopicWatcher implements RunWatcher {
 
-    private static final String KEY = "kafka/next-topic-check";
+    private static final NoteKey<NextCheck> KEY = new NoteKey<>("kafka/next-topic-check", NextCheck.class);
     private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final Duration BUSY_INTERVAL = Duration.ofSeconds(2);
 
@@ -47,7 +48,7 @@ public final class NewTopicWatcher implements RunWatcher {
                 && position.startedSteps(MirrorTopics.class).findAny().isPresent()
                 && position.completedSteps(RetireNodes.class).findAny().isEmpty()
                 && context.notes()
-                        .find(KEY, NextCheck.class)
+                        .find(KEY)
                         .filter(next -> context.now().isBefore(next.at()))
                         .isEmpty()) {
             position.completedSteps(MakeTopics.class)

@@ -14,6 +14,7 @@ import io.convoy.engine.kafka.reassignment.ReassignmentScheduler;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.ClientTrial;
 import io.convoy.migration.execution.notes.Incident;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
@@ -49,8 +50,9 @@ import java.util.stream.Stream;
 public record LeaderTrials(
         MovePartitions step, StepContext context, LiveCluster cluster, KafkaView view, Supplier<Assignment> originals) {
 
-    private static final String BATCH_NOTE = "leader-trials/batch";
-    private static final String RETREAT_NOTE = "leader-trials/retreat";
+    private static final NoteKey<TrialBatch> BATCH_NOTE = new NoteKey<>("leader-trials/batch", TrialBatch.class);
+    private static final NoteKey<LeaderRetreat> RETREAT_NOTE =
+            new NoteKey<>("leader-trials/retreat", LeaderRetreat.class);
     private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(2);
 
     /**
@@ -61,7 +63,7 @@ public record LeaderTrials(
      */
     public Optional<Outcome> supervise(Instant now) {
         ClientTrial.begin(context.notes(), context.step());
-        Optional<LeaderRetreat> retreat = context.notes().find(RETREAT_NOTE, LeaderRetreat.class);
+        Optional<LeaderRetreat> retreat = context.notes().find(RETREAT_NOTE);
         if (retreat.isPresent()) {
             return retreat.map(this::continueRetreat);
         }
@@ -215,7 +217,7 @@ public record LeaderTrials(
 
     private TrialBatch loadBatch() {
         return context.notes()
-                .find(BATCH_NOTE, TrialBatch.class)
+                .find(BATCH_NOTE)
                 .orElseGet(() -> TrialBatch.first(step.destination().size()));
     }
 

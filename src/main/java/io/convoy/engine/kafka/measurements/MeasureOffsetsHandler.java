@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.inventory.model.ExistingTarget;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -28,7 +29,7 @@ import java.util.List;
 @Singleton
 public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
 
-    private static final String BASELINE_KEY_PREFIX = "kafka-offsets/";
+    private static final NoteKey<OffsetSnapshot> BASELINE_KEY = new NoteKey<>("kafka-offsets", OffsetSnapshot.class);
     private static final String SHARED_CLUSTER_NAME = "the cluster";
 
     private static final List<String> TWO_CLUSTER_BLIND_SPOTS =
@@ -65,12 +66,11 @@ public class MeasureOffsetsHandler implements StatelessHandler<MeasureOffsets> {
                 : reader.read(context.now());
         RunNotes notes = context.notes();
         if (step.baseline()) {
-            notes.put(BASELINE_KEY_PREFIX + cluster, snapshot);
+            notes.put(BASELINE_KEY.child(cluster), snapshot);
             notes.putMeasurement("topics/" + cluster, OffsetComparison.describeBaseline(cluster, snapshot));
             return List.of(OffsetComparison.describeSize(cluster, snapshot));
         }
-        OffsetComparison comparison = new OffsetComparison(
-                cluster, notes.find(BASELINE_KEY_PREFIX + cluster, OffsetSnapshot.class), snapshot);
+        OffsetComparison comparison = new OffsetComparison(cluster, notes.find(BASELINE_KEY.child(cluster)), snapshot);
         List<String> blindSpots = step.datacenters().isEmpty() ? describeAcks(admin, context) : TWO_CLUSTER_BLIND_SPOTS;
         notes.putMeasurement("topics/" + cluster, comparison.measureTopics(blindSpots));
         notes.putMeasurement("groups/" + cluster, comparison.measureGroups());

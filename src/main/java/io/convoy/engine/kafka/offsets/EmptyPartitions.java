@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.offsets;
 
 import io.convoy.common.base.Digest;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.HashMap;
 import java.util.List;
@@ -14,12 +15,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  * continues at their start, although a record may arrive just after it has stopped.
  */
 record EmptyPartitions(Map<String, List<Integer>> partitionsByTopic) {
-    private static final String PREFIX = "kafka/empty-partitions/";
+    private static final NoteKey<EmptyPartitions> KEY = new NoteKey<>("kafka/empty-partitions", EmptyPartitions.class);
 
     static void save(RunNotes notes, String group, List<PartitionId> partitions) {
         if (!partitions.isEmpty()) {
             notes.put(
-                    PREFIX + Digest.of(group),
+                    KEY.child(Digest.of(group)),
                     new EmptyPartitions(partitions.stream()
                             .collect(Collectors.groupingBy(
                                     PartitionId::topic,
@@ -31,7 +32,7 @@ record EmptyPartitions(Map<String, List<Integer>> partitionsByTopic) {
     static Map<PartitionId, OffsetAndMetadata> addTo(
             Map<PartitionId, OffsetAndMetadata> committed, RunNotes notes, String group) {
         Map<PartitionId, OffsetAndMetadata> offsets = new HashMap<>(committed);
-        notes.find(PREFIX + Digest.of(group), EmptyPartitions.class)
+        notes.find(KEY.child(Digest.of(group)))
                 .map(EmptyPartitions::partitionsByTopic)
                 .orElse(Map.of())
                 .forEach((topic, partitions) -> partitions.forEach(

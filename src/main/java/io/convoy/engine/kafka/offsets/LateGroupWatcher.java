@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.connection.LiveTopicLogs;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.migration.execution.guard.RunWatcher;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -26,7 +27,8 @@ import java.util.stream.Collectors;
  */
 @Singleton
 public final class LateGroupWatcher implements RunWatcher {
-    private static final String KEY = "kafka/next-late-group-check";
+    private static final NoteKey<NextGroupCheck> KEY =
+            new NoteKey<>("kafka/next-late-group-check", NextGroupCheck.class);
     private static final Duration INTERVAL = Duration.ofSeconds(30);
 
     private final KafkaConnections connections;
@@ -54,7 +56,7 @@ public final class LateGroupWatcher implements RunWatcher {
 
     private static boolean isDue(StepContext context) {
         return context.notes()
-                .find(KEY, NextGroupCheck.class)
+                .find(KEY)
                 .filter(next -> context.now().isBefore(next.at()))
                 .isEmpty();
     }

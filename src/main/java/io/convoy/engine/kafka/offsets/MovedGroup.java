@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.offsets;
 import io.convoy.common.base.Digest;
 import io.convoy.engine.kafka.connection.GroupOffsetAdmin;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Instant;
 import java.util.Map;
@@ -18,10 +19,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  */
 record MovedGroup(
         boolean forward, Map<String, String> left, Map<String, String> given, Instant at, String detail, long rereads) {
-    private static final String PREFIX = "kafka/moved-group/";
+    private static final NoteKey<MovedGroup> KEY = new NoteKey<>("kafka/moved-group", MovedGroup.class);
 
     static Optional<MovedGroup> find(RunNotes notes, String group) {
-        return notes.find(toKey(group), MovedGroup.class);
+        return notes.find(toKey(group));
     }
 
     /** Returns the note of a move back that changes no offset. */
@@ -34,8 +35,8 @@ record MovedGroup(
     }
 
     /** A group's name may be of any length and contain any character. */
-    private static String toKey(String group) {
-        return PREFIX + Digest.of(group);
+    private static NoteKey<MovedGroup> toKey(String group) {
+        return KEY.child(Digest.of(group));
     }
 
     static Map<String, String> digest(Map<PartitionId, OffsetAndMetadata> offsets) {

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.partitions;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Instant;
 import java.util.List;
@@ -12,11 +13,11 @@ import java.util.stream.Stream;
  */
 record LagBaseline(Instant sampledAt, List<Long> counts) {
 
-    private static final String KEY = "kafka/lag-baseline";
+    private static final NoteKey<LagBaseline> KEY = new NoteKey<>("kafka/lag-baseline", LagBaseline.class);
     private static final int MAX_SAMPLES = 60;
 
     static LagBaseline load(RunNotes notes) {
-        return notes.find(KEY, LagBaseline.class).orElseGet(() -> new LagBaseline(Instant.EPOCH, List.of()));
+        return notes.find(KEY).orElseGet(() -> new LagBaseline(Instant.EPOCH, List.of()));
     }
 
     void saveTo(RunNotes notes) {

@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.migration.execution.guard.RunWatcher;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepOverride;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -27,7 +28,7 @@ import org.jboss.logging.Logger;
 public final class LateReplicaWatcher implements RunWatcher {
 
     private static final Logger LOG = Logger.getLogger(LateReplicaWatcher.class);
-    private static final String KEY = "kafka/late-replicas";
+    private static final NoteKey<Drain> KEY = new NoteKey<>("kafka/late-replicas", Drain.class);
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(3);
     private static final Duration INTERVAL_PER_REPLICA = Duration.ofMillis(1);
     private static final Duration INTERVAL_AFTER_FAILURE = Duration.ofSeconds(30);
@@ -51,9 +52,7 @@ public final class LateReplicaWatcher implements RunWatcher {
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
         return findCompletedMove(position, context).flatMap(step -> {
-            Drain drain = context.notes()
-                    .find(KEY, Drain.class)
-                    .orElseGet(() -> new Drain(context.now(), false, Optional.empty()));
+            Drain drain = context.notes().find(KEY).orElseGet(() -> new Drain(context.now(), false, Optional.empty()));
             if (!context.now().isBefore(drain.nextPoll())) {
                 drain = poll(step, drain.isMoving(), context);
                 context.notes().put(KEY, drain);

@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.model.PartitionState;
 import io.convoy.engine.kafka.throttle.ThrottleContext;
 import io.convoy.engine.kafka.throttle.ThrottleManager;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.Tuning;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
@@ -17,17 +18,14 @@ import java.util.Optional;
  */
 record TunedThrottle(Optional<Long> bytesPerSecond) {
 
-    private static final String KEY = "tuned-throttle";
+    private static final NoteKey<TunedThrottle> KEY = new NoteKey<>("tuned-throttle", TunedThrottle.class);
 
     /** Applies a changed throttle to the running copies, and returns the step with the throttle for further ones. */
     static MovePartitions apply(
             MovePartitions planned, StepContext context, LiveCluster liveCluster, ThrottleManager throttleManager) {
         Optional<Long> tuned = Tuning.findThrottle(context.notes(), Optional.empty());
         Optional<Long> rate = tuned.or(planned::throttleBytesPerSecond);
-        if (!context.notes()
-                .find(KEY, TunedThrottle.class)
-                .flatMap(TunedThrottle::bytesPerSecond)
-                .equals(tuned)) {
+        if (!context.notes().find(KEY).flatMap(TunedThrottle::bytesPerSecond).equals(tuned)) {
             ThrottleContext throttleContext =
                     new ThrottleContext(context.cluster().name(), liveCluster, liveCluster.readState());
             boolean isApplied = rate.isPresent()

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.services;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.model.KafkaService;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
@@ -17,12 +18,15 @@ import java.util.Optional;
  */
 record ServiceBaseline(PlannedService service, StepContext context, ServiceCluster.Factory clusters) {
 
+    private static final NoteKey<Connectors> CONNECTORS_KEY = new NoteKey<>("kafka/service", Connectors.class);
+    private static final NoteKey<SchemaScan> SCHEMAS_KEY = new NoteKey<>("kafka/service", SchemaScan.class);
+
     static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
 
     private static final Duration SCAN_INTERVAL = Duration.ofMillis(200);
 
     Optional<Connectors> findConnectors() {
-        return context.notes().find(noteKey(), Connectors.class);
+        return context.notes().find(CONNECTORS_KEY.child(service.name()));
     }
 
     Optional<SchemaCatalog> findSchemas() {
@@ -30,7 +34,7 @@ record ServiceBaseline(PlannedService service, StepContext context, ServiceClust
     }
 
     private Optional<SchemaScan> findScan() {
-        return context.notes().find(noteKey(), SchemaScan.class);
+        return context.notes().find(SCHEMAS_KEY.child(service.name()));
     }
 
     boolean isComplete() {
@@ -42,12 +46,14 @@ record ServiceBaseline(PlannedService service, StepContext context, ServiceClust
     /** Reads the service, adds what is new to the baseline, and returns why that failed; empty if it succeeded. */
     Optional<ServiceUnavailableException> refresh(ServiceApi api) {
         try {
-            context.notes()
-                    .put(
-                            noteKey(),
-                            service.kind() == KafkaService.Kind.CONNECT
-                                    ? readConnectors(api)
-                                    : findScan().orElse(SchemaScan.START).advance(api));
+            if (service.kind() == KafkaService.Kind.CONNECT) {
+                context.notes().put(CONNECTORS_KEY.child(service.name()), readConnectors(api));
+            } else {
+                context.notes()
+                        .put(
+                                SCHEMAS_KEY.child(service.name()),
+                                findScan().orElse(SchemaScan.START).advance(api));
+            }
             return Optional.empty();
         } catch (ServiceUnavailableException e) {
             return Optional.of(e);
@@ -83,9 +89,5 @@ record ServiceBaseline(PlannedService service, StepContext context, ServiceClust
                                 service.name(),
                                 String.valueOf(failure.get().getMessage()))),
                         POLL_INTERVAL);
-    }
-
-    private String noteKey() {
-        return "kafka/service/" + service.name();
     }
 }

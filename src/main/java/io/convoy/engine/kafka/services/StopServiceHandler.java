@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
@@ -31,6 +32,9 @@ import java.util.Optional;
  */
 @Singleton
 class StopServiceHandler implements StepHandler<StopService, MirrorCatchUp.Mark> {
+
+    private static final NoteKey<ServiceOutage> SERVICE_OUTAGE_KEY =
+            new NoteKey<>("kafka/service-outage", ServiceOutage.class);
 
     /** A shorter outage may be a restart. */
     static final Duration MIN_OUTAGE = Duration.ofSeconds(30);
@@ -104,7 +108,7 @@ class StopServiceHandler implements StepHandler<StopService, MirrorCatchUp.Mark>
         if (api.isEmpty() || !baseline.isComplete()) {
             return owner.awaitConfirmation(instruction);
         }
-        String noteKey = "kafka/service-outage/" + service.name();
+        NoteKey<ServiceOutage> noteKey = SERVICE_OUTAGE_KEY.child(service.name());
         if (failure.filter(ServiceUnavailableException::isConnectionRefused).isPresent()) {
             return awaitLastingOutage(service, noteKey, context);
         }
@@ -117,9 +121,9 @@ class StopServiceHandler implements StepHandler<StopService, MirrorCatchUp.Mark>
                         "the " + service.describe() + " answers at " + api.get().url()));
     }
 
-    private static Optional<Outcome> awaitLastingOutage(PlannedService service, String noteKey, StepContext context) {
-        ServiceOutage outage =
-                context.notes().find(noteKey, ServiceOutage.class).orElseGet(() -> new ServiceOutage(context.now()));
+    private static Optional<Outcome> awaitLastingOutage(
+            PlannedService service, NoteKey<ServiceOutage> noteKey, StepContext context) {
+        ServiceOutage outage = context.notes().find(noteKey).orElseGet(() -> new ServiceOutage(context.now()));
         context.notes().put(noteKey, outage);
         return context.now().isBefore(outage.since().plus(MIN_OUTAGE))
                 ? Optional.of(Outcome.waiting(

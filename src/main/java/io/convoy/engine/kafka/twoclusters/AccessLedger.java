@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.twoclusters;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.Collections;
 import java.util.Optional;
@@ -20,7 +21,7 @@ record AccessLedger(Set<String> copied, Set<String> confirmed) {
 
     static final AccessLedger EMPTY = new AccessLedger(Set.of(), Set.of());
 
-    private static final String KEY = "kafka/copied-access";
+    private static final NoteKey<AccessLedger> KEY = new NoteKey<>("kafka/copied-access", AccessLedger.class);
 
     AccessLedger {
         copied = Collections.unmodifiableSet(new TreeSet<>(copied));
@@ -28,7 +29,7 @@ record AccessLedger(Set<String> copied, Set<String> confirmed) {
     }
 
     static Optional<AccessLedger> find(RunNotes notes) {
-        return notes.find(KEY, AccessLedger.class);
+        return notes.find(KEY);
     }
 
     void save(RunNotes notes) {

@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.DestinationInUse;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.MigrationBlocker;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -105,10 +106,11 @@ class AwaitTargetConsumersHandler implements StatelessHandler<ReadThere> {
      */
     record Subscriptions(Map<String, Set<String>> topicsByGroup) {
 
-        private static final String NOTE_KEY = "kafka/subscriptions";
+        private static final NoteKey<Subscriptions> NOTE_KEY =
+                new NoteKey<>("kafka/subscriptions", Subscriptions.class);
 
         static Subscriptions find(RunNotes notes) {
-            return notes.find(NOTE_KEY, Subscriptions.class).orElseGet(() -> new Subscriptions(Map.of()));
+            return notes.find(NOTE_KEY).orElseGet(() -> new Subscriptions(Map.of()));
         }
 
         static void recordAssignments(List<GroupState> groups, RunNotes notes) {

@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.migration.execution.notes.Measurement;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Duration;
@@ -28,6 +29,9 @@ import java.util.TreeMap;
  */
 public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
 
+    private static final NoteKey<TopicIds> TOPIC_IDS_KEY = new NoteKey<>("kafka/topic-ids", TopicIds.class);
+    private static final NoteKey<EndOffsets> KEY = new NoteKey<>("kafka/end-offsets", EndOffsets.class);
+
     /**
      * The last known end of one topic.
      *
@@ -50,8 +54,8 @@ public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
      */
     public static EndOffsets observe(
             String datacenter, Map<PartitionId, LogSpan> logs, Set<String> drainedTopics, StepContext context) {
-        String key = noteKey(datacenter);
-        Optional<EndOffsets> previous = context.notes().find(key, EndOffsets.class);
+        NoteKey<EndOffsets> key = noteKey(datacenter);
+        Optional<EndOffsets> previous = context.notes().find(key);
         Map<String, TopicEnd> topics = new HashMap<>();
         new ConsumptionSnapshot(logs, List.of()).endOffsetSums().forEach((name, end) -> {
             TopicEnd topicEnd = previous.map(note -> note.topics().get(name))
@@ -72,10 +76,10 @@ public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
      * the old one was drained. Call it between reading the offsets and {@link #observe}.
      */
     public static void forgetRecreatedTopics(String datacenter, Map<String, String> topicIds, RunNotes notes) {
-        String idsKey = "kafka/topic-ids/" + datacenter;
-        Map<String, String> knownIds = new TreeMap<>(
-                notes.find(idsKey, TopicIds.class).map(TopicIds::ids).orElse(Map.of()));
-        notes.find(noteKey(datacenter), EndOffsets.class).ifPresent(stored -> {
+        NoteKey<TopicIds> idsKey = TOPIC_IDS_KEY.child(datacenter);
+        Map<String, String> knownIds =
+                new TreeMap<>(notes.find(idsKey).map(TopicIds::ids).orElse(Map.of()));
+        notes.find(noteKey(datacenter)).ifPresent(stored -> {
             Map<String, TopicEnd> kept = new HashMap<>(stored.topics());
             topicIds.forEach((topic, id) -> {
                 if (!knownIds.getOrDefault(topic, id).equals(id)) {
@@ -88,8 +92,8 @@ public record EndOffsets(Instant firstRead, Map<String, TopicEnd> topics) {
         notes.put(idsKey, new TopicIds(knownIds));
     }
 
-    private static String noteKey(String datacenter) {
-        return "kafka/end-offsets/" + datacenter;
+    private static NoteKey<EndOffsets> noteKey(String datacenter) {
+        return KEY.child(datacenter);
     }
 
     /** Returns for how long no topic has changed. */

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.twoclusters;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.inventory.model.Provisioning;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
@@ -21,7 +22,7 @@ public record MirrorCodec(String name) {
     public static final String SETTING = "compression.type";
     public static final MirrorCodec NONE = new MirrorCodec("none");
 
-    private static final String KEY = "kafka/mirror-codec";
+    private static final NoteKey<MirrorCodec> KEY = new NoteKey<>("kafka/mirror-codec", MirrorCodec.class);
     private static final Set<String> CODECS = Set.of("gzip", "snappy", "lz4", "zstd");
 
     /** Returns the choice in {@code target.topicSettings} or, for a new cluster, in {@code target.settings}. */
@@ -38,7 +39,7 @@ public record MirrorCodec(String name) {
     }
 
     static void recordPlanned(Position position, RunNotes notes) {
-        if (notes.find(KEY, MirrorCodec.class).isEmpty()) {
+        if (notes.find(KEY).isEmpty()) {
             position.startedSteps(ProvisionNodes.class)
                     .flatMap(step -> Stream.ofNullable(step.settings().get(propertyFor(step.datacenter()))))
                     .findFirst()
@@ -48,8 +49,7 @@ public record MirrorCodec(String name) {
 
     static ProvisionNodes applyPlanned(ProvisionNodes workers, RunNotes notes) {
         Map<String, String> settings = new TreeMap<>(workers.settings());
-        notes.find(KEY, MirrorCodec.class)
-                .ifPresent(codec -> settings.put(propertyFor(workers.datacenter()), codec.name()));
+        notes.find(KEY).ifPresent(codec -> settings.put(propertyFor(workers.datacenter()), codec.name()));
         return new ProvisionNodes(
                 workers.datacenter(), workers.software(), workers.version(), workers.nodes(), settings);
     }

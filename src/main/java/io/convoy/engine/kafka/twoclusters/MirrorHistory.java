@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.twoclusters;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.connection.TopicLogs;
 import io.convoy.migration.execution.notes.Measurement;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Instant;
@@ -29,7 +30,7 @@ public record MirrorHistory(Instant since, boolean initialCopy, Map<String, Topi
             "MirrorMaker does not repair an incomplete copy: roll back and start again while"
                     + " that is possible, or have the topic's owner restore the missing records in the destination.";
 
-    private static final String KEY = "kafka/mirror-history";
+    private static final NoteKey<MirrorHistory> KEY = new NoteKey<>("kafka/mirror-history", MirrorHistory.class);
 
     public MirrorHistory {
         topics = Collections.unmodifiableMap(new TreeMap<>(topics));
@@ -37,14 +38,12 @@ public record MirrorHistory(Instant since, boolean initialCopy, Map<String, Topi
 
     /** Returns whether the stored history, if there is one, is still in the initial copy. */
     static boolean isInitialCopy(RunNotes notes) {
-        return notes.find(KEY, MirrorHistory.class)
-                .filter(MirrorHistory::initialCopy)
-                .isPresent();
+        return notes.find(KEY).filter(MirrorHistory::initialCopy).isPresent();
     }
 
     /** Adds a reading to the run's history, updates the run's report, and returns the result. */
     public static MirrorHistory observe(MirrorReading reading, boolean isInitialCopy, StepContext context) {
-        Optional<MirrorHistory> previous = context.notes().find(KEY, MirrorHistory.class);
+        Optional<MirrorHistory> previous = context.notes().find(KEY);
         Map<String, TopicHistory> topics =
                 new TreeMap<>(previous.map(MirrorHistory::topics).orElse(Map.of()));
         Map<String, List<PartitionHistory.Reading>> readings = reading.groupByTopic();
@@ -59,7 +58,7 @@ public record MirrorHistory(Instant since, boolean initialCopy, Map<String, Topi
         MirrorHistory updated =
                 new MirrorHistory(previous.map(MirrorHistory::since).orElse(context.now()), isInitialCopy, topics);
         context.notes().put(KEY, updated);
-        context.notes().putMeasurement(KEY, updated.toMeasurement(context.now()));
+        context.notes().putMeasurement(KEY.text(), updated.toMeasurement(context.now()));
         return updated;
     }
 

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.twoclusters;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.List;
 import java.util.Set;
@@ -12,10 +13,10 @@ import org.apache.kafka.common.acl.AclBinding;
  */
 public record OwnedAcls(Set<String> names) {
 
-    private static final String KEY = "kafka/owned-acls";
+    private static final NoteKey<OwnedAcls> KEY = new NoteKey<>("kafka/owned-acls", OwnedAcls.class);
 
     public static OwnedAcls load(RunNotes notes) {
-        return notes.find(KEY, OwnedAcls.class).orElseGet(() -> new OwnedAcls(Set.of()));
+        return notes.find(KEY).orElseGet(() -> new OwnedAcls(Set.of()));
     }
 
     /** Stores the entries' names, and returns whether any is new. */

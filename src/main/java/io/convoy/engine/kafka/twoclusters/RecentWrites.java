@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.twoclusters;
 
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,8 @@ import java.util.TreeMap;
  * <p>A check that needs the last record must not use this estimate.
  */
 public record RecentWrites(TimedEnds older, TimedEnds newer) {
+
+    private static final NoteKey<RecentWrites> KEY = new NoteKey<>("kafka/recent-writes", RecentWrites.class);
 
     static final Duration PERIOD = Duration.ofSeconds(10);
 
@@ -36,8 +39,8 @@ public record RecentWrites(TimedEnds older, TimedEnds newer) {
     }
 
     private static RecentWrites observe(Map<PartitionId, LogSpan> logs, String datacenter, StepContext context) {
-        String key = "kafka/recent-writes/" + datacenter + "/" + context.step().value();
-        RecentWrites stored = context.notes().find(key, RecentWrites.class).orElse(null);
+        NoteKey<RecentWrites> key = KEY.child(datacenter, context.step().value());
+        RecentWrites stored = context.notes().find(key).orElse(null);
         if (stored != null && context.now().isBefore(stored.newer().at().plus(PERIOD))) {
             return stored;
         }

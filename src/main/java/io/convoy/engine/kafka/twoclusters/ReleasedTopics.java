@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.twoclusters;
 
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.migration.execution.applications.ApplicationStatus;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
@@ -21,7 +22,7 @@ import java.util.function.Predicate;
  */
 public record ReleasedTopics(boolean all, boolean services, Optional<Set<String>> ofApplications) {
 
-    private static final String KEY = "kafka/released-topics";
+    private static final NoteKey<ReleasedTopics> KEY = new NoteKey<>("kafka/released-topics", ReleasedTopics.class);
     private static final Set<String> PRODUCER_GATES = Set.of("start-producers", "switch-producers");
 
     /** Records the releases that follow from the run's position. */
@@ -54,8 +55,7 @@ public record ReleasedTopics(boolean all, boolean services, Optional<Set<String>
     }
 
     private static ReleasedTopics load(RunNotes notes) {
-        return notes.find(KEY, ReleasedTopics.class)
-                .orElseGet(() -> new ReleasedTopics(false, false, Optional.empty()));
+        return notes.find(KEY).orElseGet(() -> new ReleasedTopics(false, false, Optional.empty()));
     }
 
     private void save(RunNotes notes) {

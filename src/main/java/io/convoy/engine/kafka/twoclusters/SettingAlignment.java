@@ -7,6 +7,7 @@ import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
@@ -35,10 +36,12 @@ import org.jspecify.annotations.Nullable;
 final class SettingAlignment {
 
     private static final Duration BLOCKED_POLL_INTERVAL = Duration.ofSeconds(10);
-    private static final String CONFIGURED_KEY = "kafka/configured-topics";
+    private static final NoteKey<TopicNames> CONFIGURED_KEY =
+            new NoteKey<>("kafka/configured-topics", TopicNames.class);
 
     /** Convoy 0.3.0 listed here the topics that it had created but not yet configured. */
-    private static final String UNFINISHED_KEY = "kafka/unfinished-topics";
+    private static final NoteKey<TopicNames> UNFINISHED_KEY =
+            new NoteKey<>("kafka/unfinished-topics", TopicNames.class);
 
     record TopicNames(Set<String> names) {}
 
@@ -153,8 +156,8 @@ final class SettingAlignment {
                 });
     }
 
-    private Optional<Set<String>> findNames(String key) {
-        return context.notes().find(key, TopicNames.class).map(TopicNames::names);
+    private Optional<Set<String>> findNames(NoteKey<TopicNames> key) {
+        return context.notes().find(key).map(TopicNames::names);
     }
 
     /** Topics that exist before the first comparison may be in use. */

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.twoclusters;
 
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.StepContext;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +12,7 @@ import java.util.TreeSet;
 /** The topic settings that one step has changed in the destination, for its evidence. */
 record SettingChanges(List<String> changes) {
 
-    private static final String KEY_PREFIX = "kafka/changed-settings/";
+    private static final NoteKey<SettingChanges> KEY = new NoteKey<>("kafka/changed-settings", SettingChanges.class);
 
     static void record(
             Map<String, Map<String, String>> newSettings, List<TopicDefinition> before, StepContext context) {
@@ -22,13 +23,13 @@ record SettingChanges(List<String> changes) {
                     .forEach((key, value) -> changes.add(key + " of " + topic.name() + " from "
                             + topic.settings().get(key) + " to " + value));
         }
-        context.notes().put(KEY_PREFIX + context.step(), new SettingChanges(List.copyOf(changes)));
+        context.notes().put(KEY.child(context.step()), new SettingChanges(List.copyOf(changes)));
     }
 
     /** Returns the step's line of evidence, or an empty string, and removes the note. */
     static String takeEvidence(StepContext context) {
         List<String> changes = load(context);
-        context.notes().remove(KEY_PREFIX + context.step());
+        context.notes().remove(KEY.child(context.step()));
         return changes.isEmpty() ? "" : "Changed: " + MigrationBlocker.abbreviateList(changes);
     }
 
@@ -44,7 +45,7 @@ record SettingChanges(List<String> changes) {
 
     private static List<String> load(StepContext context) {
         return context.notes()
-                .find(KEY_PREFIX + context.step(), SettingChanges.class)
+                .find(KEY.child(context.step()))
                 .map(SettingChanges::changes)
                 .orElse(List.of());
     }

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.twoclusters;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
@@ -18,7 +19,7 @@ import java.util.stream.Collectors;
  */
 record WorkerSettingUpdater(Provisioner provisioner, Supplier<Optional<String>> effectiveValue, Duration backoff) {
 
-    private static final String KEY = "kafka/mirror-topic-filter";
+    private static final NoteKey<Restart> KEY = new NoteKey<>("kafka/mirror-topic-filter", Restart.class);
 
     /** Workers with many topics start slowly, so the same value is ordered again only after this many backoffs. */
     private static final int RETRY_FACTOR = 5;
@@ -35,8 +36,7 @@ record WorkerSettingUpdater(Provisioner provisioner, Supplier<Optional<String>> 
     Optional<MirrorMakerReconciler.MirrorProblem> update(
             List<NodeOrder> workers, String key, String purpose, StepContext context) {
         String value = workers.get(0).settings().getOrDefault(key, "");
-        Restart last =
-                context.notes().find(KEY, Restart.class).orElseGet(() -> new Restart("", Stage.STARTED, Instant.EPOCH));
+        Restart last = context.notes().find(KEY).orElseGet(() -> new Restart("", Stage.STARTED, Instant.EPOCH));
         Instant due = last.at().plus(backoff.multipliedBy(last.value().equals(value) ? RETRY_FACTOR : 1));
         if (last.stage() == Stage.STARTED
                 && (context.now().isBefore(due)

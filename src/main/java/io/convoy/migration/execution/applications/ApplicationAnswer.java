@@ -2,6 +2,7 @@ package io.convoy.migration.execution.applications;
 
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.Refusal;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.time.Instant;
 import java.util.Locale;
@@ -15,6 +16,8 @@ import java.util.Optional;
  */
 public record ApplicationAnswer(int question, String comment, String by, Instant at) {
 
+    private static final NoteKey<ApplicationAnswer> KEY = new NoteKey<>("application", ApplicationAnswer.class);
+
     /** What the owner says. */
     public enum Kind {
         DONE,
@@ -24,8 +27,8 @@ public record ApplicationAnswer(int question, String comment, String by, Instant
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        String toNoteKey(String application) {
-            return "application/" + word() + "/" + application;
+        NoteKey<ApplicationAnswer> toNoteKey(String application) {
+            return KEY.child(word(), application);
         }
     }
 
@@ -55,7 +58,7 @@ public record ApplicationAnswer(int question, String comment, String by, Instant
 
     /** Finds the answer to the latest question, or the request to go back that no poll has taken yet. */
     public static Optional<ApplicationAnswer> find(RunNotes notes, ApplicationStatus status, Kind kind) {
-        return notes.find(kind.toNoteKey(status.application()), ApplicationAnswer.class)
+        return notes.find(kind.toNoteKey(status.application()))
                 .filter(answer -> kind == Kind.GO_BACK || answer.question == status.questionCount());
     }
 

@@ -1,6 +1,7 @@
 package io.convoy.migration.execution.applications;
 
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
@@ -29,7 +30,7 @@ public record ApplicationStatus(
         String detail,
         Optional<String> goBackRefusal) {
 
-    private static final String PREFIX = "application/status/";
+    private static final NoteKey<ApplicationStatus> KEY = new NoteKey<>("application/status", ApplicationStatus.class);
 
     /** Who must act next. */
     public enum State {
@@ -48,11 +49,11 @@ public record ApplicationStatus(
     }
 
     public static Optional<ApplicationStatus> find(RunNotes notes, String application) {
-        return notes.find(PREFIX + application, ApplicationStatus.class);
+        return notes.find(KEY.child(application));
     }
 
     public static List<ApplicationStatus> listAll(RunNotes notes) {
-        return notes.findAll(PREFIX, ApplicationStatus.class);
+        return notes.findAll(KEY);
     }
 
     static List<ApplicationStatus> listOfStep(StepContext context) {
@@ -62,7 +63,7 @@ public record ApplicationStatus(
     }
 
     void saveTo(RunNotes notes) {
-        notes.put(PREFIX + application, this);
+        notes.put(KEY.child(application), this);
     }
 
     public boolean isAt(StepId otherStep, RunState.Direction otherDirection) {

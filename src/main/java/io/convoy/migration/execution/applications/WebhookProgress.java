@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.applications;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.webhook.delivery.WebhookAnswer;
 import java.time.Duration;
@@ -14,19 +15,18 @@ import java.util.Optional;
  */
 public record WebhookProgress(int question, int failures, Optional<Instant> nextCall, String result) {
 
-    private static final String PREFIX = "application/webhook/";
+    private static final NoteKey<WebhookProgress> KEY = new NoteKey<>("application/webhook", WebhookProgress.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(10);
     private static final int FAILURES_UNTIL_REPORTED = 5;
 
     /** Finds the reply to the application's open question. */
     public static Optional<WebhookProgress> find(RunNotes notes, ApplicationStatus status) {
-        return status.findOpenQuestion()
-                .flatMap(open -> notes.find(PREFIX + status.application(), WebhookProgress.class)
-                        .filter(progress -> progress.question == open.number()));
+        return status.findOpenQuestion().flatMap(open -> notes.find(KEY.child(status.application()))
+                .filter(progress -> progress.question == open.number()));
     }
 
     void saveTo(RunNotes notes, String application) {
-        notes.put(PREFIX + application, this);
+        notes.put(KEY.child(application), this);
     }
 
     WebhookProgress after(WebhookAnswer answer, Instant now) {

@@ -82,7 +82,7 @@ public class DeletionGuards {
      * guards found in the latest poll, or every possible loss if the step has not been polled yet.
      */
     public List<StepObjection> listUnacceptedLosses(Step step, Position position, RunNotes notes) {
-        return notes.find(GuardVerdict.noteKey(position), GuardVerdict.class)
+        return notes.find(GuardVerdict.noteKey(position))
                 .map(verdict -> verdict.losses().stream())
                 .orElseGet(() -> guards.stream().flatMap(guard -> guard.findRisk(step, position).stream()))
                 .filter(loss -> !isAccepted(loss, notes))
@@ -91,7 +91,7 @@ public class DeletionGuards {
 
     /** Lists the data losses that the guards could not rule out in the latest poll of the run's current step. */
     public List<StepObjection> listUnprovenLosses(Position position, RunNotes notes) {
-        return notes.find(GuardVerdict.noteKey(position), GuardVerdict.class)
+        return notes.find(GuardVerdict.noteKey(position))
                 .map(GuardVerdict::losses)
                 .orElse(List.of());
     }

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.guard;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Position;
 import java.util.List;
@@ -12,11 +13,13 @@ import java.util.List;
  */
 record GuardVerdict(List<StepObjection> losses) {
 
+    private static final NoteKey<GuardVerdict> KEY = new NoteKey<>("guards", GuardVerdict.class);
+
     GuardVerdict {
         losses = List.copyOf(losses);
     }
 
-    static String noteKey(Position position) {
-        return "guards/" + position.plan().steps().get(position.step()).id() + "/" + position.direction();
+    static NoteKey<GuardVerdict> noteKey(Position position) {
+        return KEY.child(position.plan().steps().get(position.step()).id(), position.direction());
     }
 }

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.guard;
 
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
@@ -13,8 +14,8 @@ public final class NestedStep {
 
     /** Polls the handler once. Its memory is kept in the run's notes, under the key. */
     public static <S extends Step, M extends Record> Outcome poll(
-            StepHandler<S, M> handler, S step, StepContext context, String key) {
-        StepMemory<M> memory = new StepMemory<>(context.notes().find(key, handler.memoryType()));
+            StepHandler<S, M> handler, S step, StepContext context, NoteKey<M> key) {
+        StepMemory<M> memory = new StepMemory<>(context.notes().find(key));
         try {
             Outcome outcome = handler.advance(step, context, memory);
             if (outcome instanceof Outcome.Done) {

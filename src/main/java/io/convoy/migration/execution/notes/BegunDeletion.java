@@ -9,17 +9,19 @@ import java.time.Instant;
  */
 public record BegunDeletion(Instant at) {
 
+    private static final NoteKey<BegunDeletion> KEY = new NoteKey<>("begun-deletion", BegunDeletion.class);
+
     public static void save(RunNotes notes, StepId step, Instant at) {
         notes.put(noteKey(step), new BegunDeletion(at));
     }
 
     public static boolean exists(RunNotes notes, StepId step) {
-        return notes.find(noteKey(step), BegunDeletion.class)
+        return notes.find(noteKey(step))
                 .filter(begun -> !RestoredRecord.invalidates(begun.at, notes))
                 .isPresent();
     }
 
-    private static String noteKey(StepId step) {
-        return "begun-deletion/" + step;
+    private static NoteKey<BegunDeletion> noteKey(StepId step) {
+        return KEY.child(step);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
  */
 public record ClientTrial(Instant finishUntil) {
 
+    private static final NoteKey<ClientTrial> KEY = new NoteKey<>("client-trial", ClientTrial.class);
     private static final Duration REQUEST_LIFETIME = Duration.ofSeconds(30);
 
     public static void begin(RunNotes notes, StepId step) {
@@ -42,10 +43,10 @@ public record ClientTrial(Instant finishUntil) {
     }
 
     private static Optional<ClientTrial> find(RunNotes notes, StepId step) {
-        return notes.find(noteKey(step), ClientTrial.class);
+        return notes.find(noteKey(step));
     }
 
-    private static String noteKey(StepId step) {
-        return "client-trial/" + step;
+    private static NoteKey<ClientTrial> noteKey(StepId step) {
+        return KEY.child(step);
     }
 }

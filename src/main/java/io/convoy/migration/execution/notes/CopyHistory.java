@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  */
 public record CopyHistory(String step, CopyUnit unit, long backlog, Instant at, List<CopyPeriod> periods) {
 
-    private static final String KEY = "copy-history";
+    private static final NoteKey<CopyHistory> KEY = new NoteKey<>("copy-history", CopyHistory.class);
     private static final Duration INTERVAL = Duration.ofMinutes(1);
     private static final int RECENT_PERIODS = 60;
     /** A run's notes are read in every poll, so the history must stay small. */
@@ -45,7 +45,7 @@ public record CopyHistory(String step, CopyUnit unit, long backlog, Instant at, 
     }
 
     public static Optional<CopyHistory> find(RunNotes notes) {
-        return notes.find(KEY, CopyHistory.class);
+        return notes.find(KEY);
     }
 
     /** Records what a step has left to copy. A handler may call this in every poll. */

@@ -11,6 +11,9 @@ import java.util.Optional;
  */
 public record CutoverRestriction(String reason, List<StepObjection> objections) {
 
+    private static final NoteKey<CutoverRestriction> KEY =
+            new NoteKey<>("cutover-restriction", CutoverRestriction.class);
+
     /** Each cause updates its note before every poll. */
     public enum Cause {
         /** A hold, a freeze or a closed window: no further application is asked to leave. */
@@ -19,7 +22,7 @@ public record CutoverRestriction(String reason, List<StepObjection> objections) 
         GATE;
 
         public Optional<CutoverRestriction> find(RunNotes notes) {
-            return notes.find(noteKey(), CutoverRestriction.class);
+            return notes.find(noteKey());
         }
 
         public void update(RunNotes notes, Optional<CutoverRestriction> restriction) {
@@ -28,8 +31,8 @@ public record CutoverRestriction(String reason, List<StepObjection> objections) 
             }
         }
 
-        private String noteKey() {
-            return "cutover-restriction/" + name();
+        private NoteKey<CutoverRestriction> noteKey() {
+            return KEY.child(name());
         }
     }
 }

@@ -15,6 +15,8 @@ import java.util.OptionalDouble;
  */
 public record FreezeCycle(Phase phase, Instant since, Instant until, OptionalDouble fraction) {
 
+    private static final NoteKey<FreezeCycle> KEY = new NoteKey<>("freeze-cycle", FreezeCycle.class);
+
     /** How long a job that knows the time of a gap has to ask for its permit, at least. */
     private static final Duration SHORTEST_GAP = Duration.ofSeconds(15);
 
@@ -34,7 +36,7 @@ public record FreezeCycle(Phase phase, Instant since, Instant until, OptionalDou
     }
 
     public static Optional<FreezeCycle> find(RunNotes notes, StepId step) {
-        return notes.find(keyOf(step), FreezeCycle.class);
+        return notes.find(keyOf(step));
     }
 
     public void saveTo(RunNotes notes, StepId step) {
@@ -109,7 +111,7 @@ public record FreezeCycle(Phase phase, Instant since, Instant until, OptionalDou
         return first.compareTo(second) <= 0 ? first : second;
     }
 
-    private static String keyOf(StepId step) {
-        return "freeze-cycle/" + step;
+    private static NoteKey<FreezeCycle> keyOf(StepId step) {
+        return KEY.child(step);
     }
 }

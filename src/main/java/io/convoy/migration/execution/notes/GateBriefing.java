@@ -7,7 +7,7 @@ import java.util.Optional;
 /** Facts that an earlier step has read from the cluster, and that a gate shows with its question. */
 public record GateBriefing(List<String> lines) {
 
-    private static final String PREFIX = "briefing/";
+    private static final NoteKey<GateBriefing> KEY = new NoteKey<>("briefing", GateBriefing.class);
 
     public GateBriefing {
         lines = List.copyOf(lines);
@@ -15,10 +15,10 @@ public record GateBriefing(List<String> lines) {
 
     /** Stores the briefing for the gate whose id, without its number, is {@code gate}. */
     public void saveTo(RunNotes notes, String gate) {
-        notes.put(PREFIX + gate, this);
+        notes.put(KEY.child(gate), this);
     }
 
     public static Optional<GateBriefing> find(RunNotes notes, StepId gate) {
-        return notes.find(PREFIX + gate.word(), GateBriefing.class);
+        return notes.find(KEY.child(gate.word()));
     }
 }

@@ -13,11 +13,11 @@ import java.util.Optional;
  */
 public record Incident(Instant from, Optional<Instant> until, String description) {
 
-    private static final String PREFIX = "incident/";
+    private static final NoteKey<Incident> KEY = new NoteKey<>("incident", Incident.class);
 
     /** Stores the incident, replacing one with the same beginning and description. */
     public void saveTo(RunNotes notes) {
-        notes.put(PREFIX + from.toEpochMilli() + "/" + Digest.of(description).brief(), this);
+        notes.put(KEY.child(from.toEpochMilli(), Digest.of(description).brief()), this);
     }
 
     /** Records an observation, unless the run already has an incident with this description. */
@@ -28,6 +28,6 @@ public record Incident(Instant from, Optional<Instant> until, String description
     }
 
     public static List<Incident> listIn(RunNotes notes) {
-        return notes.findAll(PREFIX, Incident.class);
+        return notes.findAll(KEY);
     }
 }

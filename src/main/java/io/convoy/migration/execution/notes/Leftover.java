@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record Leftover(Kind kind, String step, String text) {
 
-    private static final String KEY = "leftovers";
+    private static final NoteKey<StoredLeftovers> KEY = new NoteKey<>("leftovers", StoredLeftovers.class);
 
     /** The kind of leftover, which determines what the operator has to do. */
     public enum Kind {
@@ -37,8 +37,6 @@ public record Leftover(Kind kind, String step, String text) {
 
     /** Lists what the run has left behind. The list is empty unless the run was abandoned. */
     public static List<Leftover> listIn(RunNotes notes) {
-        return notes.find(KEY, StoredLeftovers.class)
-                .map(StoredLeftovers::leftovers)
-                .orElse(List.of());
+        return notes.find(KEY).map(StoredLeftovers::leftovers).orElse(List.of());
     }
 }

@@ -9,14 +9,14 @@ import java.util.Optional;
 /** The time that a run's data needs to cross between the networks, at the throughput that its provisioner has measured. */
 public record LinkEstimate(Duration copyTime) {
 
-    private static final String KEY = "network/link";
+    private static final NoteKey<LinkEstimate> KEY = new NoteKey<>("network/link", LinkEstimate.class);
 
     public void saveTo(RunNotes notes) {
         notes.put(KEY, this);
     }
 
     public static Optional<LinkEstimate> find(RunNotes notes) {
-        return notes.find(KEY, LinkEstimate.class);
+        return notes.find(KEY);
     }
 
     /** Lengthens the steps that copy data in proportion, if together they expect less time than the link needs. */

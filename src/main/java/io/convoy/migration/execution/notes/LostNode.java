@@ -14,18 +14,18 @@ import java.util.Optional;
 public record LostNode(
         String name, List<String> addresses, Optional<Integer> brokerId, String reason, String by, Instant at) {
 
-    private static final String PREFIX = "lost-node/";
+    private static final NoteKey<LostNode> KEY = new NoteKey<>("lost-node", LostNode.class);
 
     public LostNode {
         addresses = List.copyOf(addresses);
     }
 
     public void saveTo(RunNotes notes) {
-        notes.put(PREFIX + name, this);
+        notes.put(KEY.child(name), this);
     }
 
     public static List<LostNode> listIn(RunNotes notes) {
-        return notes.findAll(PREFIX, LostNode.class);
+        return notes.findAll(KEY);
     }
 
     public static boolean isLostAddress(RunNotes notes, String address) {

@@ -18,7 +18,7 @@ public record Measurement(
         List<List<String>> rows,
         List<String> unobserved) {
 
-    static final String PREFIX = "measurement/";
+    static final NoteKey<Measurement> KEY = new NoteKey<>("measurement", Measurement.class);
 
     public Measurement {
         columns = List.copyOf(columns);

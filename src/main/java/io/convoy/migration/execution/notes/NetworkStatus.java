@@ -9,7 +9,7 @@ import java.util.Optional;
 /** The network faults that the latest check of a run's cluster has found. A fault counts once it has lasted for 20 seconds. */
 public record NetworkStatus(List<Sighting> sightings) {
 
-    private static final String KEY = "network/status";
+    private static final NoteKey<NetworkStatus> KEY = new NoteKey<>("network/status", NetworkStatus.class);
     private static final Duration CONFIRMATION_TIME = Duration.ofSeconds(20);
 
     /** A fault that every check has found since the given time. */
@@ -51,8 +51,6 @@ public record NetworkStatus(List<Sighting> sightings) {
     }
 
     private static List<Sighting> listSightings(RunNotes notes) {
-        return notes.find(KEY, NetworkStatus.class)
-                .map(NetworkStatus::sightings)
-                .orElse(List.of());
+        return notes.find(KEY).map(NetworkStatus::sightings).orElse(List.of());
     }
 }

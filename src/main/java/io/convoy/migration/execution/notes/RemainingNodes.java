@@ -6,8 +6,10 @@ package io.convoy.migration.execution.notes;
  */
 public record RemainingNodes(long count) {
 
+    private static final NoteKey<RemainingNodes> KEY = new NoteKey<>("remaining-nodes", RemainingNodes.class);
+
     public static boolean existIn(RunNotes notes, String datacenter) {
-        return notes.find(keyOf(datacenter), RemainingNodes.class)
+        return notes.find(keyOf(datacenter))
                 .filter(remaining -> remaining.count > 0)
                 .isPresent();
     }
@@ -16,7 +18,7 @@ public record RemainingNodes(long count) {
         notes.put(keyOf(datacenter), this);
     }
 
-    private static String keyOf(String datacenter) {
-        return "remaining-nodes/" + datacenter;
+    private static NoteKey<RemainingNodes> keyOf(String datacenter) {
+        return KEY.child(datacenter);
     }
 }

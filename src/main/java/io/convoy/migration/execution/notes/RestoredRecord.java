@@ -12,16 +12,14 @@ import java.time.temporal.ChronoUnit;
  */
 public record RestoredRecord(Instant at, boolean isCompared) {
 
-    private static final String KEY = "restored-record";
+    private static final NoteKey<RestoredRecord> KEY = new NoteKey<>("restored-record", RestoredRecord.class);
 
     public static boolean existsIn(RunNotes notes) {
-        return notes.find(KEY, RestoredRecord.class).isPresent();
+        return notes.find(KEY).isPresent();
     }
 
     public static boolean awaitsComparison(RunNotes notes) {
-        return notes.find(KEY, RestoredRecord.class)
-                .filter(found -> !found.isCompared)
-                .isPresent();
+        return notes.find(KEY).filter(found -> !found.isCompared).isPresent();
     }
 
     public void saveTo(RunNotes notes) {
@@ -29,14 +27,12 @@ public record RestoredRecord(Instant at, boolean isCompared) {
     }
 
     public static void markCompared(RunNotes notes) {
-        notes.find(KEY, RestoredRecord.class).ifPresent(found -> new RestoredRecord(found.at, true).saveTo(notes));
+        notes.find(KEY).ifPresent(found -> new RestoredRecord(found.at, true).saveTo(notes));
     }
 
     /** Returns whether a proof of this time comes from the backup, and must therefore be made again. */
     public static boolean invalidates(Instant provenAt, RunNotes notes) {
-        return notes.find(KEY, RestoredRecord.class)
-                .filter(found -> provenAt.isBefore(found.at))
-                .isPresent();
+        return notes.find(KEY).filter(found -> provenAt.isBefore(found.at)).isPresent();
     }
 
     /** Names the failed comparison after the restore's time, so that a waiver does not cover a later restore. */
@@ -56,10 +52,6 @@ public record RestoredRecord(Instant at, boolean isCompared) {
     }
 
     private static String formatTime(RunNotes notes) {
-        return notes.find(KEY, RestoredRecord.class)
-                .orElseThrow()
-                .at
-                .truncatedTo(ChronoUnit.SECONDS)
-                .toString();
+        return notes.find(KEY).orElseThrow().at.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 }

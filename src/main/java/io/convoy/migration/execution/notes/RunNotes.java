@@ -15,29 +15,29 @@ import java.util.Optional;
  */
 public interface RunNotes {
 
-    <N extends Record> Optional<N> find(String key, Class<N> type);
+    <N extends Record> Optional<N> find(NoteKey<N> key);
 
-    /** Lists the notes whose keys start with the prefix, ordered by key. */
-    <N extends Record> List<N> findAll(String prefix, Class<N> type);
+    /** Lists the notes of all children of the key, ordered by key. */
+    <N extends Record> List<N> findAll(NoteKey<N> parent);
 
     /** Stores the note, replacing any note with the same key. */
-    void put(String key, Record note);
+    <N extends Record> void put(NoteKey<N> key, N note);
 
-    void remove(String key);
+    void remove(NoteKey<?> key);
 
     /** Adds an entry to the audit record, in the transaction that stores the outcome of the current poll. */
     void recordAudit(String action, Map<String, ?> details);
 
     /**
-     * Adds a table of values read from the cluster to the run's report for auditors, replacing any with the same key.
+     * Adds a table of values read from the cluster to the run's report for auditors, replacing any with the same name.
      */
-    default void putMeasurement(String key, Measurement measurement) {
-        put(Measurement.PREFIX + key, measurement);
+    default void putMeasurement(String name, Measurement measurement) {
+        put(Measurement.KEY.child(name), measurement);
     }
 
     /** Lists the run's measurements, the oldest first. */
     default List<Measurement> listMeasurements() {
-        return findAll(Measurement.PREFIX, Measurement.class).stream()
+        return findAll(Measurement.KEY).stream()
                 .sorted(Comparator.comparing(Measurement::at))
                 .toList();
     }

@@ -13,20 +13,22 @@ import java.util.Optional;
  */
 public record StepOverride(String reason, String by, boolean applied) {
 
+    private static final NoteKey<StepOverride> KEY = new NoteKey<>("override", StepOverride.class);
+
     /**
      * Returns the override of a step, if any.
      *
      * @param direction {@code FORWARD} or {@code BACK}
      */
     public static Optional<StepOverride> find(RunNotes notes, StepId step, String direction) {
-        return notes.find(noteKey(step, direction), StepOverride.class);
+        return notes.find(noteKey(step, direction));
     }
 
     public void save(RunNotes notes, StepId step, String direction) {
         notes.put(noteKey(step, direction), this);
     }
 
-    private static String noteKey(StepId step, String direction) {
-        return "override/" + step + "/" + direction;
+    private static NoteKey<StepOverride> noteKey(StepId step, String direction) {
+        return KEY.child(step, direction);
     }
 }

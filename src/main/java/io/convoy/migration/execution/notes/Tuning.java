@@ -6,7 +6,7 @@ import java.util.Optional;
 /** A throttle that replaces the plan's, in bytes per second for each node. */
 public record Tuning(Source source, long throttle) {
 
-    private static final String PREFIX = "tuning/";
+    private static final NoteKey<Tuning> KEY = new NoteKey<>("tuning", Tuning.class);
 
     /** Where a throttle comes from, in the order of precedence. */
     public enum Source {
@@ -16,14 +16,14 @@ public record Tuning(Source source, long throttle) {
 
     /** Returns the throttle that applies to the run now, or empty if the nodes' own limits do. */
     public static Optional<Long> findThrottle(RunNotes notes, Optional<Long> planned) {
-        return notes.findAll(PREFIX, Tuning.class).stream()
+        return notes.findAll(KEY).stream()
                 .min(Comparator.comparing(Tuning::source))
                 .map(Tuning::throttle)
                 .or(() -> planned);
     }
 
     public static Optional<Long> findSetBy(RunNotes notes, Source source) {
-        return notes.findAll(PREFIX, Tuning.class).stream()
+        return notes.findAll(KEY).stream()
                 .filter(tuning -> tuning.source() == source)
                 .map(Tuning::throttle)
                 .findFirst();
@@ -35,7 +35,7 @@ public record Tuning(Source source, long throttle) {
             return false;
         }
         throttle.ifPresentOrElse(
-                rate -> notes.put(PREFIX + source, new Tuning(source, rate)), () -> notes.remove(PREFIX + source));
+                rate -> notes.put(KEY.child(source), new Tuning(source, rate)), () -> notes.remove(KEY.child(source)));
         return true;
     }
 }

@@ -14,19 +14,21 @@ import java.util.Optional;
  */
 public record Waiver(StepObjection objection, String reason, String by, Instant at) {
 
+    private static final NoteKey<Waiver> KEY = new NoteKey<>("waiver", Waiver.class);
+
     public static void save(RunNotes notes, Waiver waiver) {
         notes.put(noteKey(waiver.objection().kind(), waiver.objection().name()), waiver);
     }
 
     public static Optional<Waiver> find(RunNotes notes, StepObjection.Kind kind, String name) {
-        return notes.find(noteKey(kind, name), Waiver.class);
+        return notes.find(noteKey(kind, name));
     }
 
     public static List<Waiver> listIn(RunNotes notes) {
-        return notes.findAll("waiver/", Waiver.class);
+        return notes.findAll(KEY);
     }
 
-    private static String noteKey(StepObjection.Kind kind, String name) {
-        return "waiver/" + kind + "/" + name;
+    private static NoteKey<Waiver> noteKey(StepObjection.Kind kind, String name) {
+        return KEY.child(kind, name);
     }
 }

@@ -1,6 +1,7 @@
 package io.convoy.migration.execution.store;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -42,26 +43,26 @@ public final class JsonNotes implements RunNotes {
     }
 
     @Override
-    public synchronized <N extends Record> Optional<N> find(String key, Class<N> type) {
-        Optional<String> change = changes.get(key);
-        return (change != null ? change : findStored(key)).map(json -> read(json, type));
+    public synchronized <N extends Record> Optional<N> find(NoteKey<N> key) {
+        Optional<String> change = changes.get(key.text());
+        return (change != null ? change : findStored(key.text())).map(json -> read(json, key.type()));
     }
 
     @Override
-    public synchronized <N extends Record> List<N> findAll(String prefix, Class<N> type) {
-        return listCurrent(prefix).values().stream()
-                .map(json -> read(json, type))
+    public synchronized <N extends Record> List<N> findAll(NoteKey<N> parent) {
+        return listCurrent(parent.childPrefix()).values().stream()
+                .map(json -> read(json, parent.type()))
                 .toList();
     }
 
     @Override
-    public synchronized void put(String key, Record note) {
-        changes.put(key, Optional.of(JsonStepMemory.write(note)));
+    public synchronized <N extends Record> void put(NoteKey<N> key, N note) {
+        changes.put(key.text(), Optional.of(JsonStepMemory.write(note)));
     }
 
     @Override
-    public synchronized void remove(String key) {
-        changes.put(key, Optional.empty());
+    public synchronized void remove(NoteKey<?> key) {
+        changes.put(key.text(), Optional.empty());
     }
 
     /**

@@ -2,6 +2,7 @@ package io.convoy.migration.execution.store;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
@@ -15,7 +16,7 @@ import java.util.List;
 @ApplicationScoped
 public class StoredMembers {
 
-    private static final String KEY = "cluster-members";
+    private static final NoteKey<Members> KEY = new NoteKey<>("cluster-members", Members.class);
 
     record Members(List<String> endpoints) {}
 
@@ -37,7 +38,7 @@ public class StoredMembers {
     }
 
     public static List<Endpoint> listIn(RunNotes notes) {
-        return notes.find(KEY, Members.class).stream()
+        return notes.find(KEY).stream()
                 .flatMap(members -> members.endpoints().stream())
                 .map(Endpoint::parse)
                 .toList();

@@ -15,6 +15,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.applications.ApplicationAnswer;
 import io.convoy.migration.execution.applications.ApplicationCutover;
 import io.convoy.migration.execution.notes.GateBriefing;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Outcome;
@@ -172,7 +173,7 @@ class DowntimeProofTest {
 
     private void recordRestart(String datacenter, Instant time) {
         notes.put(
-                "hint-history",
+                new NoteKey<>("hint-history", HintHistory.class),
                 new HintHistory(
                         now,
                         HintLossSnapshot.of(now, Map.of(), Map.of(), true),

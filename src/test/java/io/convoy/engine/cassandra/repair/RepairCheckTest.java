@@ -8,6 +8,7 @@ import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.verify.OldInconsistencies;
 import io.convoy.migration.aftercare.AftercareSettings;
 import io.convoy.migration.aftercare.MovedCluster;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.program.aftercare.InMemoryItemContext;
@@ -26,7 +27,9 @@ class RepairCheckTest {
             RepairCheck check = new RepairCheck(connections, settings, name -> false, run -> notes);
             assertThat(check.defineItems(cluster).get(0).instructions()).doesNotContain("reconciled");
 
-            notes.put("old-inconsistencies", new OldInconsistencies(Map.of("shop.carts", 2L, "shop.orders", 40L)));
+            notes.put(
+                    new NoteKey<>("old-inconsistencies", OldInconsistencies.class),
+                    new OldInconsistencies(Map.of("shop.carts", 2L, "shop.orders", 40L)));
 
             assertThat(check.defineItems(cluster).get(0).instructions())
                     .contains("42 rows", "shop.orders: 40, shop.carts: 2");

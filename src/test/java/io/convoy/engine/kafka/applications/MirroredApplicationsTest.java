@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.twoclusters.ReleasedTopics;
 import io.convoy.migration.execution.notes.CutoverRestriction;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.plan.model.TopicSelection;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
@@ -52,7 +53,7 @@ class MirroredApplicationsTest {
         assertThat(isReleased("orders")).isTrue();
 
         // A run of Convoy 0.3.0 has no such note.
-        rig.nextContext().notes().remove("kafka/released-topics");
+        rig.nextContext().notes().remove(new NoteKey<>("kafka/released-topics", Record.class));
         assertThat(isReleased("orders")).isTrue();
         rig.poll();
         assertThat(isReleased("orders")).isTrue();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.engine.kafka.leaders.ClientPosition.Kind;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.reassignment.ReassignmentScheduler;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.store.JsonNotes;
 import java.time.Instant;
@@ -160,12 +161,12 @@ class TrialBatchTest {
         TrialBatch batch = TrialBatch.first(1);
         for (int second = 0; second <= end; second += 2) {
             notes.put(
-                    "batch",
+                    new NoteKey<>("batch", TrialBatch.class),
                     batch.addSample(
                             Map.of(PARTITION, second >= ELECTION),
                             positionsAt(second, writes, producer, group),
                             Instant.ofEpochSecond(1000L + second)));
-            batch = notes.find("batch", TrialBatch.class).orElseThrow();
+            batch = notes.find(new NoteKey<>("batch", TrialBatch.class)).orElseThrow();
         }
         return batch;
     }

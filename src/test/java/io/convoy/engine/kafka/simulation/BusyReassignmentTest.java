@@ -14,6 +14,7 @@ import io.convoy.engine.kafka.partitions.MovePartitionsHandler;
 import io.convoy.migration.execution.guard.NestedStep;
 import io.convoy.migration.execution.notes.ClientTrial;
 import io.convoy.migration.execution.notes.CopyHistory;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Outcome;
@@ -207,7 +208,7 @@ class BusyReassignmentTest {
                         Optional.empty(),
                         notes);
                 StepHandler<MovePartitions, ?> handler = world.beans.get(MovePartitionsHandler.class);
-                Outcome outcome = NestedStep.poll(handler, step, context, "memory");
+                Outcome outcome = pollNested(handler, step, context);
                 if (!(outcome instanceof Outcome.Waiting waiting)
                         || VirtualTime.now().isAfter(end)) {
                     return outcome;
@@ -217,5 +218,10 @@ class BusyReassignmentTest {
                 VirtualTime.advanceTo(() -> nextPoll);
             }
         }
+    }
+
+    private static <M extends Record> Outcome pollNested(
+            StepHandler<MovePartitions, M> handler, MovePartitions step, StepContext context) {
+        return NestedStep.poll(handler, step, context, new NoteKey<>("memory", handler.memoryType()));
     }
 }

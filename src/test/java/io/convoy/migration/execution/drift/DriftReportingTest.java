@@ -14,6 +14,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.amendment.AmendmentService;
 import io.convoy.migration.execution.drift.DriftLedger.WatchedRun;
 import io.convoy.migration.execution.guard.RunWatcher;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.DriftProbe;
 import io.convoy.migration.execution.run.Outcome;
@@ -98,7 +99,8 @@ class DriftReportingTest {
     void anObservationBetweenPollsIsStored() {
         detector.checkRun(rig.run);
 
-        assertThat(notes.open(rig.run).find("seen", Difference.class)).contains(SUDDEN);
+        assertThat(notes.open(rig.run).find(new NoteKey<>("seen", Difference.class)))
+                .contains(SUDDEN);
     }
 
     @Test
@@ -106,7 +108,8 @@ class DriftReportingTest {
         duringObservation = rig::pollOnce;
         detector.checkRun(rig.run);
 
-        assertThat(notes.open(rig.run).find("seen", Difference.class)).isEmpty();
+        assertThat(notes.open(rig.run).find(new NoteKey<>("seen", Difference.class)))
+                .isEmpty();
     }
 
     @Test
@@ -420,7 +423,7 @@ class DriftReportingTest {
 
         @Override
         public void observeBetweenPolls(Position position, StepContext context) {
-            context.notes().put("seen", SUDDEN);
+            context.notes().put(new NoteKey<>("seen", Difference.class), SUDDEN);
             duringObservation.run();
         }
     }
