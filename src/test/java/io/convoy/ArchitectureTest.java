@@ -23,6 +23,7 @@ import com.tngtech.archunit.library.GeneralCodingRules;
 import com.tngtech.archunit.library.cycle_detection.Cycle;
 import com.tngtech.archunit.library.cycle_detection.CycleDetector;
 import com.tngtech.archunit.library.cycle_detection.Edge;
+import io.convoy.migration.execution.notes.NoteKey;
 import java.net.URL;
 import java.util.Arrays;
 import java.util.Collection;
@@ -135,6 +136,15 @@ class ArchitectureTest {
     @Test
     void everyClassIsInAnArea() {
         assertThat(CONVOY).allMatch(type -> isInAny(type, AREAS.keySet()));
+    }
+
+    /** The compatibility tests can pin only the keys that they find in constants. */
+    @Test
+    void noteKeysAreCreatedOnlyForConstants() {
+        assertThat(CONVOY.get(NoteKey.class).getConstructorCallsToSelf())
+                .isNotEmpty()
+                .allMatch(call -> call.getOrigin().getName().equals("<clinit>")
+                        || call.getOriginOwner().isEquivalentTo(NoteKey.class));
     }
 
     @Test

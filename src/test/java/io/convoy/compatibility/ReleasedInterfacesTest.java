@@ -72,11 +72,12 @@ class ReleasedInterfacesTest {
 
     /** Makes every change of stored JSON visible in review, also for types that no release has written yet. */
     @Test
-    void theJsonOfAllStoredTypesIsPinned() throws IOException {
+    void theJsonOfAllStoredTypesIsPinned() throws Exception {
         Path pinned = Release.ROOT.resolve("stored-types.txt");
         Path actual = Path.of("target/stored-types.txt");
         List<String> current = new ArrayList<>(storedTypes);
         StoredRecords.listShapes(build).forEach(shape -> current.add("record " + shape));
+        current.addAll(StoredRecords.listNotes(build));
         Files.write(actual, current);
 
         assertThat(Facts.findBreaks(Files.readAllLines(pinned), current))

@@ -4,10 +4,11 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.convoy.migration.aftercare.ItemContext;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.plan.model.Step;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 
-/** Finds the records that are stored as notes or in JSON columns. They have no stored name, so each is identified by its shape. */
+/** Finds the records that are stored as notes or in JSON columns. A note is identified by its key, any other record by its shape. */
 final class StoredRecords {
     private StoredRecords() {}
 
@@ -37,8 +38,23 @@ final class StoredRecords {
         return shapes;
     }
 
+    /** Returns one line for each property of the note under each declared key. */
+    static SortedSet<String> listNotes(InterfaceDescription build) throws IllegalAccessException {
+        SortedSet<String> facts = new TreeSet<>();
+        for (Class<?> owner : build.findClassesMentioning(Type.getInternalName(NoteKey.class))) {
+            for (Field field : owner.getDeclaredFields()) {
+                if (field.getType() == NoteKey.class && Modifier.isStatic(field.getModifiers())) {
+                    field.setAccessible(true);
+                    NoteKey<?> key = (NoteKey<?>) field.get(null);
+                    build.addMemoryType(facts, "note " + key.text(), key.type());
+                }
+            }
+        }
+        return facts;
+    }
+
     private static Stream<java.lang.reflect.Type> findTypes(InterfaceDescription build) {
-        Stream<Class<?>> readers = Stream.of(RunNotes.class, NoteKey.class, ItemContext.class, ObjectMapper.class)
+        Stream<Class<?>> readers = Stream.of(ItemContext.class, ObjectMapper.class)
                 .flatMap(reader -> build.findClassesMentioning(Type.getInternalName(reader)).stream());
         Stream<java.lang.reflect.Type> references =
                 build.findClassesMentioning(Type.getInternalName(TypeReference.class)).stream()
