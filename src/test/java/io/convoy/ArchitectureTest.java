@@ -108,6 +108,7 @@ class ArchitectureTest {
             "identity.roles",
             "inventory.importer.binding",
             "inventory.model",
+            "migration.execution.condition",
             "migration.execution.run",
             "migration.plan.model",
             "program.cost.estimate",

@@ -111,17 +111,7 @@ final class InMemoryRun implements RunTriggers {
         if (old.epoch() != current().epoch()) {
             throw new StaleEpochException(old.id(), old.epoch());
         }
-        insert(new Run(
-                old.id(),
-                old.cluster(),
-                old.wave(),
-                old.planRevision(),
-                old.planDigest(),
-                state,
-                old.epoch() + 1,
-                old.createdAt(),
-                now,
-                old.startedBy()));
+        insert(old.advanceTo(state, now));
         return current();
     }
 
@@ -141,7 +131,8 @@ final class InMemoryRun implements RunTriggers {
                 old.epoch(),
                 old.createdAt(),
                 old.changedAt(),
-                old.startedBy()));
+                old.startedBy(),
+                old.conditions()));
         observedDrift = List.of();
         unreportedDrift = List.of();
         reportedDrift = List.of();

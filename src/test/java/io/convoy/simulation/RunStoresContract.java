@@ -10,6 +10,10 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.replan.Proposal;
 import io.convoy.migration.execution.run.Attempt;
@@ -46,6 +50,21 @@ public interface RunStoresContract extends StoreFixture {
 
     /** Lets the drift checks claim the run. In the simulator, they have it from its start. */
     void watchRun();
+
+    @Test
+    default void aPauseKeepsAllConditionsAndTheNextStepKeepsOnlyWarnings() {
+        Condition question = RunCode.ANSWER_AWAITED.toCondition("Moved?");
+        Condition warning = CassandraCode.LOST_NODE_IN_RING.toCondition("node:a", "It is still in the ring");
+        Run polled = runs().writeState(insertRun(), new RunState.Running(1), NOON)
+                .withConditions(RunConditions.Source.WATCHERS, List.of(warning), NOON)
+                .withConditions(RunConditions.Source.STEP, List.of(question), NOON);
+
+        Run paused = runs().writeState(polled, new RunState.Paused(1, FORWARD, "paused"), NOON.plusSeconds(1));
+        assertThat(runs().rereadRun(RUN).orElseThrow().conditions()).isEqualTo(polled.conditions());
+
+        runs().writeState(paused, new RunState.Running(2), NOON.plusSeconds(2));
+        assertThat(runs().rereadRun(RUN).orElseThrow().conditions().list()).containsExactly(warning);
+    }
 
     @Test
     default void aWriteWithAnOldEpochIsRefused() {

@@ -95,6 +95,11 @@ class RunRow {
     @Nullable
     Instant resetAt;
 
+    /** The JSON of {@link StoredConditions}; null if no source has reported. */
+    @Column
+    @Nullable
+    String conditions;
+
     protected RunRow() {}
 
     RunRow(Run run) {
@@ -113,6 +118,7 @@ class RunRow {
         createdAt = run.createdAt();
         changedAt = run.changedAt();
         startedBy = run.startedBy().name();
+        conditions = StoredConditions.write(run);
     }
 
     Run toRun() {
@@ -126,6 +132,7 @@ class RunRow {
                 epoch,
                 createdAt,
                 changedAt,
-                new Actor(startedBy));
+                new Actor(startedBy),
+                StoredConditions.read(conditions, epoch));
     }
 }

@@ -40,7 +40,8 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
     private static final String OF_CLUSTER = "cluster = ?1 and resetAt is null order by createdAt desc, id";
 
     private static final String WRITE_STATE = """
-            update run set state = ?, step = ?, direction = ?, wait_until = ?, reason = ?, changed_at = ?, epoch = epoch + 1
+            update run set state = ?, step = ?, direction = ?, wait_until = ?, reason = ?, changed_at = ?, conditions = ?,
+                epoch = epoch + 1
             where id = ? and epoch = ?
             """;
 
@@ -156,12 +157,13 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
     }
 
     /**
-     * Writes the run's new state, provided that the run has not been written since it was read.
+     * Writes the run's new state and its conditions, provided that the run has not been written since it was read.
      *
      * @return the run with its incremented version number (epoch)
      * @throws StaleEpochException if the run has been written meanwhile
      */
     public Run writeState(Run run, RunState nextState, Instant now) {
+        Run written = run.advanceTo(nextState, now);
         StateColumns columns = StateColumns.of(nextState);
         int updatedRows = sql.execute(
                 WRITE_STATE,
@@ -171,22 +173,13 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
                 columns.waitUntil(),
                 columns.reason(),
                 now,
+                StoredConditions.write(written),
                 run.id().value(),
                 run.epoch());
         if (updatedRows == 0) {
             throw new StaleEpochException(run.id(), run.epoch());
         }
-        return new Run(
-                run.id(),
-                run.cluster(),
-                run.wave(),
-                run.planRevision(),
-                run.planDigest(),
-                nextState,
-                run.epoch() + 1,
-                run.createdAt(),
-                now,
-                run.startedBy());
+        return written;
     }
 
     /**

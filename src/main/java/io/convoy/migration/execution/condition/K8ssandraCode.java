@@ -1,0 +1,47 @@
+package io.convoy.migration.execution.condition;
+
+/** The conditions of moves to and between Kubernetes clusters. */
+public enum K8ssandraCode implements ConditionCode {
+    FOREIGN_RESOURCE(
+            Effect.NEED_PERSON,
+            Concern.SCHEDULE,
+            "Resolve the conflict in the Kubernetes resources",
+            "The resource is not this run's. Leave it alone, and follow the step's message."),
+
+    KUBERNETES_REFUSED(
+            Effect.NEED_PERSON,
+            Concern.UNKNOWN,
+            "Check the Kubernetes access",
+            "Correct the credentials, rights or policy that the API server names. The run then continues by itself."),
+
+    OLD_RESOURCE_RECREATED(
+            Effect.NEED_PERSON,
+            Concern.UNKNOWN,
+            "Remove the old K8ssandraCluster",
+            "Remove it from the source of Argo CD, Flux or Helm without pruning, then follow the step's message."),
+
+    SUPERUSER_DIFFERS(
+            Effect.NEED_PERSON,
+            Concern.SCHEDULE,
+            "Correct the superuser secret",
+            "Delete the secret in the new namespace. Convoy then copies the old one."),
+
+    VOLUMES_UNPROTECTED(
+            Effect.NEED_PERSON,
+            Concern.DATA,
+            "Protect the old volumes",
+            "Set `failurePolicy: Ignore` in cass-operator's webhook configurations until the step has ended."),
+    ;
+
+    @SuppressWarnings("ImmutableEnumChecker")
+    private final Definition definition;
+
+    K8ssandraCode(Effect effect, Concern concern, String title, String remedy) {
+        this.definition = new Definition(effect, concern, title, remedy);
+    }
+
+    @Override
+    public Definition definition() {
+        return definition;
+    }
+}
