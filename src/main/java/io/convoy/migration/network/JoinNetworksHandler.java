@@ -8,6 +8,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.inventory.model.NodeDirectory;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.LinkEstimate;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -63,6 +64,7 @@ final class JoinNetworksHandler implements StepHandler<JoinNetworks, JoinNetwork
         LinkProber.Result result = prober.get().probe(request);
         Optional<Outcome> objection = describeProblem(request, result)
                 .flatMap(problem -> StepObjections.raise(
+                        RunCode.PORT_UNREACHABLE,
                         context,
                         problem,
                         List.of(StepObjection.waivable(

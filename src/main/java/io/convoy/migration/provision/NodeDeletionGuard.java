@@ -2,6 +2,7 @@ package io.convoy.migration.provision;
 
 import io.convoy.common.base.Deletable;
 import io.convoy.common.base.DeletionProof;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.DriftChecker;
 import io.convoy.migration.execution.run.Outcome;
@@ -87,6 +88,8 @@ public class NodeDeletionGuard {
         return differences.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Outcome.Blocked(
-                        "No node was deleted. " + Difference.describeDrift(differences), RECHECK_INTERVAL));
+                        RunCode.CLUSTER_DRIFTED,
+                        "No node was deleted. " + Difference.describeDrift(differences),
+                        RECHECK_INTERVAL));
     }
 }

@@ -1,6 +1,7 @@
 package io.convoy.migration.provision;
 
 import io.convoy.common.base.HostResolver;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -177,6 +178,7 @@ class NodeIdentityCheck {
 
     private static Optional<Outcome> raiseDoubt(Candidate candidate, String reason) {
         return StepObjections.raise(
+                RunCode.MACHINE_UNIDENTIFIED,
                 candidate.context(),
                 "Convoy cannot tell which machine is " + candidate.describe() + ", and does not delete it: " + reason
                         + ". Correct that, or verify the machine yourself and waive the check",
@@ -186,6 +188,7 @@ class NodeIdentityCheck {
 
     private static Outcome block(StepContext context, String problem, String remedy) {
         return new Outcome.Blocked(
+                RunCode.FOREIGN_NODE,
                 problem + ". Convoy does not stop or delete it. " + remedy + ". To skip this step and delete nothing: "
                         + StepObjections.overrideCommand(context.cluster().name(), context.step(), List.of()),
                 BLOCKED_POLL_INTERVAL);

@@ -1,5 +1,6 @@
 package io.convoy.migration.provision;
 
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
@@ -80,7 +81,7 @@ final class NodeTally {
         OperatorRequest request = actions.stream().anyMatch(ActionRequired::confirmable)
                 ? OperatorRequest.ofConfirmation(goal.title, goal.question, instructions)
                 : OperatorRequest.ofAction(goal.title, instructions);
-        return new Outcome.NeedsOperator(progress, request, pollInterval);
+        return new Outcome.NeedsOperator(RunCode.NODE_WORK_AWAITED, progress, request, pollInterval);
     }
 
     private String describeFailures() {

@@ -1,5 +1,6 @@
 package io.convoy.migration.provision;
 
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -43,7 +44,9 @@ class ProvisionNodesHandler implements StatelessHandler<ProvisionNodes> {
                 .findFirst();
         if (conflict.isPresent()) {
             return new Outcome.Blocked(
-                    conflict.get() + ", so Convoy orders no node. " + AddressConflicts.REMEDY, BLOCKED_POLL_INTERVAL);
+                    RunCode.ADDRESS_CONFLICT,
+                    conflict.get() + ", so Convoy orders no node. " + AddressConflicts.REMEDY,
+                    BLOCKED_POLL_INTERVAL);
         }
         Provisioner provisioner = provisioners.provisionerFor(context.cluster());
         NodeTally tally = new NodeTally();

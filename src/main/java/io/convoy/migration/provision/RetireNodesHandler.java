@@ -107,10 +107,7 @@ class RetireNodesHandler implements StatelessHandler<RetireNodes> {
         if (outcome instanceof Outcome.NeedsOperator needsOperator) {
             // Poll less often, because each poll's safety check reads the whole cluster and the operator may take
             // hours. The operator's confirmation triggers an immediate poll anyway.
-            return new Outcome.NeedsOperator(
-                    needsOperator.progress(),
-                    needsOperator.request(),
-                    settings.askAgain().multipliedBy(5));
+            return needsOperator.withDelay(settings.askAgain().multipliedBy(5));
         }
         if (!(outcome instanceof Outcome.Done done)) {
             return outcome;

@@ -2,6 +2,7 @@ package io.convoy.migration.provision;
 
 import io.convoy.common.base.Plurals;
 import io.convoy.inventory.model.Provisioning;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,6 +84,7 @@ public final class SettingsComparison {
             return new Outcome.Done(evidence());
         }
         return new Outcome.Blocked(
+                RunCode.NEW_NODE_UNSAFE,
                 "New nodes have settings that would lose data, open access or break clients: "
                         + String.join("; ", describeMismatches(criticalMismatches))
                         + ". Correct the settings and restart these nodes; the run then continues. If a difference is"

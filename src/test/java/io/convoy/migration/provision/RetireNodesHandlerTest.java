@@ -14,6 +14,7 @@ import io.convoy.inventory.model.Datacenter;
 import io.convoy.inventory.model.Environment;
 import io.convoy.inventory.model.Owner;
 import io.convoy.inventory.model.Ownership;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
@@ -223,7 +224,8 @@ class RetireNodesHandlerTest {
             return nodes.stream()
                     .filter(node -> members.contains(node.name()))
                     .findFirst()
-                    .map(node -> new Outcome.Blocked(node.name() + " is a member", Duration.ZERO));
+                    .map(node -> new Outcome.Blocked(
+                            RunCode.NODE_STILL_MEMBER, node.name() + " is a member", Duration.ZERO));
         }
     }
 

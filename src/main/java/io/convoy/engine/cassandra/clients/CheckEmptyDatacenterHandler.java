@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.clients;
 
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -69,6 +70,7 @@ final class CheckEmptyDatacenterHandler implements StatelessHandler<CheckEmptyDa
         String summary = "Clients send requests to " + datacenter
                 + ", which has no data yet. Once it has replicas, their reads would miss" + " rows without an error";
         return StepObjections.raise(
+                        CassandraCode.EARLY_CLIENTS,
                         context,
                         summary,
                         tracker.listObjections(log, senders::contains),

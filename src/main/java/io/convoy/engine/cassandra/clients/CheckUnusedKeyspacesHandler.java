@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.clients;
 
 import io.convoy.common.base.DurationText;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.guard.StepPrecondition;
@@ -133,6 +134,7 @@ final class CheckUnusedKeyspacesHandler
 
     private static Optional<Outcome> raise(String summary, Stream<String> keyspaces, StepContext context) {
         return StepObjections.raise(
+                CassandraCode.EARLY_READS,
                 context,
                 summary,
                 keyspaces

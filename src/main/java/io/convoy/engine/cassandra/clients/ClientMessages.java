@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.clients;
 
 import io.convoy.common.base.Texts;
 import io.convoy.engine.cassandra.model.ClientDriver;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import java.util.Collection;
 import java.util.Map;
@@ -72,6 +73,7 @@ final class ClientMessages {
      */
     static Outcome blockOnUnreadNodes(Map<String, String> reasonsByNode) {
         return new Outcome.Blocked(
+                RunCode.NODES_UNREADABLE,
                 "Convoy cannot tell which clients use " + String.join(", ", reasonsByNode.keySet()) + ": "
                         + String.join("; ", reasonsByNode.values())
                         + ". Restore Convoy's access to the node, or start it. If its machine is gone for good, record that with convoy node lost",

@@ -4,6 +4,7 @@ import io.convoy.engine.cassandra.connection.NodeRefusedException;
 import io.convoy.engine.cassandra.connection.UnreachableClusterException;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.Outcome;
@@ -74,6 +75,7 @@ final class EmptyDatacenterWatcher implements RunWatcher {
         }
 
         return StepObjections.raise(
+                CassandraCode.EARLY_CLIENTS,
                 context,
                 "Clients have used " + datacenter
                         + " before it was verified, and their reads may have missed rows. Correct them now,"

@@ -2,6 +2,8 @@ package io.convoy.engine.cassandra.clients;
 
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
@@ -73,6 +75,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
         ClientActivity activity = previousLog.computeActivity(sample, ClientActivity.OwnReads.NONE, context);
         ClientActivityLog log = previousLog.addSample(sample, activity, false);
         Optional<Outcome> objectionOutcome = StepObjections.raise(
+                RunCode.CLIENTS_REMAIN,
                 context,
                 "Clients are still connected to " + step.datacenter(),
                 tracker.listConnectedClientObjections(
@@ -123,7 +126,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
                 + "; waits for " + DurationText.format(quietPeriod) + " without any";
         return hasUnknownSender
                 ? Outcome.NeedsOperator.of(
-                        "Find the unnamed client",
+                        CassandraCode.UNNAMED_CLIENT,
                         "A client that Convoy cannot name has used " + datacenter + ". " + message,
                         List.of(
                                 "Find the sender by its tables, and move or stop it: "

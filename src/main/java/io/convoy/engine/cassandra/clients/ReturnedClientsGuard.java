@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.clients;
 
 import io.convoy.common.base.DurationText;
 import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -102,7 +103,8 @@ final class ReturnedClientsGuard implements DeletionGuard {
         log.findAlertObjection(datacenter).ifPresent(objections::add);
         String summary = "Clients have used " + datacenter
                 + " since the check that none is left; they would fail once its replicas are withdrawn";
-        return StepObjections.raise(context, summary, objections, ClientCheckIntervals.POLL_INTERVAL)
+        return StepObjections.raise(
+                        RunCode.CLIENTS_RETURNED, context, summary, objections, ClientCheckIntervals.POLL_INTERVAL)
                 .or(() ->
                         context.notes().find(unprovenKey).flatMap(proof -> proof.awaitEnd(datacenter, context.now())));
     }

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.guards;
 
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -42,7 +43,9 @@ final class AvailabilityProof implements ClientGateProof {
         int nodeCount = ring.peersIn(destination).size();
         if (nodeCount == 0) {
             return Optional.of(new Outcome.Blocked(
-                    "No node of " + destination + " is in the ring. Start its nodes", ClientCutover.POLL_INTERVAL));
+                    RunCode.NODES_DOWN,
+                    "No node of " + destination + " is in the ring. Start its nodes",
+                    ClientCutover.POLL_INTERVAL));
         }
         List<String> downNodes = clusterAccess.listDownNodes(context.cluster(), ring).stream()
                 .filter(node -> node.datacenter().equals(destination))
@@ -53,6 +56,7 @@ final class AvailabilityProof implements ClientGateProof {
         return downNodes.size() <= tolerated
                 ? Optional.empty()
                 : Optional.of(new Outcome.Blocked(
+                        RunCode.NODES_DOWN,
                         "Nodes of " + destination + " are down. Start or replace " + String.join(", ", downNodes),
                         ClientCutover.POLL_INTERVAL));
     }

@@ -1,5 +1,6 @@
 package io.convoy.engine.cassandra.guards;
 
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -64,11 +65,13 @@ public record ClientCutover(VerifyDatacenter comparison, boolean isRollback) {
                     waiting.checkAgainAfter()));
         }
         if (outcome instanceof Outcome.Failed failed) {
-            return Optional.of(new Outcome.Blocked(reason + ". " + failed.reason(), POLL_INTERVAL));
+            return Optional.of(
+                    new Outcome.Blocked(failed.condition().withText(reason + ". " + failed.reason()), POLL_INTERVAL));
         }
         List<StepObjection> tables = StepObjections.listIn(outcome);
         if (!tables.isEmpty()) {
             return StepObjections.raise(
+                            CassandraCode.TABLES_UNCOMPARABLE,
                             context,
                             reason + ", and some tables cannot be compared. Convoy keeps trying",
                             tables,

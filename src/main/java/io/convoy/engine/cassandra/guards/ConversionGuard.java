@@ -4,6 +4,7 @@ import io.convoy.common.base.DurationText;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.RepairBaseline;
 import io.convoy.engine.cassandra.ring.Peer;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Measurement;
@@ -100,7 +101,12 @@ final class ConversionGuard implements DeletionGuard {
                 .isEmpty()) {
             Outcome outcome = clusterAccess.pollRepair(repair, context);
             if (outcome instanceof Outcome.Failed failed) {
-                return StepObjections.raise(context, failed.reason(), List.of(describeLoss(repair)), POLL_INTERVAL);
+                return StepObjections.raise(
+                        CassandraCode.CONVERSION_UNREPAIRED,
+                        context,
+                        failed.reason(),
+                        List.of(describeLoss(repair)),
+                        POLL_INTERVAL);
             }
             if (!(outcome instanceof Outcome.Done)) {
                 return Optional.of(outcome);

@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.guards;
 import io.convoy.common.base.Deletable;
 import io.convoy.engine.cassandra.ring.DatacenterDependencies;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Measurement;
@@ -139,6 +140,7 @@ final class DatacenterUseGuard implements DeletionGuard {
                     .putMeasurement("replication/" + datacenter, toMeasurement(layout, datacenter, context.now())));
         }
         return StepObjections.raise(
+                CassandraCode.KEYSPACE_LEFT_BEHIND,
                 context,
                 "Keyspaces still have replicas in " + String.join(", ", leavingDatacenters)
                         + ", and no step moves them. Approve their amendment (convoy amend). To move them by hand, give each of them NetworkTopologyStrategy with replicas in a datacenter that stays, run 'nodetool repair --full KEYSPACE' on its nodes, then remove the leaving datacenter from the replication. Or drop the keyspace",

@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.verify.ComparisonMemory;
 import io.convoy.engine.cassandra.verify.FinishTransactionsHandler;
 import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
 import io.convoy.migration.execution.applications.ApplicationCutover;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.NestedStep;
 import io.convoy.migration.execution.notes.GateBriefing;
@@ -210,6 +211,7 @@ final class DowntimeProof implements ClientGateProof {
                     context);
         }
         return exceeded.map(bound -> new Outcome.Blocked(
+                CassandraCode.DOWNTIME_TOO_LONG,
                 estimate + ". That is above target.longestDowntime (" + format(bound)
                         + "). Keep the clients running. Raise the bound, or waive this check to accept the downtime",
                 Duration.ofMinutes(1)));

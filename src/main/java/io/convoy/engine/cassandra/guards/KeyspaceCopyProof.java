@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.guards;
 
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -92,6 +93,7 @@ final class KeyspaceCopyProof implements ClientGateProof {
         context.notes().put(Findings.noteKey(cutover), new Findings(unfilled, compared));
         if (!missing.isEmpty()) {
             return StepObjections.raise(
+                    CassandraCode.KEYSPACE_NOT_COPIED,
                     context,
                     "Clients of " + cutover.destination() + " could not read every keyspace",
                     missing,

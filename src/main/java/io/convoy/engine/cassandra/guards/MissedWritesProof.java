@@ -7,6 +7,8 @@ import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
@@ -103,6 +105,7 @@ final class MissedWritesProof implements ClientGateProof {
                 .toList();
         if (!downNodes.isEmpty()) {
             return Optional.of(new Outcome.Blocked(
+                    RunCode.NODES_DOWN,
                     "Nodes that are down may hold hints for " + cutover.destination() + ". Start "
                             + String.join(", ", downNodes) + ", or use 'nodetool removenode'",
                     ClientCutover.POLL_INTERVAL));
@@ -133,6 +136,7 @@ final class MissedWritesProof implements ClientGateProof {
                 .toList();
         if (!silentNodes.isEmpty()) {
             return Optional.of(new Outcome.Blocked(
+                    RunCode.NODES_UNREADABLE,
                     "The hint counters of " + String.join(", ", silentNodes)
                             + " cannot be read. Check that Convoy reaches their JMX and CQL ports",
                     ClientCutover.POLL_INTERVAL));
@@ -228,6 +232,7 @@ final class MissedWritesProof implements ClientGateProof {
         return wait.compareTo(SLOW_AFTER) < 0
                 ? Outcome.waiting(reason, ClientCutover.POLL_INTERVAL)
                 : new Outcome.Blocked(
+                        CassandraCode.HINTS_UNDELIVERED,
                         reason + ". Check that their delivery is not paused ('nodetool resumehandoff'), or speed it up"
                                 + " with 'nodetool sethintedhandoffthrottlekb'",
                         ClientCutover.POLL_INTERVAL);

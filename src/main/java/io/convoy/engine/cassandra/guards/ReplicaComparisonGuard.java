@@ -8,6 +8,8 @@ import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.ring.DatacenterDependencies;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -122,6 +124,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
                     "Nodes that stay are down. Start or replace " + listAddresses(downRemainingNodes));
         }
         Optional<Outcome> downNodeObjection = StepObjections.raise(
+                RunCode.NODES_DOWN,
                 context,
                 "No replica is removed while nodes are down. Start " + listAddresses(downNodes)
                         + (context.cluster().movesToKubernetes()
@@ -241,6 +244,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
         }
         if (outcome instanceof Outcome.NeedsOperator) {
             return StepObjections.raise(
+                    CassandraCode.TABLES_UNCOMPARABLE,
                     context,
                     "Keyspace " + removal.keyspace() + " keeps its replicas in " + removal.leavingDatacenter()
                             + " until these tables can be compared",
@@ -322,6 +326,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
 
     private static Optional<Outcome> raiseObjection(ReplicaRemoval removal, StepContext context, String reason) {
         return StepObjections.raise(
+                CassandraCode.REPLICAS_UNPROVEN,
                 context,
                 "Keyspace " + removal.keyspace() + " keeps its replicas in " + removal.leavingDatacenter() + ". "
                         + reason,

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.guards;
 
 import io.convoy.common.base.Deletable;
 import io.convoy.engine.cassandra.planning.PlanFacts;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -60,6 +61,7 @@ final class ReplicationDriftGuard implements DeletionGuard {
                 .filter(currentReplication ->
                         isUnplannedReplication(change, currentReplication, layout, position.plan()))
                 .flatMap(currentReplication -> StepObjections.raise(
+                        CassandraCode.REPLICATION_CHANGED,
                         context,
                         "Keyspace " + change.keyspace() + " is replicated as " + currentReplication
                                 + ". Changing it to "

@@ -8,6 +8,7 @@ import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.settings.TokenLayout;
 import io.convoy.engine.cassandra.settings.TokenOwnership;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -80,6 +81,7 @@ final class CheckOwnershipHandler implements StatelessHandler<CheckOwnership> {
                 .reason()
                 .map(reason -> Outcome.done(summary, "The imbalance was accepted: " + reason))
                 .orElseGet(() -> new Outcome.Blocked(
+                        CassandraCode.OWNERSHIP_UNEVEN,
                         summary
                                 + ". Roll back and start the nodes with the initial_token of their orders, or accept the"
                                 + " imbalance: " + acceptance.command(),

@@ -10,6 +10,8 @@ import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.settings.EffectiveSettings;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
@@ -127,6 +129,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
             return Optional.empty();
         }
         return Optional.of(new Outcome.NeedsOperator(
+                CassandraCode.SEEDS_LEAVING,
                 Progress.unmeasured("No old node leaves yet, because Convoy sees no seed that stays on " + nodes),
                 OperatorRequest.ofConfirmation(
                         REQUEST_TITLE,
@@ -181,6 +184,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         List<String> nodesWithoutBootstrap = selectAddresses(nodes, node -> !node.autoBootstrap());
         if (!nodesWithoutValidSeed.isEmpty() && acceptance.reason().isEmpty()) {
             return Outcome.NeedsOperator.of(
+                    CassandraCode.SEEDS_LEAVING,
                     REQUEST_TITLE,
                     "No seed of " + String.join(", ", nodesWithoutValidSeed) + " is still in the ring",
                     List.of(
@@ -210,6 +214,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         nodes.failures().forEach((node, reason) -> evidence.add("Not checked on " + node + ": " + reason));
         return nodes.results().isEmpty() && acceptance.reason().isEmpty()
                 ? new Outcome.Blocked(
+                        RunCode.NODES_UNREADABLE,
                         "No node's seeds could be read: "
                                 + String.join("; ", nodes.failures().values()),
                         POLL_INTERVAL)

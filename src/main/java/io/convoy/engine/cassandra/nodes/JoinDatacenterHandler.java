@@ -8,6 +8,7 @@ import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaAgreement;
 import io.convoy.inventory.model.NodeDirectory;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -50,7 +51,7 @@ final class JoinDatacenterHandler implements StatelessHandler<JoinDatacenter> {
         Optional<String> misplacement = findWrongDatacenter(step, clusterConnections.directory(), ring)
                 .or(() -> findWrongRack(step, nodesPerRack));
         if (misplacement.isPresent()) {
-            return new Outcome.Blocked(misplacement.get(), BLOCKED_POLL_INTERVAL);
+            return new Outcome.Blocked(CassandraCode.NODE_MISPLACED, misplacement.get(), BLOCKED_POLL_INTERVAL);
         }
         NodeResponses<String> modes = NodeResponses.queryAll(
                 ring.addresses(),

@@ -9,6 +9,7 @@ import io.convoy.engine.cassandra.ring.DatacenterDependencies;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepMemory;
@@ -92,6 +93,7 @@ final class LiveRingAccess implements RingAccess {
                 context.cluster(), context.notes(), member.datacenter(), clusterConnections.cqlNode(remainingNode));
         if (!dependentKeyspaces.isEmpty()) {
             return new Outcome.Blocked(
+                    RunCode.NODE_STILL_MEMBER,
                     "Node " + member.address() + " is still in the ring, as a member of " + member.datacenter()
                             + ", to which keyspaces are replicated: " + dependentKeyspaces
                             + ". Convoy removes and deletes it when no keyspace needs that datacenter",
@@ -109,7 +111,9 @@ final class LiveRingAccess implements RingAccess {
                 context.proof());
         return state.hasFailed()
                 ? new Outcome.Blocked(
-                        state.description() + ". Convoy deletes it after it has left the ring", BLOCKED_POLL_INTERVAL)
+                        RunCode.NODE_STILL_MEMBER,
+                        state.description() + ". Convoy deletes it after it has left the ring",
+                        BLOCKED_POLL_INTERVAL)
                 : Outcome.waiting("Before it is deleted, " + state.description(), POLL_INTERVAL);
     }
 

@@ -4,6 +4,7 @@ import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.ring.LostMember;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.run.Outcome;
@@ -38,7 +39,7 @@ final class LostNodeWatcher implements RunWatcher {
                         .noneMatch(member -> member.address().equals(address)))
                 .findFirst()
                 .map(address -> Outcome.NeedsOperator.of(
-                        "Check the lost node",
+                        CassandraCode.LOST_NODE_IN_RING,
                         "The lost node " + cluster.directory().describeNode(address) + " is still in the ring",
                         List.of(
                                 "Convoy removes a lost node only while it is down, its datacenter is to go, and a quorum of every keyspace remains. Otherwise replace it (replace_address_first_boot) and repair the replacement. Convoy then proposes an amendment (convoy amend)."),

@@ -6,6 +6,7 @@ import io.convoy.engine.cassandra.connection.UnreachableClusterException;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -90,7 +91,9 @@ final class NewNodeOrderCheck implements PlanCheck, StepPrecondition {
                                 .map(Map.Entry::getValue)
                                 .findFirst()))
                 .map(problem -> new Outcome.Blocked(
-                        problem + ". Convoy orders no node. " + AddressConflicts.REMEDY, BLOCKED_POLL_INTERVAL));
+                        RunCode.ADDRESS_CONFLICT,
+                        problem + ". Convoy orders no node. " + AddressConflicts.REMEDY,
+                        BLOCKED_POLL_INTERVAL));
     }
 
     private Optional<String> findSeedProblem(

@@ -2,6 +2,8 @@ package io.convoy.engine.cassandra.nodes;
 
 import io.convoy.engine.cassandra.settings.EffectiveSettings;
 import io.convoy.engine.cassandra.settings.SettingKeys;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.plan.model.CassandraStep.VerifySettings;
 import io.convoy.migration.provision.SettingsComparison;
@@ -118,7 +120,14 @@ final class NewNodeSettingsCheck {
             String tokenAdvice = hasWrongTokens
                     ? ". A node cannot change num_tokens after it has joined: roll back to replace it"
                     : "";
-            return new Outcome.Blocked(exposureWarning + blocked.reason() + tokenAdvice, blocked.checkAgainAfter());
+            Condition condition = blocked.condition().withText(exposureWarning + blocked.reason() + tokenAdvice);
+            return new Outcome.Blocked(
+                    nodesWithoutLogin.isEmpty()
+                            ? condition
+                            : CassandraCode.NODE_WITHOUT_LOGIN
+                                    .toCondition(String.join(", ", nodesWithoutLogin), condition.text())
+                                    .withCertainty(Condition.Certainty.OBSERVED),
+                    blocked.checkAgainAfter());
         }
         List<String> evidence = new ArrayList<>();
         if (!nodesRequiringLogin.isEmpty()) {

@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.nodes;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.SchemaReader;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -49,6 +50,7 @@ final class RaisedReplicationPrecondition implements StepPrecondition {
             return Optional.empty();
         }
         return StepObjections.raise(
+                CassandraCode.REPLICATION_CHANGED,
                 context,
                 "The replication factor of keyspace " + step.keyspace() + " has been raised since planning, and this"
                         + " step would lower it again. Approve its amendment (convoy amend), or alter the"

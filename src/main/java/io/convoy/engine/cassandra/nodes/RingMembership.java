@@ -5,6 +5,7 @@ import io.convoy.engine.cassandra.connection.NodeRefusedException;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
@@ -142,6 +143,7 @@ final class RingMembership implements NodeMembershipCheck {
                 .filter(member -> !member.datacenter().equals(step.datacenter()))
                 .findFirst()
                 .<Outcome>map(member -> new Outcome.Blocked(
+                        RunCode.FOREIGN_NODE,
                         "An address in " + step.datacenter() + " leads to " + describeMember(member)
                                 + ". Convoy does not remove or delete it. Correct the DNS record, or override this"
                                 + " step, which deletes nothing",

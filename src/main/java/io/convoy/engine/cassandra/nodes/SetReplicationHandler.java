@@ -12,6 +12,7 @@ import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaAgreement;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -108,6 +109,7 @@ final class SetReplicationHandler implements StatelessHandler<SetReplication> {
      */
     private static Outcome askForStoppedNodes(String description, List<Peer> stoppedNodes) {
         return Outcome.NeedsOperator.of(
+                RunCode.NODES_DOWN,
                 "Attend to the stopped nodes",
                 description + " is refused while a node that was shut down is in the ring",
                 stoppedNodes.stream()

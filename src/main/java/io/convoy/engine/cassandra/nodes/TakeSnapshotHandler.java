@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -81,6 +82,7 @@ final class TakeSnapshotHandler implements StepHandler<CassandraStep.TakeSnapsho
         memory.set(new Snapshots(tags));
         if (nodes.stream().anyMatch(isPending)) {
             return StepObjections.raise(
+                            CassandraCode.SNAPSHOT_MISSING,
                             context,
                             "Some nodes of " + step.datacenter()
                                     + " have taken no snapshot. Check that they run and have free disk space; Convoy tries again",

@@ -8,6 +8,7 @@ import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.settings.EffectiveSettings;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -96,6 +97,7 @@ final class VerifySettingsHandler implements StatelessHandler<VerifySettings> {
         return Duration.between(context.attemptStarted(), context.now()).compareTo(LOGIN_GRACE_PERIOD) < 0
                 ? Outcome.waiting(message, POLL_INTERVAL)
                 : new Outcome.Blocked(
+                        CassandraCode.LOGIN_REFUSED,
                         message
                                 + ". Compare these nodes' authenticator, role_manager and client_encryption_options with"
                                 + " their orders, correct them and restart the nodes; the run then continues",

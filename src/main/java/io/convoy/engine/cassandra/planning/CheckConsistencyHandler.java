@@ -8,6 +8,8 @@ import io.convoy.engine.cassandra.model.KnownTools;
 import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.preflight.ClientChecks;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -88,7 +90,7 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
                 .map(PreflightHandler::describeFinding)
                 .collect(Collectors.joining(" "));
         if (!blockers.isEmpty()) {
-            return new Outcome.Blocked(blockers, POLL_INTERVAL);
+            return new Outcome.Blocked(RunCode.PREFLIGHT_BLOCKED, blockers, POLL_INTERVAL);
         }
         List<String> unsampledNodes = nodes.stream()
                 .filter(node -> !clientUsage.recentCounts().containsKey(node))
@@ -105,6 +107,7 @@ final class CheckConsistencyHandler implements StatelessHandler<CheckConsistency
 
     private static Optional<Outcome> objectToTransactions(ClientConsistencyUsage clientUsage, StepContext context) {
         return StepObjections.raise(
+                CassandraCode.TRANSACTIONS_IN_USE,
                 context,
                 "Clients have used lightweight transactions, but this plan moves clients one by one: with one IF NOT EXISTS in each"
                         + " datacenter, both may succeed. Waive a keyspace whose transactions never run in both at the same time."

@@ -5,6 +5,7 @@ import io.convoy.engine.cassandra.preflight.CassandraClusterMigration;
 import io.convoy.engine.cassandra.preflight.PreflightChecks;
 import io.convoy.engine.cassandra.ring.Topology;
 import io.convoy.engine.cassandra.ring.TopologySource;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -45,7 +46,7 @@ final class PreflightHandler implements StatelessHandler<Preflight> {
                 .map(PreflightHandler::describeFinding)
                 .collect(Collectors.joining(" "));
         if (!blockers.isEmpty()) {
-            return new Outcome.Blocked(blockers, POLL_INTERVAL);
+            return new Outcome.Blocked(RunCode.PREFLIGHT_BLOCKED, blockers, POLL_INTERVAL);
         }
         // Request rates need two readings of each node's counters. The new nodes are exempt, because neither clients
         // nor Convoy can log in to them before they have a replica of system_auth.

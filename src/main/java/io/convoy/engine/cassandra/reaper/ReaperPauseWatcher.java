@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.leases.Leases;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
@@ -76,7 +77,7 @@ final class ReaperPauseWatcher implements RunWatcher {
             return Optional.empty();
         }
         return Optional.of(Outcome.NeedsOperator.of(
-                "Check the paused repairs",
+                CassandraCode.REPAIRS_PAUSED_TOO_LONG,
                 "Reaper has been paused since " + DurationText.formatInstant(pause.pausedSince())
                         + ", which is near or beyond the gc_grace_seconds of "
                         + Texts.abbreviateList(pause.tables(), MAX_LISTED_TABLES),

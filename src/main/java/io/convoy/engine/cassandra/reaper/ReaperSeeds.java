@@ -7,6 +7,7 @@ import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KubernetesAccess;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.run.Outcome;
 import java.time.Duration;
 import java.util.List;
@@ -90,7 +91,7 @@ record ReaperSeeds(ReaperClient reaper, String clusterName, Optional<KubernetesA
 
     private Outcome askToReplace(List<String> seeds, String newSeed) {
         return Outcome.NeedsOperator.of(
-                "Update Reaper's seeds",
+                CassandraCode.REAPER_SEEDS_STALE,
                 (seeds.isEmpty()
                                 ? "Reaper reaches none of its seeds of " + clusterName
                                 : "Reaper looks for " + clusterName + " at " + String.join(", ", seeds)

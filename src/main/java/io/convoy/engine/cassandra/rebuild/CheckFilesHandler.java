@@ -9,6 +9,7 @@ import io.convoy.engine.cassandra.ring.GossipView;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaReader;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
@@ -143,11 +144,13 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
                     + String.join("; ", transientFailures) + ". What was whole is not checked again");
         }
         if (!damageReports.isEmpty()) {
-            return Outcome.giveUp("Files of " + step.datacenter() + " are damaged: "
-                    + String.join("; ", damageReports)
-                    + ". None of them has been copied. On a node with a damaged file run 'nodetool scrub KEYSPACE"
-                    + " TABLE', then 'nodetool repair --full KEYSPACE TABLE', which brings back what scrub had to"
-                    + " leave out; then retry. What was whole is not checked again");
+            return Outcome.giveUp(
+                    CassandraCode.FILES_DAMAGED,
+                    "Files of " + step.datacenter() + " are damaged: "
+                            + String.join("; ", damageReports)
+                            + ". None of them has been copied. On a node with a damaged file run 'nodetool scrub KEYSPACE"
+                            + " TABLE', then 'nodetool repair --full KEYSPACE TABLE', which brings back what scrub had to"
+                            + " leave out; then retry. What was whole is not checked again");
         }
         long totalChecks = (long) nodes.size() * keyspaces.size();
         long completedChecks = nodes.stream()

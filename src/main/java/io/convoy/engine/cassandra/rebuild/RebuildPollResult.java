@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.rebuild;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.streams.RebuildPlan;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
@@ -48,7 +49,8 @@ record RebuildPollResult(
             return Outcome.retry(failureMessage.get());
         }
         return RebuildWarnings.stalledStreamMessage(snapshot, state, settings, now)
-                .<Outcome>map(reason -> new Outcome.Blocked(reason, BLOCKED_POLL_INTERVAL))
+                .<Outcome>map(
+                        reason -> new Outcome.Blocked(CassandraCode.REBUILD_BLOCKED, reason, BLOCKED_POLL_INTERVAL))
                 .orElseGet(() -> new Outcome.Waiting(describeProgress(now), nextPollDelay()));
     }
 

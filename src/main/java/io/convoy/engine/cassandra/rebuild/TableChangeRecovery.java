@@ -12,6 +12,8 @@ import io.convoy.engine.cassandra.rebuild.TableStates.NodeTruncations;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaReader;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.guard.GateHistory;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Incident;
@@ -151,6 +153,7 @@ final class TableChangeRecovery {
                                 "Stop the job that truncates it or creates it again. If it is waived, the new nodes may keep its truncated rows, and it is not compared."))
                 .toList();
         return StepObjections.raise(
+                        CassandraCode.COPY_RESTARTED,
                         context,
                         "The copy continues, but it has had to start over more than once because tables were truncated or created again",
                         objections,
@@ -174,12 +177,17 @@ final class TableChangeRecovery {
                 + ", truncated or created again during the copy";
         Incident.recordOnce(context.notes(), problem, context.now());
         if (outcome instanceof Outcome.Waiting waiting) {
-            return new Outcome.Waiting(waiting.progress().prependDetail(problem), waiting.checkAgainAfter());
+            return waiting.withProgress(waiting.progress().prependDetail(problem))
+                    .addCondition(CassandraCode.ROWS_MAY_HAVE_RETURNED
+                            .toCondition(problem)
+                            .withEffect(Effect.WARN)
+                            .withRemedy("Let the copy end. The step then says what to do with each table."));
         }
         if (!log.completeSince().keySet().stream().allMatch(log::isSettled)) {
             return Outcome.waiting(problem + ". Waiting until all nodes have recorded the change", CHECK_INTERVAL);
         }
         return StepObjections.raise(
+                        CassandraCode.ROWS_MAY_HAVE_RETURNED,
                         context,
                         problem + ". Convoy deletes nothing there, because clients may use them",
                         tables.stream()

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.verify;
 
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
@@ -67,11 +68,16 @@ record ComparisonReport(
         }
         List<String> problems = describeProblems();
         if (!problems.isEmpty()) {
-            return Outcome.retry(String.join(". ", problems) + ". Everything that was equal stays compared");
+            return Outcome.retry(
+                    describeRowsByTable(SubrangeProgress::differingKeys).isEmpty()
+                            ? CassandraCode.REPLICAS_UNPROVEN
+                            : CassandraCode.ROWS_DIFFER,
+                    String.join(". ", problems) + ". Everything that was equal stays compared");
         }
         List<String> changingRows = describeRowsByTable(SubrangeProgress::constantlyChangingKeys);
         if (!changingRows.isEmpty() && acceptanceReason.isEmpty()) {
             return new Outcome.Blocked(
+                    CassandraCode.ROWS_CHANGING,
                     "These rows change too often to tell whether they are equal: "
                             + String.join("; ", changingRows)
                             + ". Convoy keeps comparing them. Pause their writers for a"
@@ -80,6 +86,7 @@ record ComparisonReport(
         }
         if (!memory.openParts().values().stream().allMatch(SubrangeProgress::ended)) {
             return new Outcome.Blocked(
+                    CassandraCode.ROWS_CHANGING,
                     "So many rows change all the time that what comes behind them is not compared yet: "
                             + String.join("; ", changingRows) + ". Pause their writers for a moment",
                     SLOW_POLL_INTERVAL);

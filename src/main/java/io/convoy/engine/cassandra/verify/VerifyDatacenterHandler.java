@@ -8,6 +8,7 @@ import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.NodeFeature;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Incident;
 import io.convoy.migration.execution.run.Outcome;
@@ -151,7 +152,8 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         String summary = outcome instanceof Outcome.Blocked blocked
                 ? blocked.reason()
                 : "Some tables cannot be compared. Convoy keeps trying to read them";
-        return StepObjections.raise(context, summary, report.listUncomparableTables(), RETRY_INTERVAL);
+        return StepObjections.raise(
+                CassandraCode.TABLES_UNCOMPARABLE, context, summary, report.listUncomparableTables(), RETRY_INTERVAL);
     }
 
     private static boolean isWaived(StepContext context, String table) {

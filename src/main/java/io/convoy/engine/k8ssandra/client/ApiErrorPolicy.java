@@ -1,5 +1,6 @@
 package io.convoy.engine.k8ssandra.client;
 
+import io.convoy.migration.execution.condition.K8ssandraCode;
 import io.convoy.migration.execution.run.Outcome;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -28,7 +29,7 @@ public final class ApiErrorPolicy {
     public static Outcome toOutcome(KubernetesException error) {
         String reason = String.valueOf(error.getMessage());
         return error.isPermanent()
-                ? new Outcome.Blocked(reason, BLOCKED_RETRY_INTERVAL)
+                ? new Outcome.Blocked(K8ssandraCode.KUBERNETES_REFUSED, reason, BLOCKED_RETRY_INTERVAL)
                 : Outcome.waiting(reason, RETRY_INTERVAL);
     }
 }

@@ -10,6 +10,7 @@ import io.convoy.engine.k8ssandra.model.InstalledOperator;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
 import io.convoy.engine.k8ssandra.operators.OperatorPauseManager;
+import io.convoy.migration.execution.condition.K8ssandraCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -106,6 +107,7 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
                 || step.datacenters().size()
                         < step.locations().orElse(List.of()).size();
         return new Outcome.Blocked(
+                K8ssandraCode.OLD_RESOURCE_RECREATED,
                 "The old K8ssandraCluster " + side.location()
                         + " is not marked for deletion; Argo CD, Flux or Helm may have created it again. Remove it from their source, without pruning. "
                         + (keepsVolumes
@@ -128,6 +130,7 @@ final class ClearClusterHandler implements StatelessHandler<ClearCluster> {
                 .toList();
         if (claims.isEmpty()) {
             return Outcome.giveUp(
+                    K8ssandraCode.VOLUMES_MISSING,
                     "No volume claim of " + step.name()
                             + " is left, although its data was to be kept. Check whether the volumes still exist, and then override this step");
         }

@@ -5,6 +5,7 @@ import io.convoy.engine.k8ssandra.client.KubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesException;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
 import io.convoy.engine.k8ssandra.model.Resource;
+import io.convoy.migration.execution.condition.K8ssandraCode;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -65,6 +66,7 @@ final class ClusterOwnerCheck implements StepPrecondition {
         return step instanceof DeleteCluster
                 ? Outcome.done(finding + ", and has left it as it is")
                 : new Outcome.Blocked(
+                        K8ssandraCode.FOREIGN_RESOURCE,
                         finding
                                 + ", and does not change it. Roll back, which leaves it as it is, choose another name in"
                                 + " target.access.kubernetes, and plan again",

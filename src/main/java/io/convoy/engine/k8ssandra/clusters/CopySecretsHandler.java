@@ -5,6 +5,7 @@ import io.convoy.engine.k8ssandra.client.KubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
+import io.convoy.migration.execution.condition.K8ssandraCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -48,6 +49,7 @@ final class CopySecretsHandler implements StatelessHandler<CopySecrets> {
                 .isPresent();
         if (hasOtherLogin) {
             return new Outcome.Blocked(
+                    K8ssandraCode.SUPERUSER_DIFFERS,
                     "The secret " + step.superuser()
                             + " of the new namespace has another login than the old one. Both sides"
                             + " share one table of roles, so the new operator would change the superuser of the"

@@ -9,6 +9,7 @@ import io.convoy.engine.k8ssandra.client.KubernetesSides;
 import io.convoy.engine.k8ssandra.model.K8ssandraCluster;
 import io.convoy.engine.k8ssandra.model.Resource;
 import io.convoy.engine.k8ssandra.model.ResourceKind;
+import io.convoy.migration.execution.condition.K8ssandraCode;
 import io.convoy.migration.execution.notes.BegunDeletion;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -57,6 +58,7 @@ final class DeleteClusterHandler implements StatelessHandler<DeleteCluster> {
             Optional<String> conflict = unmarkedCluster.flatMap(side::findNameConflict);
             if (conflict.isPresent()) {
                 return new Outcome.Blocked(
+                        K8ssandraCode.FOREIGN_RESOURCE,
                         conflict.get() + ", and the operator would delete it with " + step.name()
                                 + ". Remove that datacenter from the spec of " + step.name(),
                         POLL_INTERVAL.multipliedBy(5));

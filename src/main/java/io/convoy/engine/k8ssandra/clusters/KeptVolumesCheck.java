@@ -5,6 +5,7 @@ import io.convoy.engine.k8ssandra.client.KubernetesClients;
 import io.convoy.engine.k8ssandra.client.KubernetesException;
 import io.convoy.engine.k8ssandra.client.KubernetesSide;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
+import io.convoy.migration.execution.condition.K8ssandraCode;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -78,6 +79,7 @@ final class KeptVolumesCheck implements StepPrecondition {
     private static Outcome toOutcome(KubernetesException error) {
         return String.valueOf(error.getMessage()).contains("failed calling webhook")
                 ? new Outcome.Blocked(
+                        K8ssandraCode.VOLUMES_UNPROTECTED,
                         "The annotation that keeps the old volumes has been removed, and cannot be restored while cass-operator is down or paused. Set failurePolicy: Ignore in its webhook configurations until this step has ended. "
                                 + error.getMessage(),
                         RECHECK_INTERVAL)

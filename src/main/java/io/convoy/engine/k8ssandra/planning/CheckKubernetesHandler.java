@@ -2,6 +2,7 @@ package io.convoy.engine.k8ssandra.planning;
 
 import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.model.InstalledOperator;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -34,7 +35,7 @@ final class CheckKubernetesHandler implements StatelessHandler<CheckKubernetes> 
             return blockers.isEmpty()
                     ? Outcome.done("Saw " + describeSide(snapshot.source()) + " and " + describeSide(snapshot.target())
                             + ", and no blocker")
-                    : new Outcome.Blocked(blockers, BLOCKED_POLL_INTERVAL);
+                    : new Outcome.Blocked(RunCode.PREFLIGHT_BLOCKED, blockers, BLOCKED_POLL_INTERVAL);
         });
     }
 

@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -68,7 +69,7 @@ class AwaitLastRecordsHandler implements StepHandler<AwaitLastRecords, AwaitLast
                         : "");
         return context.now().isBefore(context.attemptStarted().plus(EXPECTED_DELAY))
                 ? Outcome.waiting(summary, POLL_INTERVAL)
-                : StepObjections.raise(context, summary, outstanding, POLL_INTERVAL)
+                : StepObjections.raise(KafkaCode.RECORDS_OUTSTANDING, context, summary, outstanding, POLL_INTERVAL)
                         .orElseThrow();
     }
 

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.applications;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -52,7 +53,9 @@ final class BacklogProof implements ClientGateProof {
         return Optional.of(records.findLongBacklogs(records.listTopics(step.topics())))
                 .filter(backlogs -> !backlogs.isEmpty())
                 .map(backlogs -> new Outcome.Blocked(
-                        "Stopped producers would have to wait for " + LastRecords.describe(backlogs), POLL_INTERVAL));
+                        KafkaCode.BACKLOG_TOO_LARGE,
+                        "Stopped producers would have to wait for " + LastRecords.describe(backlogs),
+                        POLL_INTERVAL));
     }
 
     private static Optional<AwaitLastRecords> findWait(Position position) {

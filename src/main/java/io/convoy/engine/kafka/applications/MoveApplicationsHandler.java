@@ -5,6 +5,9 @@ import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.inventory.applications.ApplicationCatalog;
 import io.convoy.migration.execution.applications.ApplicationCutover;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.CutoverRestriction;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -30,6 +33,8 @@ import java.util.stream.Stream;
 class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
 
     private static final Duration FAST_POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final String READERS_TITLE = "Move the consumers";
+    private static final String READERS_QUESTION = "May the applications that write move now?";
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
     private final ApplicationCatalog catalog;
@@ -53,6 +58,7 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         } catch (UnreachableKafkaException e) {
             // A closed gate waits for a cluster without failing the step.
             return new Outcome.Blocked(
+                    RunCode.NODES_UNREADABLE,
                     CutoverRestriction.Cause.GATE
                             .find(context.notes())
                             .orElseThrow(() -> e)
@@ -84,6 +90,7 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 return summarize(poll, movers);
             } catch (UnreachableKafkaException e) {
                 return StepObjections.raise(
+                                KafkaCode.OFFSETS_UNREADABLE,
                                 context,
                                 "Convoy cannot read the offsets in " + step.destination()
                                         + ". With a waiver, consumers continue at their old offsets, and miss records that are only there",
@@ -155,6 +162,7 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 .endOffsetSums()
                 .keySet();
         return StepObjections.raise(
+                KafkaCode.RECORDS_OUTSTANDING,
                 poll.context(),
                 "Groups have not read the records that were written to " + step.destination(),
                 new LastRecords(poll.clusters(), step.destination(), step.source(), false, poll.context())
@@ -182,22 +190,24 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 .map(CutoverRestriction::reason)
                 .map(progress::prependDetail)
                 .orElse(progress);
-        StepObjections.raise(context, "", overdue, interval)
-                .ifPresent(raised -> instructions.addAll(
-                        ((Outcome.NeedsOperator) raised).request().instructions()));
+        List<Condition> conditions = new ArrayList<>(outcome.conditions());
+        StepObjections.raise(RunCode.APPLICATION_UNCONFIRMED, context, progress.detail(), overdue, interval)
+                .ifPresent(raised -> {
+                    conditions.addAll(raised.conditions());
+                    instructions.addAll(
+                            ((Outcome.NeedsOperator) raised).request().instructions());
+                });
         if (needsConfirmation) {
+            conditions.add(RunCode.ANSWER_AWAITED.toCondition(READERS_QUESTION).withTitle(READERS_TITLE));
             instructions.add(
                     "Answer this step when the applications that write may move. Consumers that have not moved by then are asked again after the point of no return.");
         }
-        OperatorRequest correction = new OperatorRequest(
-                OperatorRequest.Need.CORRECTION,
-                instructions,
-                Optional.of(overdue).filter(found -> !found.isEmpty()));
+        OperatorRequest correction = OperatorRequest.ofCorrection(
+                RunCode.APPLICATION_UNCONFIRMED.definition().title(), instructions, overdue);
         OperatorRequest request = needsConfirmation
-                ? OperatorRequest.ofConfirmation(
-                                "Move the consumers", "May the applications that write move now?", List.of())
+                ? OperatorRequest.ofConfirmation(READERS_TITLE, READERS_QUESTION, List.of())
                         .withObjectionsOf(correction)
                 : correction;
-        return new Outcome.NeedsOperator(progress, request, interval);
+        return new Outcome.NeedsOperator(conditions, progress, request, interval);
     }
 }

@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Provisioning;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -52,9 +53,11 @@ public class AwaitNewClusterHandler implements StatelessHandler<FoundCluster> {
         TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, step.datacenter());
         LiveBrokers liveBrokers = destination.readLiveBrokers();
         if (!liveBrokers.clusterId().equals(step.clusterId())) {
-            return Outcome.giveUp(ForeignCluster.withId(
-                            "the addresses of " + step.datacenter(), liveBrokers.clusterId(), step.clusterId())
-                    .describeObstacle());
+            return Outcome.giveUp(
+                    RunCode.FOREIGN_NODE,
+                    ForeignCluster.withId(
+                                    "the addresses of " + step.datacenter(), liveBrokers.clusterId(), step.clusterId())
+                            .describeObstacle());
         }
         NewBrokerCheck check = new NewBrokerCheck(
                 step.datacenter(), step.brokers(), step.settings().orElse(Map.of()));

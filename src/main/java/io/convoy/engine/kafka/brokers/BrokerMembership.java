@@ -12,6 +12,7 @@ import io.convoy.engine.kafka.partitions.MovePartitionsHandler;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
@@ -128,7 +129,8 @@ public final class BrokerMembership implements NodeMembershipCheck {
         Map<BrokerId, Long> replicas = countReplicas(liveCluster);
         Optional<String> unidentifiedNode = describeUnidentifiedNode(nodes, liveBrokers, replicas);
         if (unidentifiedNode.isPresent()) {
-            return Optional.of(new Outcome.Blocked(unidentifiedNode.get(), BLOCKED_POLL_DELAY));
+            return Optional.of(
+                    new Outcome.Blocked(RunCode.MACHINE_UNIDENTIFIED, unidentifiedNode.get(), BLOCKED_POLL_DELAY));
         }
         Set<Integer> leavingIds = collectBrokerIds(step.nodes(), liveBrokers);
         Set<Integer> requestedIds = collectBrokerIds(nodes, liveBrokers);
@@ -168,11 +170,11 @@ public final class BrokerMembership implements NodeMembershipCheck {
         Duration minDelay = POLL_DELAY_PER_BROKER.multipliedBy(brokerCount);
         if (outcome instanceof Outcome.NeedsOperator needsOperator
                 && needsOperator.checkAgainAfter().compareTo(minDelay) < 0) {
-            return new Outcome.NeedsOperator(needsOperator.progress(), needsOperator.request(), minDelay);
+            return needsOperator.withDelay(minDelay);
         }
         return outcome instanceof Outcome.Waiting waiting
                         && waiting.checkAgainAfter().compareTo(minDelay) < 0
-                ? new Outcome.Waiting(waiting.progress(), minDelay)
+                ? waiting.withDelay(minDelay)
                 : outcome;
     }
 

@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterMigration;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -46,6 +47,7 @@ public class CheckPartitionsHandler implements StatelessHandler<CheckPartitions>
                 ? Outcome.done(view.partitions().size() + " partitions have a leader and enough in-sync replicas, and"
                         + " none is being reassigned, on "
                         + Plurals.format(view.brokers().size(), "broker"))
-                : new Outcome.Blocked(MigrationBlocker.describeAll(blockers), BLOCKED_POLL_DELAY);
+                : new Outcome.Blocked(
+                        RunCode.PREFLIGHT_BLOCKED, MigrationBlocker.describeAll(blockers), BLOCKED_POLL_DELAY);
     }
 }

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.brokers;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
@@ -44,8 +45,8 @@ record DrainedBrokerStopper(ProvisionerSelector provisioners) {
         }
         String summary = "Brokers stop, and keep their disks until this step is done. " + String.join("; ", details);
         if (!instructions.isEmpty()) {
-            return Optional.of(
-                    Outcome.NeedsOperator.of("Stop the drained brokers", summary, instructions, OPERATOR_POLL_DELAY));
+            return Optional.of(Outcome.NeedsOperator.of(
+                    RunCode.NODE_WORK_AWAITED, "Stop the drained brokers", summary, instructions, OPERATOR_POLL_DELAY));
         }
         return details.isEmpty() ? Optional.empty() : Optional.of(Outcome.waiting(summary, POLL_DELAY));
     }

@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
@@ -32,6 +33,7 @@ record LateReplicaMover(BiFunction<MovePartitions, StepContext, Outcome> moveLat
             StepContext context) {
         if (leavingIds.containsAll(liveBrokers.ids())) {
             return new Outcome.Blocked(
+                    RunCode.NODES_DOWN,
                     "Brokers " + leavingIds.stream().sorted().toList()
                             + " hold partitions, and no broker that stays is up. None of them is deleted",
                     Duration.ofSeconds(10));

@@ -7,6 +7,7 @@ import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Provisioning;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.plan.model.PlannedBroker;
 import io.convoy.migration.provision.SettingsComparison;
@@ -59,6 +60,7 @@ record NewBrokerCheck(String datacenter, List<PlannedBroker> brokers, Map<String
         BrokerConfiguration source = BrokerConfiguration.ofFirstBroker(oldBrokerConfigs);
         if (oldBrokerConfigs.isEmpty()) {
             return new Outcome.Blocked(
+                    RunCode.NODES_DOWN,
                     "No old broker is up, so the settings of " + datacenter
                             + " cannot be compared. Start an old broker",
                     BLOCKED_POLL_DELAY);

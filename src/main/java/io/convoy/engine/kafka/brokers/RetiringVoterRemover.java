@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.LiveCluster;
 import io.convoy.engine.kafka.connection.Quorum;
 import io.convoy.engine.kafka.connection.Quorum.QuorumReplica;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
@@ -95,6 +96,7 @@ record RetiringVoterRemover(ProvisionerSelector provisioners) {
         String summary = "Controller " + id + " stops, before it loses its vote";
         if (state instanceof ProvisionState.ActionRequired action) {
             return Optional.of(Outcome.NeedsOperator.of(
+                    RunCode.NODE_WORK_AWAITED,
                     "Stop controller " + id,
                     "Controller " + id + " must stop before it loses its vote",
                     List.of(action.instruction()),

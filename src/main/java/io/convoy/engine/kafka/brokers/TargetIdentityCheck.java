@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.connection.TargetProbe;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.sharedcluster.PlannedTarget;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -153,6 +154,7 @@ public final class TargetIdentityCheck implements StepPrecondition {
                     if (!target.isSeparate()) {
                         // The other new nodes may be members of the source cluster, so the step cannot just end.
                         return new Outcome.Blocked(
+                                RunCode.FOREIGN_NODE,
                                 foreign.description() + ". Convoy deletes no node of " + target.datacenter()
                                         + ". Leave that server alone, remove the nodes that have joined "
                                         + target.clusterId() + " by hand, and override this step",
@@ -173,7 +175,7 @@ public final class TargetIdentityCheck implements StepPrecondition {
 
     private static Outcome block(ForeignCluster foreign, RunNotes notes) {
         foreign.recordIn(notes);
-        return new Outcome.Blocked(foreign.describeObstacle(), RECHECK_INTERVAL);
+        return new Outcome.Blocked(RunCode.FOREIGN_NODE, foreign.describeObstacle(), RECHECK_INTERVAL);
     }
 
     private static Outcome leaveAlone(ForeignCluster foreign, PlannedTarget target) {

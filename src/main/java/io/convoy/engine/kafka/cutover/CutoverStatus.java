@@ -4,6 +4,7 @@ import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.clients.ClientNames;
 import io.convoy.engine.kafka.model.MigrationBlocker;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
@@ -87,10 +88,10 @@ record CutoverStatus(
      */
     private Outcome askOperator(StepContext context, OperatorRequest task, String summary, Duration retryDelay) {
         Optional<OperatorRequest> waiverRequest = StepObjections.raise(
-                        context, summary, ClientObservation.toObjections(remaining), retryDelay)
+                        RunCode.CLIENTS_REMAIN, context, summary, ClientObservation.toObjections(remaining), retryDelay)
                 .map(outcome -> ((Outcome.NeedsOperator) outcome).request());
         OperatorRequest request = waiverRequest.map(task::withObjectionsOf).orElse(task);
-        return new Outcome.NeedsOperator(Progress.unmeasured(summary), request, retryDelay);
+        return new Outcome.NeedsOperator(RunCode.CLIENTS_REMAIN, Progress.unmeasured(summary), request, retryDelay);
     }
 
     Outcome toObservedCompletion(boolean hasWaivers) {

@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.clients.ClientNames;
 import io.convoy.engine.kafka.clients.ClientSample;
 import io.convoy.engine.kafka.clients.ClientSampler;
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
@@ -70,6 +71,7 @@ public class LeaveClientsHandler implements StatelessHandler<LeaveClients> {
             return status.toWaitingOutcome(context, pollInterval(step));
         }
         Optional<Outcome> vanished = StepObjections.raise(
+                KafkaCode.GROUPS_VANISHED,
                 context,
                 "Consumer groups have vanished instead of moving. Start them with the new bootstrap servers, and check that they reach the new brokers",
                 ActiveGroups.listVanished(

@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.clients.ClientSample;
 import io.convoy.engine.kafka.clients.ClientSampler;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.MigrationBlocker;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -145,6 +146,7 @@ public class ReturnedClientsGuard implements DeletionGuard {
                     "Convoy cannot see all clients: " + MigrationBlocker.abbreviateList(watch.listFailures())));
         }
         Optional<Outcome> obstacle = StepObjections.raise(
+                RunCode.CLIENTS_RETURNED,
                 context,
                 "The brokers of " + cutover.datacenter() + " keep running, because clients may still depend on them: "
                         + MigrationBlocker.abbreviateList(

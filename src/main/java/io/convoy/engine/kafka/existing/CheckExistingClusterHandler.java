@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.existing;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -34,6 +35,6 @@ public final class CheckExistingClusterHandler implements StatelessHandler<Check
                 ? Outcome.done("The cluster " + step.clusterId()
                         + " would accept every topic, and has none of the topics and groups of "
                         + step.topics().source())
-                : new Outcome.Blocked(String.join(" ", blockers), RECHECK_INTERVAL);
+                : new Outcome.Blocked(RunCode.PREFLIGHT_BLOCKED, String.join(" ", blockers), RECHECK_INTERVAL);
     }
 }

@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.ForeignCluster;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.twoclusters.PositionRecorder;
 import io.convoy.engine.kafka.twoclusters.TenantTopicAligner;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -65,6 +66,7 @@ public final class ExistingClusterCheck implements StepPrecondition {
         ForeignCluster foreign = ForeignCluster.withId("target.access.contactPoints", clusterId, planned.clusterId());
         foreign.recordIn(context.notes());
         return Optional.of(new Outcome.Blocked(
+                RunCode.FOREIGN_NODE,
                 foreign.description() + ". Convoy changes nothing there. Correct the addresses or their DNS records",
                 RECHECK_INTERVAL));
     }

@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.twoclusters.AccessDiff;
 import io.convoy.migration.execution.applications.ApplicationStatus;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -62,6 +63,7 @@ public final class AccessProof implements ClientGateProof {
                         context.notes())
                 .map(changes -> Outcome.waiting(changes, APPLY_DELAY))
                 .or(() -> StepObjections.raise(
+                        KafkaCode.ACCESS_DIFFERS,
                         context,
                         "ACLs, quotas or SCRAM users differ between " + run.source() + " and " + run.destination(),
                         diff.listObjections(),

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.guards;
 import io.convoy.common.base.Deletable;
 import io.convoy.engine.kafka.zookeeper.ExternalZnodes;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Measurement;
@@ -100,6 +101,7 @@ public final class ExternalZnodesGuard implements DeletionGuard {
                 .map(path -> StepObjection.loss("znode", path.getKey(), "Only the new ensemble has this path"))
                 .toList();
         return StepObjections.raise(
+                KafkaCode.FOREIGN_ZNODES,
                 context,
                 "No znode is deleted, because some have no original in the old ensemble. Move or delete them.",
                 losses,

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.guards;
 
 import io.convoy.engine.kafka.acls.LoginRights;
 import io.convoy.engine.kafka.acls.TopicVisibility;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
@@ -55,6 +56,7 @@ record HiddenTopics(List<String> names) {
      */
     static Optional<Outcome> raiseObjections(TopicVisibility visibility, int expectedBrokers, StepContext context) {
         return StepObjections.raise(
+                KafkaCode.TOPICS_HIDDEN,
                 context,
                 "Nothing is deleted, because ACLs hide topics from Convoy. " + LoginRights.HOW_TO_GRANT,
                 visibility.listLosses(expectedBrokers),

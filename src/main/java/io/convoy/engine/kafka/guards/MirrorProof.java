@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.twoclusters.MirrorHistory;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -65,8 +66,9 @@ public final class MirrorProof implements ClientGateProof {
                 .forEach((topic, reason) -> objections.add(StepObjection.waivable("topic", topic, reason)));
         return keepMirrorRunning
                 .apply(context)
-                .<Outcome>map(problem -> new Outcome.Blocked(problem, RECHECK_INTERVAL))
+                .<Outcome>map(problem -> new Outcome.Blocked(KafkaCode.MIRROR_UNHEALTHY, problem, RECHECK_INTERVAL))
                 .or(() -> StepObjections.raise(
+                        KafkaCode.MIRROR_MISSED_RECORDS,
                         context,
                         "Consumers would miss records in " + run.destination() + ". " + MirrorHistory.REMEDY,
                         objections,

@@ -7,6 +7,7 @@ import io.convoy.engine.kafka.model.InternalTopics;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.twoclusters.EndOffsets;
 import io.convoy.inventory.model.ExistingTarget;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
@@ -110,7 +111,11 @@ final class TopicLosses {
         List<StepObjection> objections = new ArrayList<>(otherObjections);
         detailsByTopic.forEach((topic, detail) -> objections.add(StepObjection.loss(TYPE, topic, detail)));
         Optional<Outcome> outcome = StepObjections.raise(
-                context, "Nothing in " + datacenter + " is deleted yet. " + remedy, objections, RECHECK_INTERVAL);
+                KafkaCode.RECORDS_WOULD_BE_LOST,
+                context,
+                "Nothing in " + datacenter + " is deleted yet. " + remedy,
+                objections,
+                RECHECK_INTERVAL);
         if (outcome.isEmpty() && !silentBrokers.isEmpty()) {
             throw new UnreachableKafkaException(
                     "The log directories of brokers " + silentBrokers + " in " + datacenter + " cannot be read");

@@ -11,6 +11,7 @@ import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.PartitionState;
 import io.convoy.engine.kafka.model.Replicas;
 import io.convoy.engine.kafka.reassignment.ReassignmentScheduler;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.ClientTrial;
 import io.convoy.migration.execution.notes.Incident;
@@ -163,6 +164,7 @@ public record LeaderTrials(
             // corrected.
             context.notes().put(RETREAT_NOTE, retreat.markReported());
             return StepObjections.raise(
+                            KafkaCode.CLIENTS_STOPPED_IN_TRIAL,
                             context,
                             message,
                             retreat.listClients().stream()
@@ -175,7 +177,7 @@ public record LeaderTrials(
         endRetreat(
                 retreat.toIncident(result, Optional.of(context.now()).filter(now -> stuck.isEmpty())),
                 step.destination().size());
-        return Outcome.giveUp(message);
+        return Outcome.giveUp(KafkaCode.CLIENTS_STOPPED_IN_TRIAL, message);
     }
 
     private void endRetreat(Incident incident, int batchSize) {

@@ -11,6 +11,8 @@ import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.sharedcluster.NetworkProofSteps;
+import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -58,6 +60,7 @@ final class ProveReplicationHandler implements StatelessHandler<ProveReplication
                 .toList();
         if (!down.isEmpty()) {
             return new Outcome.Blocked(
+                    RunCode.NODES_DOWN,
                     "No partition moves yet, because these brokers are down: " + MigrationBlocker.abbreviateList(down)
                             + ". Start them, or declare them lost with convoy node lost",
                     BLOCKED_POLL_INTERVAL);
@@ -145,6 +148,7 @@ final class ProveReplicationHandler implements StatelessHandler<ProveReplication
     }
 
     private static Optional<Outcome> object(StepContext context, String summary) {
-        return StepObjections.raise(context, summary, List.of(WAIVER), BLOCKED_POLL_INTERVAL);
+        return StepObjections.raise(
+                KafkaCode.REPLICATION_UNPROVEN, context, summary, List.of(WAIVER), BLOCKED_POLL_INTERVAL);
     }
 }

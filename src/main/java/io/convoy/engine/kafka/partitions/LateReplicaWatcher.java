@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.partitions;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.BrokerId;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepOverride;
@@ -110,7 +111,7 @@ public final class LateReplicaWatcher implements RunWatcher {
     private static Optional<Outcome> toOutcome(Drain drain) {
         if (drain.obstacle().isPresent()) {
             return Optional.of(Outcome.NeedsOperator.of(
-                    "Check the new topics",
+                    KafkaCode.LATE_REPLICAS,
                     "New topics have replicas on the old brokers",
                     List.of(drain.obstacle().get()),
                     MIN_INTERVAL));

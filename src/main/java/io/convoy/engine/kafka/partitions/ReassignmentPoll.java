@@ -19,6 +19,7 @@ import io.convoy.engine.kafka.throttle.ThrottleLists;
 import io.convoy.engine.kafka.throttle.ThrottleManager;
 import io.convoy.engine.kafka.throttle.ThrottleManager.ThrottleStatus;
 import io.convoy.engine.kafka.throttle.ThrottleRemoval;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Incident;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -129,6 +130,7 @@ record ReassignmentPoll(
         }
         int factor = sides.destinations().size();
         return StepObjections.raise(
+                KafkaCode.REPLICATION_FACTOR_LOWER,
                 context,
                 "The rollback would lower the replication factor of " + Plurals.format(partitions.size(), "partition")
                         + " to " + factor + ", the number of old brokers that are up. Start the missing brokers, or"
@@ -142,6 +144,7 @@ record ReassignmentPoll(
 
     Outcome toBlockedOutcome(List<MigrationBlocker> blockers) {
         return new Outcome.Blocked(
+                KafkaCode.REASSIGNMENT_BLOCKED,
                 "No further partition is moved: " + MigrationBlocker.describeAll(blockers)
                         + adjustThrottle()
                                 .map(throttleStatus -> "; " + throttleStatus.description())
@@ -167,6 +170,7 @@ record ReassignmentPoll(
     private Outcome verifyLogDirectories(Outcome.Done done) {
         TopicVisibility visibility = liveCluster.withAdmin(AclReader::new).readVisibility(step.source(), Set.of());
         return StepObjections.raise(
+                        KafkaCode.TOPICS_HIDDEN,
                         context,
                         "Brokers " + step.source() + " still hold topics that ACLs hide from Convoy. "
                                 + LoginRights.HOW_TO_GRANT,

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.services;
 
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.model.MigrationNodes;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -50,6 +51,7 @@ record ConnectStartCheck(StartService step, StepContext context, ServiceCluster.
                         "The connector " + problem.getValue()))
                 .toList();
         return StepObjections.raise(
+                        KafkaCode.CONNECTORS_NOT_RUNNING,
                         context,
                         "Waiting for " + step.service().owner() + ": connectors of "
                                 + step.service().name() + " do not run in " + step.datacenter(),

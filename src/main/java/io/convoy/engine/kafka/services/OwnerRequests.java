@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.services;
 
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
@@ -17,6 +18,7 @@ record OwnerRequests(PlannedService service, StepContext context) {
     /** Waits for an action whose result Convoy detects by itself. */
     Outcome awaitAction(String instruction, String observation) {
         return Outcome.NeedsOperator.of(
+                KafkaCode.SERVICE_OWNER_AWAITED,
                 title(),
                 "Waiting for " + service.owner() + ": " + observation,
                 List.of(address(instruction)),
@@ -28,6 +30,7 @@ record OwnerRequests(PlannedService service, StepContext context) {
         return context.confirmation().isPresent()
                 ? Optional.empty()
                 : Optional.of(new Outcome.NeedsOperator(
+                        KafkaCode.SERVICE_OWNER_AWAITED,
                         Progress.unmeasured(
                                 "Waiting for " + service.owner() + ": Convoy cannot check the " + service.describe()),
                         OperatorRequest.ofConfirmation(

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.services;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.MigrationNodes;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -90,6 +91,7 @@ record RegistryStartCheck(StartService step, StepContext context, ServiceCluster
         }
         String detail = MigrationBlocker.abbreviateList(differences);
         return StepObjections.raise(
+                        KafkaCode.SCHEMAS_DIFFER,
                         context,
                         "Waiting for " + service.owner() + ": schemas differ at " + place
                                 + ", so consumers cannot decode their records. Import them with their old ids",

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.services;
 
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.model.KafkaService;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -81,6 +82,7 @@ record ServiceBaseline(PlannedService service, StepContext context, ServiceClust
                 ? Optional.of(Outcome.waiting(
                         "Convoy is reading the " + service.describe() + ": do not stop it yet", SCAN_INTERVAL))
                 : StepObjections.raise(
+                        KafkaCode.SERVICE_UNREADABLE,
                         context,
                         "Convoy must read the " + service.describe()
                                 + " before it moves. Start it on the old cluster, or correct its url in target.services",

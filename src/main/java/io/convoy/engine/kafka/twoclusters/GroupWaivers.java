@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.twoclusters;
 
 import io.convoy.engine.kafka.model.MigrationBlocker;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -46,7 +47,12 @@ public final class GroupWaivers {
         List<StepObjection> objections = unwaived.entrySet().stream()
                 .map(group -> toObjection(group.getKey(), group.getValue()))
                 .toList();
-        return StepObjections.raise(context, summary + ": " + describeGroups(unwaived), objections, checkAgainAfter);
+        return StepObjections.raise(
+                KafkaCode.GROUPS_NOT_READY,
+                context,
+                summary + ": " + describeGroups(unwaived),
+                objections,
+                checkAgainAfter);
     }
 
     static Map<String, String> withoutWaived(Map<String, String> problemsByGroup, StepContext context) {

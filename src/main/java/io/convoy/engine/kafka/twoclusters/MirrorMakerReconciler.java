@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.connection.OwnedTopics;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ExistingTarget;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
@@ -99,7 +100,7 @@ public class MirrorMakerReconciler {
             return instructions.isEmpty()
                     ? new Outcome.Waiting(progress, checkAgainAfter)
                     : Outcome.NeedsOperator.of(
-                            "Attend to the MirrorMaker workers", progress.detail(), instructions, checkAgainAfter);
+                            KafkaCode.MIRROR_WORKERS_AWAITED, progress.detail(), instructions, checkAgainAfter);
         }
     }
 

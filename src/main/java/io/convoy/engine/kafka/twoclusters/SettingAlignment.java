@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.connection.TenantAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -94,6 +95,7 @@ final class SettingAlignment {
 
         Optional<Outcome> raise(StepContext context) {
             return StepObjections.raise(
+                    KafkaCode.TOPIC_SETTINGS_UNSAFE,
                     context,
                     "Convoy does not copy topic settings that could delete records",
                     objections,

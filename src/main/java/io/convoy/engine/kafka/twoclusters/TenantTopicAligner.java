@@ -10,6 +10,7 @@ import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.twoclusters.SettingAlignment.Extent;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -99,6 +100,7 @@ public final class TenantTopicAligner {
                 .or(() -> checkRights(present.values()))
                 .or(() -> update(extent))
                 .or(() -> StepObjections.raise(
+                        KafkaCode.TOPICS_REFUSED,
                         context,
                         "Topics or groups of " + step.source() + " cannot move to " + step.destination()
                                 + " as they are",
@@ -161,6 +163,7 @@ public final class TenantTopicAligner {
                 .toList();
         if (trial.accepted().isEmpty() && !refusals.isEmpty()) {
             return Optional.of(new Outcome.Blocked(
+                    KafkaCode.TOPICS_REFUSED,
                     step.destination() + " refuses the topics " + MigrationBlocker.abbreviateList(refusals)
                             + ". Change them in the source, amend target.topicSettings or target.replicationFactor, or ask the destination's owner to allow them",
                     BLOCKED_POLL_INTERVAL));
@@ -204,6 +207,7 @@ public final class TenantTopicAligner {
         return lacking.isEmpty()
                 ? Optional.empty()
                 : StepObjections.raise(
+                        KafkaCode.RIGHTS_MISSING,
                         context,
                         "Grant Convoy's login its rights in " + step.destination(),
                         List.of(StepObjection.waivable(

@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.twoclusters.SettingAlignment.Extent;
 import io.convoy.inventory.model.ExistingTarget;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -78,6 +79,7 @@ final class TopicsProof implements ClientGateProof {
             return alignment
                     .raise(context)
                     .or(() -> StepObjections.raise(
+                            KafkaCode.REPLICATION_FACTOR_LOWER,
                             context,
                             "Topics have fewer replicas in " + step.destination() + " than in " + step.source()
                                     + ". Add replicas there with kafka-reassign-partitions.sh",

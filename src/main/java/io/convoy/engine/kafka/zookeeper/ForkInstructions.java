@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.zookeeper;
 
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.KafkaStep.ForkMetadata;
@@ -71,6 +72,7 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
 
     private Outcome askToRestart(String summary, List<PlannedServer> servers) {
         return Outcome.NeedsOperator.of(
+                KafkaCode.ENSEMBLE_WORK_AWAITED,
                 TITLE,
                 summary,
                 servers.stream()
@@ -87,7 +89,8 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
     }
 
     private static Outcome askOperator(String summary, String... instructions) {
-        return Outcome.NeedsOperator.of(TITLE, summary, List.of(instructions), POLL_INTERVAL);
+        return Outcome.NeedsOperator.of(
+                KafkaCode.ENSEMBLE_WORK_AWAITED, TITLE, summary, List.of(instructions), POLL_INTERVAL);
     }
 
     private static String joinNames(List<PlannedServer> servers) {

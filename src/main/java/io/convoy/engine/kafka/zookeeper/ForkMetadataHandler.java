@@ -7,6 +7,7 @@ import io.convoy.engine.kafka.zookeeper.EnsembleFork.ForkAction;
 import io.convoy.engine.kafka.zookeeper.EnsembleFork.ForkServer;
 import io.convoy.engine.kafka.zookeeper.EnsembleFork.ForkState;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
@@ -107,7 +108,7 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
             Optional<String> blocker = new BrokersOnNewEnsemble(step.brokers(), step.connect())
                     .findBlocker(connections.getCluster(context.cluster()));
             if (blocker.isPresent()) {
-                return new Outcome.Blocked(blocker.get(), BLOCKED_POLL_INTERVAL);
+                return new Outcome.Blocked(KafkaCode.ENSEMBLE_CHANGE_BLOCKED, blocker.get(), BLOCKED_POLL_INTERVAL);
             }
         }
         ForkAction nextAction = fork.nextAction();
@@ -166,14 +167,17 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
                     : instructions.reportNoLeader(election.servers(), ELECTION_TIMEOUT);
         }
         return nextAction instanceof ForkAction.Refuse refuse
-                ? new Outcome.Blocked(refuse.reason(), BLOCKED_POLL_INTERVAL)
+                ? new Outcome.Blocked(KafkaCode.ENSEMBLE_CHANGE_BLOCKED, refuse.reason(), BLOCKED_POLL_INTERVAL)
                 : awaitBrokers(step, connections.getCluster(context.cluster()));
     }
 
     private static Outcome toOutcome(String action, PlannedServer server, ProvisionState state) {
         String description = action + " ZooKeeper server " + server.endpoint();
         return state instanceof ProvisionState.Failed failed
-                ? new Outcome.Blocked(description + " failed: " + failed.reason(), BLOCKED_POLL_INTERVAL)
+                ? new Outcome.Blocked(
+                        KafkaCode.ENSEMBLE_CHANGE_BLOCKED,
+                        description + " failed: " + failed.reason(),
+                        BLOCKED_POLL_INTERVAL)
                 : Outcome.waiting(description, POLL_INTERVAL);
     }
 

@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.model.ZooKeeperServerState.ServerMode;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.Provisioning;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -66,6 +67,7 @@ class JoinObserversHandler implements StatelessHandler<JoinObservers> {
         Optional<String> refusal = findSuperuserRefusal(step, context.cluster());
         if (refusal.isPresent()) {
             return new Outcome.Blocked(
+                    KafkaCode.RIGHTS_MISSING,
                     refusal.get() + ". Convoy could not delete other applications' znodes after the fork. Set "
                             + ZooKeeperSecuritySettings.SUPER_DIGEST
                             + " on every new server to the digest of metadata.credentials, and restart it",

@@ -7,6 +7,8 @@ import io.convoy.engine.kafka.zookeeper.VotePromotion.ObservedServer;
 import io.convoy.engine.kafka.zookeeper.VotePromotion.PromotionAction;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
+import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -69,7 +71,7 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
             return applyChangeIfSafe(change, promotion, step, context.cluster());
         }
         if (action instanceof PromotionAction.Refuse refuse) {
-            return new Outcome.Blocked(refuse.reason(), BLOCKED_POLL_INTERVAL);
+            return new Outcome.Blocked(KafkaCode.ENSEMBLE_CHANGE_BLOCKED, refuse.reason(), BLOCKED_POLL_INTERVAL);
         }
         return action instanceof PromotionAction.Wait wait
                 ? Outcome.waiting(wait.reason(), POLL_INTERVAL)
@@ -81,18 +83,20 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
         Optional<String> blocker =
                 new BrokersOnNewEnsemble(step.brokers(), step.connect()).findBlocker(connections.getCluster(cluster));
         if (blocker.isPresent()) {
-            return new Outcome.Blocked(blocker.get(), BLOCKED_POLL_INTERVAL);
+            return new Outcome.Blocked(KafkaCode.ENSEMBLE_CHANGE_BLOCKED, blocker.get(), BLOCKED_POLL_INTERVAL);
         }
         ZooKeeperAccess access = ZooKeeperAccess.of(cluster);
         if (access.credentials().isEmpty()) {
             return new Outcome.Blocked(
+                    KafkaCode.RIGHTS_MISSING,
                     "metadata.credentials in the inventory no longer names a superuser of ZooKeeper: set it again",
                     BLOCKED_POLL_INTERVAL);
         }
         try {
             reconfigurer.applyChange(change, chooseContactServers(promotion), access);
         } catch (KafkaAccessException e) {
-            return new Outcome.Blocked(String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
+            return new Outcome.Blocked(
+                    KafkaCode.ENSEMBLE_CHANGE_BLOCKED, String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
         } catch (UnreachableKafkaException e) {
             return Outcome.waiting(String.valueOf(e.getMessage()), POLL_INTERVAL);
         }
@@ -143,6 +147,7 @@ class PromoteMetadataHandler implements StatelessHandler<PromoteMetadata> {
                         clientsOf.apply(server).ifPresentOrElse(clients::addAll, () -> uncheckedServers.add(server)));
         if (!clients.isEmpty()) {
             return new Outcome.Blocked(
+                    RunCode.CLIENTS_REMAIN,
                     "Clients at " + clients + " still use " + listEndpoints(step.leaving())
                             + ", which will be stopped: give them " + step.connect() + " or stop them",
                     BLOCKED_POLL_INTERVAL);

@@ -7,6 +7,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
@@ -103,6 +104,7 @@ final class ZooKeeperMembership implements NodeMembershipCheck {
 
     private static Outcome blockOnVoter(PlannedNode node) {
         return new Outcome.Blocked(
+                RunCode.NODE_STILL_MEMBER,
                 "ZooKeeper server " + node.name() + " still has a vote. It is not deleted before it has lost it",
                 BLOCKED_POLL_INTERVAL);
     }

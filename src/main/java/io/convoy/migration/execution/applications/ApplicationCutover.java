@@ -3,6 +3,7 @@ package io.convoy.migration.execution.applications;
 import io.convoy.common.base.Actor;
 import io.convoy.migration.execution.applications.ApplicationAnswer.Kind;
 import io.convoy.migration.execution.applications.ApplicationStatus.State;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
@@ -189,7 +190,7 @@ public final class ApplicationCutover {
                         "; ", (all.size() - unfinished.size()) + " of " + all.size() + " applications are done; ", ""));
         return unfinished.stream().anyMatch(status -> status.state() == State.ASKED)
                 ? Outcome.NeedsOperator.of(
-                        "Switch the applications", summary, listTasks(unfinished, context), pollInterval)
+                        RunCode.APPLICATIONS_AWAITED, summary, listTasks(unfinished, context), pollInterval)
                 : Outcome.waiting(summary, pollInterval);
     }
 

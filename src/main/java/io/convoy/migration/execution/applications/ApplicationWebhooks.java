@@ -93,7 +93,7 @@ class ApplicationWebhooks {
             }
         }
         return needsPeople
-                ? new Outcome.NeedsOperator(outcome.progress(), outcome.request(), Collections.min(delays))
+                ? outcome.withDelay(Collections.min(delays))
                 : new Outcome.Waiting(outcome.progress(), Collections.min(delays));
     }
 

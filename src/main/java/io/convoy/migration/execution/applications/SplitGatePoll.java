@@ -4,6 +4,7 @@ import io.convoy.common.base.Plurals;
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ObservedClient;
 import io.convoy.migration.execution.applications.ApplicationProbe.Verdict;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -83,10 +84,7 @@ record SplitGatePoll(
                 .map(GateBriefing::lines)
                 .orElse(List.of());
         if (outcome instanceof Outcome.NeedsOperator asking && !lines.isEmpty()) {
-            return new Outcome.NeedsOperator(
-                    asking.progress().appendDetail(String.join(" ", lines)),
-                    asking.request(),
-                    asking.checkAgainAfter());
+            return asking.withProgress(asking.progress().appendDetail(String.join(" ", lines)));
         }
         return outcome instanceof Outcome.Done done ? new Outcome.Done(concat(done.evidence(), lines)) : outcome;
     }
@@ -232,14 +230,24 @@ record SplitGatePoll(
                 isProving ? Collections.min(List.of(PROOF_INTERVAL, reading.pollInterval())) : reading.pollInterval();
         Outcome summary = ApplicationCutover.summarize(context, names, interval);
         if (summary instanceof Outcome.Waiting waiting) {
-            return StepObjections.raise(context, waiting.progress().detail(), objections, interval)
+            return StepObjections.raise(
+                            RunCode.APPLICATION_UNCONFIRMED,
+                            context,
+                            waiting.progress().detail(),
+                            objections,
+                            interval)
                     .orElse(summary);
         }
         if (summary instanceof Outcome.NeedsOperator asking
-                && StepObjections.raise(context, "", objections, interval).orElse(null)
+                && StepObjections.raise(
+                                        RunCode.APPLICATION_UNCONFIRMED,
+                                        context,
+                                        "Convoy has not seen every client move",
+                                        objections,
+                                        interval)
+                                .orElse(null)
                         instanceof Outcome.NeedsOperator objecting) {
-            return new Outcome.NeedsOperator(
-                    asking.progress(), asking.request().withObjectionsOf(objecting.request()), interval);
+            return asking.withObjectionsOf(objecting);
         }
         return summary;
     }

@@ -32,6 +32,12 @@ public enum CassandraCode implements ConditionCode {
             "Stop the early reads",
             "Keep clients from reading the named keyspaces in the new datacenter until their copy has ended."),
 
+    FILES_DAMAGED(
+            Effect.NEED_PERSON,
+            Concern.DATA,
+            "Repair the damaged files",
+            "Scrub and repair the named tables on their nodes, then use `convoy retry`."),
+
     HINTS_UNDELIVERED(
             Effect.CLOSE_GATE,
             Concern.SCHEDULE,
@@ -67,6 +73,12 @@ public enum CassandraCode implements ConditionCode {
             Concern.CLIENTS_AND_DATA,
             "Correct the misplaced nodes",
             "A node has joined another datacenter or rack than its order names. Follow the step's message, or roll back."),
+
+    NODE_WITHOUT_LOGIN(
+            Effect.NEED_PERSON,
+            Concern.DATA,
+            "Stop the unprotected nodes",
+            "Stop the named nodes now, because any client can read and change data there. Correct their authenticator before you start them again."),
 
     OWNERSHIP_UNEVEN(
             Effect.NEED_PERSON,

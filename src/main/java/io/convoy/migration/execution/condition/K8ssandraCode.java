@@ -26,6 +26,12 @@ public enum K8ssandraCode implements ConditionCode {
             "Correct the superuser secret",
             "Delete the secret in the new namespace. Convoy then copies the old one."),
 
+    VOLUMES_MISSING(
+            Effect.NEED_PERSON,
+            Concern.DATA,
+            "Look for the old volumes",
+            "Check whether the volumes that were to be kept still exist, then override the step."),
+
     VOLUMES_UNPROTECTED(
             Effect.NEED_PERSON,
             Concern.DATA,

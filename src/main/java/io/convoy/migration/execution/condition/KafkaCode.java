@@ -32,6 +32,12 @@ public enum KafkaCode implements ConditionCode {
             "Check the ZooKeeper ensemble",
             "Keep the servers running, and correct what the step reports. The run then continues by itself."),
 
+    ENSEMBLE_WORK_AWAITED(
+            Effect.NEED_PERSON,
+            Concern.SCHEDULE,
+            "Reconfigure the ZooKeeper servers",
+            "Follow the step's instructions, in their order."),
+
     FOREIGN_ZNODES(
             Effect.NEED_PERSON,
             Concern.DATA,

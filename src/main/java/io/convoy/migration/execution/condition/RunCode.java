@@ -72,7 +72,7 @@ public enum RunCode implements ConditionCode {
             Effect.NEED_PERSON,
             Concern.CLIENTS_AND_DATA,
             "Correct the new nodes",
-            "Stop a node that accepts clients without authentication at once. Correct the named settings, and restart the nodes."),
+            "Correct the named settings, and restart the nodes. If a difference is deliberate, roll back, put it into `target.settings` and plan again."),
 
     NODES_DOWN(
             Effect.NEED_PERSON,

@@ -1,6 +1,8 @@
 package io.convoy.migration.execution.guard;
 
 import io.convoy.common.database.DatabaseFailure;
+import io.convoy.migration.execution.condition.Effect;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.CutoverRestriction;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Attempt;
@@ -103,7 +105,10 @@ public class ClientGates {
     /** Marks the outcome as that of a closed gate. It never fails the step, because the gate must open by itself. */
     private static Outcome close(Outcome obstacle, GateClosure closure, StepContext context) {
         if (obstacle instanceof Outcome.Waiting waiting) {
-            return new Outcome.Waiting(markClosed(waiting.progress(), closure), waiting.checkAgainAfter());
+            Progress progress = markClosed(waiting.progress(), closure);
+            return waiting.withProgress(progress)
+                    .addCondition(RunCode.PROOF_PENDING.toCondition(
+                            closure.toObjection().name(), progress.detail()));
         }
         Outcome.NeedsOperator blocked = toNeedsOperator(obstacle, closure);
         List<String> instructions = new ArrayList<>(blocked.request().instructions());
@@ -114,8 +119,11 @@ public class ClientGates {
                     + context.cluster().name() + " " + closure.toObjection().name() + " --reason REASON");
         }
         return new Outcome.NeedsOperator(
+                blocked.conditions().stream()
+                        .map(condition -> condition.withEffect(Effect.CLOSE_GATE))
+                        .toList(),
                 markClosed(blocked.progress(), closure),
-                new OperatorRequest(OperatorRequest.Need.CORRECTION, instructions, Optional.of(objections)),
+                OperatorRequest.ofCorrection(blocked.conditions().get(0).title(), instructions, objections),
                 blocked.checkAgainAfter());
     }
 
@@ -124,19 +132,15 @@ public class ClientGates {
             return needsOperator;
         }
         if (obstacle instanceof Outcome.Blocked blocked) {
-            return requestCorrection(blocked.reason(), blocked.checkAgainAfter());
+            return blocked.toNeedsOperator();
         }
         String reason =
                 obstacle instanceof Outcome.Failed failed ? failed.reason() : ((Outcome.PollFailed) obstacle).reason();
-        return requestCorrection(
-                "The check '" + closure.proof() + "' failed and is repeated: " + reason, RETRY_INTERVAL);
-    }
-
-    private static Outcome.NeedsOperator requestCorrection(String reason, Duration checkAgainAfter) {
-        return new Outcome.NeedsOperator(
-                Progress.unmeasured(reason),
-                new OperatorRequest(OperatorRequest.Need.CORRECTION, List.of()),
-                checkAgainAfter);
+        return new Outcome.Blocked(
+                        RunCode.CHECK_FAILED,
+                        "The check '" + closure.proof() + "' failed and is repeated: " + reason,
+                        RETRY_INTERVAL)
+                .toNeedsOperator();
     }
 
     private static Progress markClosed(Progress progress, GateClosure closure) {

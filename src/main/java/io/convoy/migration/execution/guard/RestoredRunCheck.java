@@ -2,6 +2,7 @@ package io.convoy.migration.execution.guard;
 
 import io.convoy.common.base.Texts;
 import io.convoy.common.database.DatabaseFailure;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.DriftChecker;
@@ -59,6 +60,7 @@ final class RestoredRunCheck implements StepPrecondition {
             return Optional.empty();
         }
         return StepObjections.raise(
+                RunCode.RESTORED_CLIENTS_UNKNOWN,
                 context,
                 "Clients may have been stopped or moved after the backup of this run. Make sure that all of them run on the old nodes, then waive this check",
                 List.of(RestoredRecord.toClientsObjection(context.notes())),
@@ -80,6 +82,7 @@ final class RestoredRunCheck implements StepPrecondition {
         }
         Optional<Outcome> obstacle = findMismatch(position, context)
                 .flatMap(mismatch -> StepObjections.raise(
+                        RunCode.RESTORED_RUN_DIFFERS,
                         context,
                         "The run was restored from a backup, and " + mismatch
                                 + ". If the move went on after the backup, end the run with convoy abandon. Otherwise correct the cluster, or use convoy amend",

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.guard;
 
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import org.jboss.logging.Logger;
 
 /**
- * Adds the warnings of the {@link RunWatcher}s to the outcome of a step that is in progress. A watcher observes the
+ * Calls the {@link RunWatcher}s, whatever the current step is. A watcher observes the
  * cluster across several steps of a migration, and alerts the operator without stopping the step.
  */
 @Singleton
@@ -27,43 +28,19 @@ public class RunWatchers {
         this.watchers = List.copyOf(watchers);
     }
 
-    /**
-     * Adds a watcher's warning, if there is one, to a waiting outcome. The outcome then asks for the operator's
-     * attention, but keeps its progress and poll interval. Other outcomes get no warning, because they either
-     * end the step or already alert the operator.
-     */
-    public Outcome addWarnings(Outcome outcome, Position position, StepContext context) {
+    /** Returns what the watchers find, or empty if they must not be called now. */
+    public Optional<WatcherFindings> watch(Position position, StepContext context) {
         if (RestoredRecord.awaitsComparison(context.notes())) {
             // Some watchers change the cluster according to the position, which may be wrong.
-            return outcome;
+            return Optional.empty();
         }
-        Outcome result = outcome;
-        for (RunWatcher watcher : watchers) {
-            Outcome observation = watchSafely(watcher, position, context).orElse(null);
-            if (observation instanceof Outcome.Waiting work
-                    && result instanceof Outcome.Blocked blocked
-                    && work.checkAgainAfter().compareTo(blocked.checkAgainAfter()) < 0) {
-                result = new Outcome.Blocked(blocked.reason(), work.checkAgainAfter());
-            }
-            if (observation instanceof Outcome.NeedsOperator warning && result instanceof Outcome.Waiting waiting) {
-                Progress progress = waiting.progress();
-                String detail = warning.progress().detail() + WARNING_END + progress.detail();
-                result = new Outcome.NeedsOperator(
-                        new Progress(
-                                detail,
-                                progress.fraction(),
-                                progress.parts(),
-                                Optional.empty(),
-                                progress.gateClosure()),
-                        warning.request(),
-                        waiting.checkAgainAfter());
-            }
-        }
-        return result;
+        return Optional.of(new WatcherFindings(watchers.stream()
+                .flatMap(watcher -> watchSafely(watcher, position, context).stream())
+                .toList()));
     }
 
     /**
-     * Calls a watcher, and logs any exception instead of throwing it. The step's handler has already acted on the
+     * Calls a watcher, and reports any exception instead of throwing it. The step's handler has already acted on the
      * cluster in this poll, and an exception would lose the handler's outcome.
      */
     private static Optional<Outcome> watchSafely(RunWatcher watcher, Position position, StepContext context) {
@@ -71,11 +48,12 @@ public class RunWatchers {
             return watcher.watch(position, context);
         } catch (RuntimeException e) {
             LOG.warnf(e, "%s failed in run %s", watcher.getClass().getSimpleName(), context.run());
-            return Optional.empty();
+            return Optional.of(
+                    Outcome.retry(RunCode.WATCHER_FAILED, "An observation of the cluster failed\n" + e.getMessage()));
         }
     }
 
-    /** Returns whether {@link #addWarnings} has added a warning to this progress. */
+    /** Returns whether {@link WatcherFindings#addTo} has added a warning to this progress. */
     public static boolean hasWarning(Progress progress) {
         return progress.detail().contains(WARNING_END);
     }

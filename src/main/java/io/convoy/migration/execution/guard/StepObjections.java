@@ -2,6 +2,7 @@ package io.convoy.migration.execution.guard;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.condition.ConditionCode;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
@@ -31,7 +32,11 @@ public final class StepObjections {
      * @param summary what is wrong, and how to correct it without overruling anything
      */
     public static Optional<Outcome> raise(
-            StepContext context, String summary, List<StepObjection> objections, Duration checkAgainAfter) {
+            ConditionCode code,
+            StepContext context,
+            String summary,
+            List<StepObjection> objections,
+            Duration checkAgainAfter) {
         List<StepObjection> unresolved = objections.stream()
                 .filter(objection -> !isOverruled(context, objection.kind(), objection.name()))
                 .toList();
@@ -52,8 +57,9 @@ public final class StepObjections {
                     + overrideCommand(context.cluster().name(), context.step(), losses));
         }
         return Optional.of(new Outcome.NeedsOperator(
+                code,
                 Progress.unmeasured(summary),
-                new OperatorRequest(OperatorRequest.Need.CORRECTION, instructions, Optional.of(unresolved)),
+                OperatorRequest.ofCorrection(code.definition().title(), instructions, unresolved),
                 checkAgainAfter));
     }
 

@@ -160,12 +160,12 @@ public record Attempt(
 
     /**
      * Returns what this attempt needs from the operator, if anything. The result is empty if Convoy has stopped polling
-     * the run. It is also empty if the run now waits for another reason, such as a pause imposed on its cluster.
+     * the run. It is also empty if the run now waits for another reason, such as a hold or a failed poll.
      */
     public Optional<OperatorRequest> findRequest(RunState state) {
         return progress.filter(lastProgress -> isOpen() && state.isDriven())
                 .filter(lastProgress ->
-                        !(state instanceof RunState.Waiting) || state.reason().equals(lastProgress.detail()))
+                        !(state instanceof RunState.Waiting) || (!wasInterrupted() && setbacks.looks() == 0))
                 .flatMap(Progress::request);
     }
 

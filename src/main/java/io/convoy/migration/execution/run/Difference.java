@@ -1,5 +1,7 @@
 package io.convoy.migration.execution.run;
 
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.RunCode;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,6 +24,10 @@ public record Difference(String subject, String found, String expected) {
      */
     boolean isSameAs(Difference other) {
         return subject.equals(other.subject) && found.equals(other.found);
+    }
+
+    public Condition toCondition() {
+        return RunCode.CLUSTER_DRIFTED.toCondition(subject, "The cluster was changed outside this run: " + this);
     }
 
     public boolean isAmong(Collection<Difference> others) {

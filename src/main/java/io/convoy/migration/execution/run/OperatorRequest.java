@@ -1,6 +1,10 @@
 package io.convoy.migration.execution.run;
 
 import io.convoy.common.base.ClusterName;
+import io.convoy.common.base.Texts;
+import io.convoy.migration.execution.condition.Concern;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.ConditionCode;
 import io.convoy.migration.execution.notes.StepObjection;
 import java.util.List;
 import java.util.Optional;
@@ -11,8 +15,8 @@ import java.util.stream.Stream;
  *
  * @param instructions self-contained instructions; empty if the step's progress message says enough
  * @param objections the named reasons for stopping that the operator can overrule individually
- * @param title the task as an imperative that "of CLUSTER" can follow, such as "Edit the seed lists"; empty for a
- *     correction, and in requests that earlier releases have stored
+ * @param title the task as an imperative that "of CLUSTER" can follow, such as "Edit the seed lists"; empty in
+ *     requests that earlier releases have stored
  * @param question what the operator asserts by confirming the step
  */
 public record OperatorRequest(
@@ -21,6 +25,8 @@ public record OperatorRequest(
         Optional<List<StepObjection>> objections,
         Optional<String> title,
         Optional<String> question) {
+
+    private static final int MAX_SUBJECTS = 5;
 
     /** What the operator must do so that the step can continue. */
     public enum Need {
@@ -48,6 +54,16 @@ public record OperatorRequest(
         this(need, instructions, objections, Optional.empty(), Optional.empty());
     }
 
+    public static OperatorRequest ofCorrection(
+            String title, List<String> instructions, List<StepObjection> objections) {
+        return new OperatorRequest(
+                Need.CORRECTION,
+                instructions,
+                Optional.of(objections).filter(found -> !found.isEmpty()),
+                Optional.of(title),
+                Optional.empty());
+    }
+
     public static OperatorRequest ofAction(String title, List<String> instructions) {
         return new OperatorRequest(Need.ACTION, instructions, Optional.empty(), Optional.of(title), Optional.empty());
     }
@@ -63,9 +79,27 @@ public record OperatorRequest(
                 need,
                 Stream.concat(instructions.stream(), other.instructions.stream())
                         .toList(),
-                other.objections,
+                Optional.of(Stream.concat(listObjections().stream(), other.listObjections().stream())
+                                .distinct()
+                                .toList())
+                        .filter(all -> !all.isEmpty()),
                 title,
                 question);
+    }
+
+    public List<StepObjection> listObjections() {
+        return objections.orElse(List.of());
+    }
+
+    /** Describes this request as a condition. Its objections are the subject, and a possible loss always concerns data. */
+    Condition toCondition(ConditionCode code, String text) {
+        List<String> names =
+                listObjections().stream().map(StepObjection::name).distinct().toList();
+        Condition condition = code.toCondition(Texts.abbreviateList(names, MAX_SUBJECTS), text)
+                .withTitle(title.orElse(code.definition().title()));
+        return listObjections().stream().anyMatch(StepObjection::isLoss)
+                ? condition.withConcern(condition.concern().includesClients() ? Concern.CLIENTS_AND_DATA : Concern.DATA)
+                : condition;
     }
 
     /** Returns the headline. Without a title it is neutral, because the need does not tell what the task is. */

@@ -49,6 +49,10 @@ public record Progress(
         return new Progress(detail, fraction, parts, Optional.of(newRequest), gateClosure, advancedAt);
     }
 
+    public Progress withDetail(String newDetail) {
+        return new Progress(newDetail, fraction, parts, request, gateClosure, advancedAt);
+    }
+
     /** Returns a copy with the text appended to its detail. */
     public Progress appendDetail(String extraDetail) {
         return new Progress(detail + "; " + extraDetail, fraction, parts, request, gateClosure, advancedAt);

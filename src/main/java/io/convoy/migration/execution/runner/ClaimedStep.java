@@ -1,5 +1,7 @@
 package io.convoy.migration.execution.runner;
 
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.StepOverride;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Run;
@@ -9,6 +11,8 @@ import io.convoy.migration.execution.store.JsonStepMemory;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -32,6 +36,20 @@ public record ClaimedStep(
         JsonNotes notes,
         Optional<String> confirmation,
         Optional<StepOverride> override) {
+
+    /** Returns a copy whose run has the source's new conditions, which are stored when the poll is settled. */
+    ClaimedStep withConditions(RunConditions.Source source, List<Condition> found, Instant now) {
+        return new ClaimedStep(
+                run.withConditions(source, found, now),
+                plan,
+                plannedStep,
+                direction,
+                attempt,
+                memory,
+                notes,
+                confirmation,
+                override);
+    }
 
     /** Returns the step to execute: the planned step, or its undo step during a rollback. */
     Step step() {

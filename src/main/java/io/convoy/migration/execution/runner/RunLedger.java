@@ -2,9 +2,11 @@ package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.RunId;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.StepOverride;
 import io.convoy.migration.execution.notes.Tuning;
 import io.convoy.migration.execution.run.Attempt;
+import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RollbackPolicy;
@@ -123,7 +125,14 @@ public class RunLedger {
         }
         if (decision instanceof ClaimDecision.ReportDrift report) {
             policies.reportDrift(run, report.drift());
-            changeState(run, report.nextState(), Actor.CONVOY, now);
+            changeState(
+                    run.withConditions(
+                            RunConditions.Source.DRIFT,
+                            report.drift().stream().map(Difference::toCondition).toList(),
+                            now),
+                    report.nextState(),
+                    Actor.CONVOY,
+                    now);
         } else if (decision instanceof ClaimDecision.ChangeState change) {
             changeState(run, change.nextState(), change.actor(), now);
         } else if (decision instanceof ClaimDecision.Withhold withhold) {
@@ -223,7 +232,10 @@ public class RunLedger {
     public void settle(ClaimedStep claimedStep, Outcome outcome, Instant now) {
         Settlement settlement = Settlement.of(claimedStep, outcome, policies.retryPolicy(), now);
         scheduleNextPoll(claimedStep.run().id(), settlement.state(), now);
-        store.writeState(claimedStep.run(), settlement.state(), now);
+        store.writeState(
+                claimedStep.run().withConditions(RunConditions.Source.STEP, settlement.listConditions(outcome), now),
+                settlement.state(),
+                now);
         saveStepMemory(claimedStep, outcome);
         noteStore.save(claimedStep.run().id(), claimedStep.notes());
         store.saveAttempt(claimedStep.run().id(), settlement.attempt());

@@ -3,11 +3,14 @@ package io.convoy.migration.execution.runner;
 import io.convoy.common.database.DatabaseFailure;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
+import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.HandlerDecorator;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.guard.StepPrecondition;
+import io.convoy.migration.execution.guard.WatcherFindings;
 import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.StepOverride;
 import io.convoy.migration.execution.run.Outcome;
@@ -61,6 +64,9 @@ public class Runner {
     private final StepLog stepLog = new StepLog();
     private final Clock clock;
 
+    /** Without findings, the watchers were not called, and their earlier warnings stay. */
+    private record PollResult(Outcome outcome, Optional<WatcherFindings> findings) {}
+
     public Runner(
             RunLedger ledger,
             StepHandlerRegistry handlers,
@@ -99,7 +105,14 @@ public class Runner {
                 "step", claimedStep.plannedStep().id().value());
         ids.forEach(MDC::put);
         try {
-            settle(claimedStep, callHandler(claimedStep));
+            PollResult result = callHandler(claimedStep);
+            result.findings()
+                    .ifPresentOrElse(
+                            findings -> settle(
+                                    claimedStep.withConditions(
+                                            RunConditions.Source.WATCHERS, findings.listConditions(), clock.instant()),
+                                    findings.addTo(result.outcome())),
+                            () -> settle(claimedStep, result.outcome()));
         } finally {
             ids.keySet().forEach(MDC::remove);
         }
@@ -116,7 +129,7 @@ public class Runner {
      * Calls the handler and turns any exception into an outcome, so that it fails the poll and not the run. Only
      * failures of Convoy's own database are rethrown: they do not count against the step, and the poll is repeated.
      */
-    private Outcome callHandler(ClaimedStep claimedStep) {
+    private PollResult callHandler(ClaimedStep claimedStep) {
         try {
             StepContext context = createContext(claimedStep);
             Position position = Position.of(claimedStep.run(), claimedStep.plan());
@@ -129,7 +142,7 @@ public class Runner {
                             position,
                             context,
                             provenContext -> advanceStep(claimedStep, position, provenContext)));
-            return watchers.addWarnings(outcome, position, context);
+            return new PollResult(outcome, watchers.watch(position, context));
         } catch (RuntimeException e) {
             if (DatabaseFailure.findIn(e).isPresent()) {
                 throw e;
@@ -139,13 +152,19 @@ public class Runner {
                     "Step %s of run %s threw",
                     claimedStep.plannedStep().id(),
                     claimedStep.run().id());
-            // A network fault can last for hours. Its failed polls do not count, so that the run continues when it has
-            // ended.
-            return e instanceof RequiresOperatorAction
-                            || !NetworkStatus.listConfirmed(claimedStep.notes()).isEmpty()
-                    ? new Outcome.Blocked(String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL)
-                    : new Outcome.PollFailed(describeException(e));
+            return new PollResult(toOutcome(e, claimedStep), Optional.empty());
         }
+    }
+
+    private static Outcome toOutcome(RuntimeException e, ClaimedStep claimedStep) {
+        if (e instanceof RequiresOperatorAction) {
+            return new Outcome.Blocked(RunCode.ACCESS_REFUSED, String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
+        }
+        // A network fault can last for hours. Its failed polls do not count, so that the run continues when it has
+        // ended.
+        return NetworkStatus.listConfirmed(claimedStep.notes()).isEmpty()
+                ? new Outcome.PollFailed(describeException(e))
+                : new Outcome.Blocked(RunCode.NODES_UNREADABLE, String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
     }
 
     private Outcome advanceStep(ClaimedStep claimedStep, Position position, StepContext context) {

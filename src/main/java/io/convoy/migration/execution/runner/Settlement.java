@@ -2,10 +2,12 @@ package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.DurationText;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.Effect;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Attempt.Result;
 import io.convoy.migration.execution.run.FailureCounters;
-import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.RetryPolicy;
@@ -41,6 +43,23 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
                 settlement.state(), settlement.attempt(), Optional.of(isGateClosed ? "gate.closed" : "gate.opened"));
     }
 
+    /** Lists the step's conditions: those of the outcome, and what the retries and the time limit have made of it. */
+    List<Condition> listConditions(Outcome outcome) {
+        boolean hasStopped = state instanceof RunState.NeedsAttention;
+        if (outcome instanceof Outcome.Failed || outcome instanceof Outcome.PollFailed) {
+            return outcome.conditions().stream()
+                    .map(condition -> condition.withEffect(hasStopped ? Effect.NEED_PERSON : Effect.WAIT))
+                    .toList();
+        }
+        if (outcome instanceof Outcome.Waiting waiting
+                && !waiting.suspendsTimeLimit()
+                && (hasStopped || attempt.stalled())) {
+            RunCode code = hasStopped ? RunCode.STEP_OVERDUE : RunCode.STEP_STALLED;
+            return waiting.addCondition(code.toCondition(state.reason())).conditions();
+        }
+        return outcome.conditions();
+    }
+
     private static Settlement settle(ClaimedStep claimedStep, Outcome outcome, RetryPolicy policy, Instant now) {
         if (outcome instanceof Outcome.Done done) {
             return settleDone(claimedStep, done, now);
@@ -51,12 +70,7 @@ public record Settlement(RunState state, Attempt attempt, Optional<String> audit
                     : settleWaiting(claimedStep, waiting, now);
         }
         if (outcome instanceof Outcome.Blocked blocked) {
-            OperatorRequest correction = new OperatorRequest(OperatorRequest.Need.CORRECTION, List.of());
-            return waitWithoutLimit(
-                    claimedStep,
-                    Progress.unmeasured(blocked.reason()).withRequest(correction),
-                    blocked.checkAgainAfter(),
-                    now);
+            return settle(claimedStep, blocked.toNeedsOperator(), policy, now);
         }
         if (outcome instanceof Outcome.NeedsOperator needsOperator) {
             return waitWithoutLimit(

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.steps;
 
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
@@ -30,8 +31,9 @@ class GateHandler implements StatelessHandler<GeneralStep.Gate> {
         }
         String question = "Waits for an answer: " + step.question();
         return briefing.isEmpty()
-                ? new Outcome.Blocked(question, POLL_INTERVAL)
+                ? new Outcome.Blocked(RunCode.ANSWER_AWAITED, question, POLL_INTERVAL)
                 : new Outcome.NeedsOperator(
+                        RunCode.ANSWER_AWAITED,
                         Progress.unmeasured(question),
                         OperatorRequest.ofConfirmation("Answer the question", step.question(), briefing),
                         POLL_INTERVAL);

@@ -1,6 +1,7 @@
 package io.convoy.migration.execution.steps;
 
 import io.convoy.common.base.ClusterName;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -62,6 +63,7 @@ class OpenPermitsPrecondition implements StepPrecondition {
         String detail = new FreezeProgress.WaitingForPermits(openPermits).describe()
                 + ". The run continues by itself. To end a permit whose job has stopped, send DELETE /api/v1/clusters/"
                 + cluster + "/schema-permits/" + openPermits.get(0).id();
-        return Optional.of(new Outcome.Waiting(Progress.unmeasured(detail), FreezeSchemaHandler.POLL_INTERVAL, true));
+        return Optional.of(new Outcome.Waiting(Progress.unmeasured(detail), FreezeSchemaHandler.POLL_INTERVAL, true)
+                .addCondition(RunCode.SCHEMA_PERMIT_OPEN.toCondition(detail)));
     }
 }

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.steps;
 
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -17,6 +18,7 @@ class PointOfNoReturnHandler implements StatelessHandler<GeneralStep.PointOfNoRe
         return context.confirmation()
                 .map(answer -> Outcome.done("Passed: " + answer))
                 .orElseGet(() -> new Outcome.Blocked(
+                        RunCode.POINT_OF_NO_RETURN,
                         "Waits to be confirmed as the point of no return: " + step.statement(),
                         GateHandler.POLL_INTERVAL));
     }

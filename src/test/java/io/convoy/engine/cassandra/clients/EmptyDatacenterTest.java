@@ -157,7 +157,9 @@ class EmptyDatacenterTest {
             throw new IllegalStateException("broken");
         }));
 
-        assertThat(failing.addWarnings(REBUILDING, cluster.positionOf("rebuild-dc_new"), cluster.contextAfter(0)))
+        assertThat(failing.watch(cluster.positionOf("rebuild-dc_new"), cluster.contextAfter(0))
+                        .orElseThrow()
+                        .addTo(REBUILDING))
                 .isEqualTo(REBUILDING);
     }
 
@@ -166,7 +168,9 @@ class EmptyDatacenterTest {
     }
 
     private Outcome watch(String step, long afterSeconds) {
-        return watchers.addWarnings(REBUILDING, cluster.positionOf(step), cluster.contextAfter(afterSeconds));
+        return watchers.watch(cluster.positionOf(step), cluster.contextAfter(afterSeconds))
+                .orElseThrow()
+                .addTo(REBUILDING);
     }
 
     private List<List<String>> measuredRows() {

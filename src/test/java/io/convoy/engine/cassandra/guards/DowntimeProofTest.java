@@ -14,6 +14,7 @@ import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.applications.ApplicationAnswer;
 import io.convoy.migration.execution.applications.ApplicationCutover;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -146,7 +147,7 @@ class DowntimeProofTest {
         comparisonOutcome = Outcome.retry("rows differ");
         assertThat(poll(10)).contains(comparisonOutcome);
 
-        comparisonOutcome = new Outcome.Blocked("rows change too often", Duration.ZERO);
+        comparisonOutcome = new Outcome.Blocked(CassandraCode.ROWS_CHANGING, "rows change too often", Duration.ZERO);
         assertThat(poll(10)).isEmpty();
     }
 

@@ -62,7 +62,11 @@ final class NewTopicScenario {
             implements StatelessHandler<LeaveClients> {
         @Override
         public Outcome advance(LeaveClients step, StepContext context) {
-            return new RunWatchers(List.of(watcher)).addWarnings(handler.advance(step, context), position, context);
+            Outcome outcome = handler.advance(step, context);
+            return new RunWatchers(List.of(watcher))
+                    .watch(position, context)
+                    .orElseThrow()
+                    .addTo(outcome);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.guard;
 
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.StepOverride;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -23,8 +24,10 @@ public class MandatoryPrecondition implements StepPrecondition {
         boolean isOverridden = StepOverride.find(
                         context.notes(), context.step(), context.direction().name())
                 .isPresent();
-        return Optional.of(
-                new Outcome.Blocked(isOverridden ? "blocked despite the override" : "blocked", Duration.ofSeconds(1)));
+        return Optional.of(new Outcome.Blocked(
+                RunCode.PREFLIGHT_BLOCKED,
+                isOverridden ? "blocked despite the override" : "blocked",
+                Duration.ofSeconds(1)));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.guard;
 
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
@@ -47,6 +48,11 @@ public final class ScriptedGuard implements DeletionGuard {
                                 List.of("Topic", "Replicas"),
                                 List.of(List.of("<b>hr</b>", "2")),
                                 List.of("Offline disks.")));
-        return StepObjections.raise(context, "The old copy is still needed", objections, Duration.ofMillis(200));
+        return StepObjections.raise(
+                CassandraCode.REPLICAS_UNPROVEN,
+                context,
+                "The old copy is still needed",
+                objections,
+                Duration.ofMillis(200));
     }
 }

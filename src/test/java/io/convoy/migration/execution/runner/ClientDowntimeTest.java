@@ -16,6 +16,7 @@ import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.engine.kafka.services.ServicePlanTest;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Outcome;
@@ -233,7 +234,8 @@ class ClientDowntimeTest {
     private void askWithoutAnswer(int index, Direction direction) {
         Step step = direction.selectStep(plan.steps().get(index)).orElseThrow();
         String name = step instanceof Gate gate ? gate.question() : step.tag();
-        rig.scripts.scriptOutcomes(name, new Outcome.Blocked("Waits for the clients", Duration.ofMinutes(1)));
+        rig.scripts.scriptOutcomes(
+                name, new Outcome.Blocked(RunCode.ANSWER_AWAITED, "Waits for the clients", Duration.ofMinutes(1)));
         poll(1);
         assertThat(rig.scripts.calls()).endsWith(name);
     }

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.convoy.PostgresForTests;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
@@ -35,8 +37,10 @@ import org.junit.jupiter.api.Test;
 class ClientGateTest {
 
     private static final StepId CUTOVER = new StepId("010-cutover");
-    private static final Outcome QUESTION = new Outcome.Blocked("Moved?", Duration.ofMinutes(1));
-    private static final Outcome MISSING = new Outcome.Blocked("A keyspace is missing. Add it", Duration.ofSeconds(5));
+    private static final Outcome QUESTION =
+            new Outcome.Blocked(RunCode.ANSWER_AWAITED, "Moved?", Duration.ofMinutes(1));
+    private static final Outcome MISSING = new Outcome.Blocked(
+            CassandraCode.KEYSPACE_NOT_COPIED, "A keyspace is missing. Add it", Duration.ofSeconds(5));
 
     private final RunRig.Factory rigs;
     private final NoteStore notes;
