@@ -8,6 +8,7 @@ import io.convoy.engine.cassandra.connection.NodeMetrics;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.leases.WithdrawnReplicas;
 import io.convoy.engine.cassandra.planning.PlanFacts;
+import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.ring.SchemaReader;
@@ -27,11 +28,17 @@ final class CassandraReplanner implements Replanner {
     private final CassandraConnections connections;
     private final WithdrawnReplicas withdrawnReplicas;
     private final HostResolver resolver;
+    private final PlanningPolicy policy;
 
-    CassandraReplanner(CassandraConnections connections, WithdrawnReplicas withdrawnReplicas, HostResolver resolver) {
+    CassandraReplanner(
+            CassandraConnections connections,
+            WithdrawnReplicas withdrawnReplicas,
+            HostResolver resolver,
+            PlanningPolicy policy) {
         this.connections = connections;
         this.withdrawnReplicas = withdrawnReplicas;
         this.resolver = resolver;
+        this.policy = policy;
     }
 
     @Override
@@ -52,7 +59,7 @@ final class CassandraReplanner implements Replanner {
                                 entry.stored().name()),
                         () -> SchemaReader.readKeyspaces(node),
                         (keyspace, datacenter) -> readBytes(cluster, peers, keyspace, datacenter))
-                .amend(plan, entry, resolver);
+                .amend(plan, entry, resolver, policy);
     }
 
     private static long readBytes(ClusterConnections cluster, List<Peer> peers, String keyspace, String datacenter) {

@@ -299,24 +299,8 @@ final class KeyspaceAmender {
                 .distinct()
                 .toList()) {
             remaining = remaining.withoutDatacenter(source);
-            if (observed.countReplicas(keyspace, source) > 0) {
-                int departure = plan.findIndexes(step -> step instanceof DecommissionNode node
-                                && node.datacenter().equals(source))
-                        .findFirst()
-                        .orElseThrow();
-                plan.insert(
-                        Math.max(departure, lateSteps.findIndex()),
-                        List.of(StepDraft.of(
-                                        "retirement",
-                                        "withdraw-" + keyspace,
-                                        "Remove " + source + " from the replication of " + keyspace,
-                                        new SetReplication(keyspace, remaining),
-                                        LateSteps.SHORT)
-                                // Its guard may compare the keyspace again, and wait for a node meanwhile.
-                                .withTimeLimit(Duration.ofDays(1))
-                                .withReason(
-                                        "Convoy first checks that no hint is left and that the last comparison still holds.")
-                                .notUndone("This step comes after the point of no return.")));
+            if (!plan.isRollback() && observed.countReplicas(keyspace, source) > 0) {
+                lateSteps.insertWithdrawal(source, new SetReplication(keyspace, remaining));
             }
         }
     }

@@ -2,18 +2,20 @@ package io.convoy.engine.cassandra.amendment;
 
 import io.convoy.common.base.Texts;
 import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.engine.cassandra.planning.KeyspaceDrafts;
+import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.preflight.WorkRates;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.replan.PlanEditor;
 import io.convoy.migration.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.migration.plan.model.CassandraStep.CheckUnusedKeyspaces;
+import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.migration.plan.model.CassandraStep.FinishTransactions;
 import io.convoy.migration.plan.model.CassandraStep.FreezeSchema;
 import io.convoy.migration.plan.model.CassandraStep.JoinDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.ReleaseSchema;
 import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
-import io.convoy.migration.plan.model.CassandraStep.RepairViews;
 import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.VerifySettings;
@@ -36,16 +38,20 @@ import java.util.stream.Stream;
 /** Inserts the work that an amendment adds. It follows the planned copy, which thus continues, and precedes the cutover. */
 final class LateSteps {
 
-    static final Duration SHORT = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_QUIET_PERIOD = Duration.ofSeconds(10);
 
     private final PlanEditor plan;
     private final Cluster cluster;
     private final ObservedCluster observed;
+    private final PlanningPolicy policy;
+    private final WorkRates rates;
 
-    LateSteps(PlanEditor plan, Cluster cluster, ObservedCluster observed) {
+    LateSteps(PlanEditor plan, Cluster cluster, ObservedCluster observed, PlanningPolicy policy) {
         this.plan = plan;
         this.cluster = cluster;
         this.observed = observed;
+        this.policy = policy;
+        this.rates = policy.rates();
     }
 
     /** Returns the source of each new datacenter, in the plan's order. */
@@ -78,12 +84,13 @@ final class LateSteps {
      * @param additions the steps that give those keyspaces their new replicas that do not have them yet
      */
     void insertCopy(String target, String source, List<String> keyspaces, List<SetReplication> additions) {
+        KeyspaceDrafts factory = new KeyspaceDrafts(cluster, policy, source, target);
         String names = Texts.abbreviateList(keyspaces, 3);
         List<StepDraft> drafts = new ArrayList<>();
         Duration quiet = cluster.target()
                 .filter(move -> !additions.isEmpty())
                 .flatMap(move -> move.clients().quiet())
-                .orElse(SHORT);
+                .orElse(DEFAULT_QUIET_PERIOD);
         // Replicas that exist may be empty too. The additions lead, because the first of them repeats the check.
         List<String> added = additions.stream().map(SetReplication::keyspace).toList();
         List<String> replicated =
@@ -99,40 +106,27 @@ final class LateSteps {
                 quiet,
                 "Until the copy ends, the new replicas answer \"not found\" without an error."));
         // The freeze comes next, because it may wait for hours, during which the new replicas would be empty.
-        drafts.add(draft(
-                        "freeze-schema",
-                        "Block DROP and TRUNCATE of tables",
-                        plan.listSteps(FreezeSchema.class).get(0),
-                        SHORT,
-                        "A table that is truncated during its copy would get its rows back.")
-                .undoneBy(new ReleaseSchema(), "Jobs that wait for a permit can continue.")
-                .withTimeLimit(Duration.ofHours(6)));
-        additions.forEach(step -> drafts.add(draft(
-                        "replicate-" + step.keyspace(),
-                        "Replicate " + step.keyspace() + " to " + target,
-                        step,
-                        SHORT,
-                        "From here on every write reaches the new replicas.")
-                .notUndone("An earlier step's undo removes the replicas, after the clients have moved back.")));
+        drafts.add(plan.draftRepetition(plan.listSteps(FreezeSchema.class).get(0))
+                .inPhase(PlanEditor.PHASE)
+                .withReason("A table that is truncated during its copy would get its rows back.")
+                .undoneBy(new ReleaseSchema(), "Jobs that wait for a permit can continue."));
+        additions.forEach(step ->
+                drafts.add(asLate(factory.draftReplication(step), "From here on every write reaches the new replicas.")
+                        .notUndone("An earlier step's undo removes the replicas, after the clients have moved back.")));
         RebuildDatacenter rebuild = plan.listSteps(RebuildDatacenter.class).stream()
                 .filter(step -> step.datacenter().equals(target))
                 .findFirst()
-                .orElseGet(() -> new RebuildDatacenter(target, source, keyspaces, 1))
+                .orElseGet(() -> factory.createRebuild(keyspaces, 1))
                 .withKeyspaces(keyspaces);
         long bytes = keyspaces.stream()
                 .mapToLong(keyspace -> observed.bytesPerNode().apply(keyspace, source))
                 .sum();
-        // A new node reads from one rack at a time, which usually holds a third of the source nodes.
-        long rate = rebuild.bytesPerSecond()
-                        .orElse(WorkRates.DEFAULT.streamingRate().bytes())
-                * Math.min(3, rebuild.concurrency())
-                / 3;
+        Duration streamingTime = rates.estimateStreaming(
+                rebuild, bytes, observed.listPeers(source).size());
+        Duration comparisonTime = rates.estimateComparison(bytes);
         drafts.add(
-                draft(
-                        "rebuild-" + target,
-                        "Copy " + names + " to " + target,
-                        rebuild,
-                        SHORT.plusSeconds(bytes / Math.max(1, rate)),
+                asLate(
+                        factory.draftRebuild(rebuild, streamingTime).withTitle("Copy " + names + " to " + target),
                         "Each new replica reads from another old one, so that a quorum read finds whatever a quorum had."
                                 + " The freeze does not bind superusers. If a table of these keyspaces is truncated during the copy, clients of "
                                 + target
@@ -140,23 +134,13 @@ final class LateSteps {
         observed.schema().get().stream()
                 .filter(keyspace -> keyspaces.contains(keyspace.name())
                         && !keyspace.viewNames().isEmpty())
-                .forEach(keyspace -> drafts.add(draft(
-                        "repair-views-" + keyspace.name(),
-                        "Repair the materialized views of " + keyspace.name(),
-                        new RepairViews(keyspace.name(), List.of(source, target), rebuild.longestFreeze()),
-                        estimateValidation(bytes),
+                .forEach(keyspace -> drafts.add(asLate(
+                        factory.draftViewRepair(keyspace.name(), rebuild.longestFreeze(), comparisonTime),
                         "A view and its table are copied at different times.")));
-        drafts.add(draft(
-                "release-schema",
-                "Allow DROP and TRUNCATE again",
-                new ReleaseSchema(),
-                SHORT,
-                "Jobs that drop tables have been waiting."));
-        drafts.add(draft(
-                "verify-" + target,
-                "Compare " + names + " in " + target + " and " + source,
-                new VerifyDatacenter(target, source, keyspaces, Optional.empty(), Optional.of(false)),
-                estimateValidation(bytes),
+        drafts.add(asLate(plan.draftRepetition(new ReleaseSchema()), "Jobs that drop tables have been waiting."));
+        drafts.add(asLate(
+                factory.draftComparison(keyspaces, true, comparisonTime)
+                        .withTitle("Compare " + names + " in " + target + " and " + source),
                 "A successful rebuild does not prove that the data is complete."));
         int index = findIndex();
         boolean isGateAhead = plan.steps().stream().skip(index).anyMatch(step -> ClientGate.ofStep(step)
@@ -166,19 +150,15 @@ final class LateSteps {
                 .filter(check ->
                         isGateAhead && !check.allAtOnce() && check.datacenter().equals(source))
                 .findFirst()
-                .ifPresent(check -> drafts.add(draft(
-                        "check-consistency",
-                        "Check the consistency levels that clients use",
-                        check,
-                        SHORT,
-                        "The earlier check did not see the clients of " + names + ".")));
+                .ifPresent(check -> drafts.add(asLate(
+                        plan.draftRepetition(check), "The earlier check did not see the clients of " + names + ".")));
 
         UnaryOperator<List<String>> extend = listed ->
                 Stream.concat(listed.stream(), keyspaces.stream()).distinct().toList();
         plan.editAt(
                 VerifyDatacenter.class,
                 (at, step) -> at >= index && step.datacenter().equals(target)
-                        ? step.withKeyspaces(extend.apply(step.keyspaces()))
+                        ? factory.extendComparison(step, keyspaces)
                         : step);
         plan.editAt(
                 FinishTransactions.class,
@@ -195,7 +175,7 @@ final class LateSteps {
                 "restore-" + keyspace,
                 "Restore the replication of " + keyspace,
                 step,
-                SHORT,
+                rates.schemaChange(),
                 "The new nodes need their replicas of it.")));
         if (keyspace.equals(Keyspace.SYSTEM_AUTH) || !Keyspace.isSystem(keyspace)) {
             List<String> datacenters = step.replication().factors().keySet().stream()
@@ -210,7 +190,7 @@ final class LateSteps {
                             findSources().values().stream()
                                     .filter(datacenters::contains)
                                     .findFirst()),
-                    WorkRates.DEFAULT.estimateSmallRepair(),
+                    rates.estimateSmallRepair(),
                     "The restored replicas have missed every write meanwhile."));
         }
         plan.insert(plan.current(), drafts);
@@ -220,11 +200,9 @@ final class LateSteps {
     void insertNodeChecks(JoinDatacenter join, boolean hasOtherTokens) {
         String target = join.datacenter();
         String source = Objects.requireNonNull(findSources().get(target));
-        List<StepDraft> drafts = new ArrayList<>(List.of(draft(
-                "join-" + target,
-                "Wait until all nodes of " + target + " are in the ring",
-                join,
-                SHORT,
+        List<StepDraft> drafts = new ArrayList<>(List.of(asLate(
+                plan.draftRepetition(join)
+                        .named("join-" + target, "Wait until all nodes of " + target + " are in the ring"),
                 "Its nodes have changed.")));
         plan.position()
                 .completedSteps(VerifySettings.class)
@@ -232,11 +210,11 @@ final class LateSteps {
                         && !check.beforeRoles()
                         && !observed.listPeers(source).isEmpty())
                 .findFirst()
-                .ifPresent(check -> drafts.add(draft(
-                        "verify-settings-" + target,
-                        "Compare the settings of " + target + " with " + source,
-                        check,
-                        SHORT,
+                .ifPresent(check -> drafts.add(asLate(
+                        plan.draftRepetition(check)
+                                .named(
+                                        "verify-settings-" + target,
+                                        "Compare the settings of " + target + " with " + source),
                         "A node that Convoy did not order may have other settings.")));
         plan.listSteps(VerifyDatacenter.class).stream()
                 .flatMap(step -> step.keyspaces().stream())
@@ -246,25 +224,34 @@ final class LateSteps {
                         "repair-" + keyspace,
                         "Repair " + keyspace,
                         new RepairKeyspace(keyspace, List.of(source, target)),
-                        estimateValidation(observed.bytesPerNode()
+                        rates.estimateComparison(observed.bytesPerNode()
                                 .apply(keyspace, observed.countReplicas(keyspace, source) > 0 ? source : target)),
                         "Ranges have moved to other nodes, and a node with auto_bootstrap: false joins empty.")));
         plan.insert(findIndex(), drafts);
     }
 
-    private static Duration estimateValidation(long bytesPerNode) {
-        return SHORT.multipliedBy(3)
-                .plusSeconds(bytesPerNode
-                        * 3
-                        / 2
-                        / WorkRates.DEFAULT.validationRate().bytes());
+    /** Inserts the removal of a keyspace's old replicas, before the first decommission of their nodes if it can. */
+    void insertWithdrawal(String source, SetReplication step) {
+        int departure = plan.findIndexes(other -> other instanceof DecommissionNode node
+                        && node.datacenter().equals(source))
+                .findFirst()
+                .orElseThrow();
+        long bytes = observed.bytesPerNode().apply(step.keyspace(), source);
+        StepDraft draft = KeyspaceDrafts.draftWithdrawal(
+                        source, step, rates.estimateWithdrawal(bytes), rates.estimateComparison(bytes))
+                .withReason("Convoy first checks that no hint is left and that the last comparison still holds.");
+        plan.insert(Math.max(departure, findIndex()), List.of(PlanEditor.allowForGrowth(draft)));
     }
 
-    /** The time limit is generous, because a new keyspace may grow for weeks before its turn comes. */
+    /** Drafts a step that only amendments have. */
     private static StepDraft draft(String slug, String title, Step step, Duration expected, String reason) {
-        return StepDraft.of(PlanEditor.PHASE, slug, title, step, expected)
+        return asLate(StepDraft.of(PlanEditor.PHASE, slug, title, step, expected), reason);
+    }
+
+    private static StepDraft asLate(StepDraft draft, String reason) {
+        return PlanEditor.allowForGrowth(draft)
+                .inPhase(PlanEditor.PHASE)
                 .withReason(reason)
-                .withTimeLimit(StepDraft.defaultLimit(expected).plusDays(1))
                 .notUndone("This step leaves nothing to undo.");
     }
 }

@@ -4,7 +4,6 @@ import io.convoy.common.base.HostResolver;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.Texts;
 import io.convoy.engine.cassandra.planning.PlanFacts;
-import io.convoy.engine.cassandra.preflight.WorkRates;
 import io.convoy.engine.cassandra.probe.ExpectedRing;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.inventory.model.Node;
@@ -151,17 +150,12 @@ final class NodeAmender {
     }
 
     private StepDraft draftDecommission(Peer peer) {
-        return StepDraft.of(
-                        "retirement",
-                        "decommission-" + peer.address(),
-                        "Decommission " + peer.address(),
-                        new DecommissionNode(
-                                peer.address(),
-                                peer.datacenter(),
-                                false,
-                                Optional.of(peer.hostId())
-                                        .filter(id -> entry.stored().movesToKubernetes())),
-                        WorkRates.DEFAULT.nodeLeave())
+        return plan.draftRepetition(new DecommissionNode(
+                        peer.address(),
+                        peer.datacenter(),
+                        false,
+                        Optional.of(peer.hostId()).filter(id -> entry.stored().movesToKubernetes())))
+                .named("decommission-" + peer.address(), "Decommission " + peer.address())
                 .withReason("It joined the datacenter during the run.")
                 .notUndone("This step comes after the point of no return.");
     }

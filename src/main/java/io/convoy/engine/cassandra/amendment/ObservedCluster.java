@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.amendment;
 
 import io.convoy.common.base.HostResolver;
 import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.migration.execution.replan.EntryEditor;
 import io.convoy.migration.execution.replan.PlanEditor;
@@ -24,8 +25,8 @@ record ObservedCluster(
         Supplier<List<Keyspace>> schema,
         BiFunction<String, String, Long> bytesPerNode) {
 
-    void amend(PlanEditor plan, EntryEditor entry, HostResolver resolver) {
-        LateSteps lateSteps = new LateSteps(plan, entry.stored(), this);
+    void amend(PlanEditor plan, EntryEditor entry, HostResolver resolver, PlanningPolicy policy) {
+        LateSteps lateSteps = new LateSteps(plan, entry.stored(), this, policy);
         new NodeAmender(plan, entry, this, lateSteps, resolver).amend();
         new KeyspaceAmender(plan, entry.amended(), this, lateSteps).amend();
     }

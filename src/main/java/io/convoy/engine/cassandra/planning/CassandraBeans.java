@@ -46,6 +46,12 @@ final class CassandraBeans {
 
     @Produces
     @Singleton
+    PlanningPolicy createPolicy(PlanningSettings planningSettings, ComparisonSettings comparisonSettings) {
+        return comparisonSettings.applyTo(planningSettings.policy());
+    }
+
+    @Produces
+    @Singleton
     PreflightChecks createPreflightChecks(PlanningSettings planningSettings) {
         return new PreflightChecks(planningSettings.policy());
     }

@@ -72,13 +72,8 @@ final class ClientCutoverSteps {
      *     views are left to a later comparison
      */
     private VerifyDatacenter createComparison(boolean areClientsStopped) {
-        return new VerifyDatacenter(
-                target,
-                source,
-                migration.comparedKeyspaces(),
-                policy.findSamplePercentages(migration),
-                Optional.of(true),
-                areClientsStopped ? Optional.of(true) : Optional.empty());
+        return KeyspaceDrafts.of(migration, policy)
+                .createRepeatedComparison(migration.comparedKeyspaces(), areClientsStopped);
     }
 
     private StepDraft draftComparisonBeforeStop() {

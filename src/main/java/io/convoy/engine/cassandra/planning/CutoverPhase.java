@@ -7,13 +7,11 @@ import io.convoy.migration.plan.model.CassandraStep.CheckConsistency;
 import io.convoy.migration.plan.model.CassandraStep.DeliverHints;
 import io.convoy.migration.plan.model.CassandraStep.ExtendRoles;
 import io.convoy.migration.plan.model.CassandraStep.RestrictRoles;
-import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Creates the steps of the cutover: the clients move to the new datacenter, Convoy checks that none is left in the old
@@ -102,12 +100,8 @@ final class CutoverPhase {
                         PHASE,
                         "verify-again-" + target,
                         "Compare " + target + " with " + migration.source() + " again",
-                        new VerifyDatacenter(
-                                target,
-                                migration.source(),
-                                migration.comparedKeyspaces(),
-                                policy.findSamplePercentages(migration),
-                                Optional.of(true)),
+                        KeyspaceDrafts.of(migration, policy)
+                                .createRepeatedComparison(migration.comparedKeyspaces(), false),
                         rates.estimateSecondComparison(migration))
                 .withTimeLimit(StepDraft.defaultLimit(rates.estimateComparison(migration)))
                 .withReason(

@@ -1,19 +1,14 @@
 package io.convoy.engine.cassandra.planning;
 
-import io.convoy.common.base.ByteSize;
 import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.preflight.KeyspaceMigration;
 import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.preflight.WorkRates;
 import io.convoy.inventory.model.MigrationTarget;
-import io.convoy.migration.execution.notes.FreezeCycle;
 import io.convoy.migration.plan.model.CassandraStep.DeliverHints;
 import io.convoy.migration.plan.model.CassandraStep.FreezeSchema;
-import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.migration.plan.model.CassandraStep.ReleaseSchema;
-import io.convoy.migration.plan.model.CassandraStep.RepairViews;
-import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.StepDraft;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,12 +30,12 @@ final class RebuildPhase {
     private static final Duration FREEZE_TIME_LIMIT = Duration.ofHours(6);
 
     private final DatacenterMigration migration;
-    private final PlanningPolicy policy;
+    private final KeyspaceDrafts drafts;
     private final WorkRates rates;
 
     RebuildPhase(DatacenterMigration migration, PlanningPolicy policy) {
         this.migration = migration;
-        this.policy = policy;
+        this.drafts = KeyspaceDrafts.of(migration, policy);
         this.rates = policy.rates();
     }
 
@@ -59,12 +54,7 @@ final class RebuildPhase {
     }
 
     private StepDraft draftViewRepair(String keyspace, Optional<Duration> longestFreeze) {
-        return StepDraft.of(
-                        "rebuild",
-                        "repair-views-" + keyspace,
-                        "Repair the materialized views of " + keyspace,
-                        new RepairViews(keyspace, List.of(migration.source(), migration.targetName()), longestFreeze),
-                        rates.estimateComparison(migration).multipliedBy(2))
+        return drafts.draftViewRepair(keyspace, longestFreeze, rates.estimateComparison(migration))
                 .withReason("A view and its table are on different nodes and are copied at different times. If a row"
                         + " changed in between, the new view may still have its old entry. Only a repair"
                         + " removes it.")
@@ -112,20 +102,11 @@ final class RebuildPhase {
     }
 
     private StepDraft draftRebuild() {
-        Duration longestFreeze = MigrationTarget.longestFreezeOf(migration.cluster());
+
         String target = migration.targetName();
-        return StepDraft.of(
-                        "rebuild",
-                        "rebuild-" + target,
-                        "Copy every range to " + target,
-                        new RebuildDatacenter(
-                                target,
-                                migration.source(),
-                                rebuiltKeyspaces(),
-                                rates.chooseRebuildConcurrency(migration),
-                                migration.throttle().map(ByteSize::bytes),
-                                Optional.of(longestFreeze)),
-                        FreezeCycle.addGaps(rates.estimateRebuild(migration), longestFreeze))
+        return drafts.draftRebuild(
+                        drafts.createRebuild(rebuiltKeyspaces(), rates.chooseRebuildConcurrency(migration)),
+                        rates.estimateRebuild(migration))
                 .withReason(
                         "A plain rebuild reads each range from one replica, the same for all new nodes, and can lose"
                                 + " rows that only a quorum had. Here each new replica of a range reads from a"
@@ -155,17 +136,7 @@ final class RebuildPhase {
 
     private StepDraft draftComparison() {
         String target = migration.targetName();
-        return StepDraft.of(
-                        "verification",
-                        "verify-" + target,
-                        "Compare " + target + " with " + migration.source(),
-                        new VerifyDatacenter(
-                                target,
-                                migration.source(),
-                                migration.comparedKeyspaces(),
-                                policy.findSamplePercentages(migration),
-                                Optional.empty()),
-                        rates.estimateComparison(migration))
+        return drafts.draftComparison(migration.comparedKeyspaces(), false, rates.estimateComparison(migration))
                 .withReason(
                         "A successful rebuild does not prove that the data is complete: it reads one replica of each"
                                 + " range, and reports success even when it streamed nothing. system_distributed and"

@@ -26,10 +26,12 @@ final class ReplicationPhase {
 
     private final DatacenterMigration migration;
     private final WorkRates rates;
+    private final KeyspaceDrafts drafts;
 
     ReplicationPhase(DatacenterMigration migration, PlanningPolicy policy) {
         this.migration = migration;
         this.rates = policy.rates();
+        this.drafts = KeyspaceDrafts.of(migration, policy);
     }
 
     /**
@@ -68,12 +70,7 @@ final class ReplicationPhase {
     private StepDraft draftReplication(KeyspaceMigration keyspace) {
         String name = keyspace.name();
         String target = migration.targetName();
-        StepDraft draft = StepDraft.of(
-                PHASE,
-                "replicate-" + name,
-                "Replicate " + name + " to " + target + " as well",
-                new SetReplication(name, keyspace.expandedReplication()),
-                rates.schemaChange());
+        StepDraft draft = drafts.draftReplication(new SetReplication(name, keyspace.expandedReplication()));
         if (OperatorReplication.isManagedByOperator(name, migration)) {
             return draft.withReason(
                             "k8ssandra-operator may have done so already; the repair that follows is left to Convoy.")

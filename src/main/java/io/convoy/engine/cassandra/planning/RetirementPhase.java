@@ -85,19 +85,15 @@ final class RetirementPhase {
 
     private StepDraft draftSystemAuthShrink(KeyspaceMigration systemAuth) {
         Replication singleReplica = systemAuth.expandedReplication().withReplicas(migration.source(), 1);
-        return draftReplicationChange(
-                        "shrink-",
-                        "Leave one replica of system_auth in " + migration.source(),
-                        systemAuth,
-                        singleReplica)
+        return draftWithdrawal(systemAuth, singleReplica)
+                .named("shrink-" + systemAuth.name(), "Leave one replica of system_auth in " + migration.source())
                 .withReason(
                         "Cassandra refuses to remove a datacenter with active nodes from system_auth, and refuses to"
                                 + " decommission nodes below its replication factor; one replica satisfies both.");
     }
 
     private StepDraft draftKeyspaceWithdrawal(KeyspaceMigration keyspace) {
-        String title = "Remove " + migration.source() + " from the replication of " + keyspace.name();
-        return draftReplicationChange("withdraw-", title, keyspace, findWithdrawnReplication(keyspace))
+        return draftWithdrawal(keyspace, findWithdrawnReplication(keyspace))
                 .withReason("A node that is still a replica must stream its data away before it leaves, to nodes that"
                         + " leave next. Without replicas each node leaves within seconds."
                         + (migration.comparedKeyspaces().contains(keyspace.name())
@@ -122,27 +118,19 @@ final class RetirementPhase {
     }
 
     private StepDraft draftSystemAuthWithdrawal(KeyspaceMigration systemAuth) {
-        return draftReplicationChange(
-                        "withdraw-",
-                        "Remove " + migration.source() + " from the replication of system_auth",
-                        systemAuth,
-                        systemAuth.finalReplication())
+        return draftWithdrawal(systemAuth, systemAuth.finalReplication())
                 .withReason("Cassandra allows this now that no node of " + migration.source()
                         + " is active. Without this step"
                         + " the role 'cassandra' could not log in, because its login reads at QUORUM over both"
                         + " datacenters.");
     }
 
-    private StepDraft draftReplicationChange(
-            String idPrefix, String title, KeyspaceMigration keyspace, Replication replication) {
-        return StepDraft.of(
-                        PHASE,
-                        idPrefix + keyspace.name(),
-                        title,
-                        new SetReplication(keyspace.name(), replication),
-                        rates.estimateWithdrawal(migration, keyspace))
-                .withTimeLimit(StepDraft.defaultLimit(rates.estimateComparison(migration)))
-                .notUndone(NO_UNDO_NOTE);
+    private StepDraft draftWithdrawal(KeyspaceMigration keyspace, Replication replication) {
+        return KeyspaceDrafts.draftWithdrawal(
+                migration.source(),
+                new SetReplication(keyspace.name(), replication),
+                rates.estimateWithdrawal(migration, keyspace),
+                rates.estimateComparison(migration));
     }
 
     private List<StepDraft> draftDecommissions() {

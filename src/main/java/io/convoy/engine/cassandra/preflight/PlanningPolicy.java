@@ -1,8 +1,10 @@
 package io.convoy.engine.cassandra.preflight;
 
 import io.convoy.common.base.SecretReference;
+import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.Environment;
 import io.convoy.inventory.model.MigrationTarget.KeyspaceOptions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -38,14 +40,15 @@ public record PlanningPolicy(
      * Returns, by keyspace, the percentage of data to compare between the old and the new datacenter. Keyspaces that
      * are compared in full are left out, and the result is empty if all of them are.
      */
-    public Optional<Map<String, Integer>> findSamplePercentages(DatacenterMigration migration) {
+    public Optional<Map<String, Integer>> findSamplePercentages(Cluster cluster, List<String> keyspaces) {
         Map<String, Integer> percentByKeyspace = new TreeMap<>();
-        int defaultPercent =
-                comparedPercentByEnvironment.getOrDefault(migration.cluster().environment(), 100);
-        migration.comparedKeyspaces().forEach(keyspace -> {
+        int defaultPercent = comparedPercentByEnvironment.getOrDefault(cluster.environment(), 100);
+        keyspaces.forEach(keyspace -> {
             boolean isUserKeyspace = !keyspace.startsWith("system_");
-            int percent = migration
-                    .findKeyspaceOptions(keyspace)
+            int percent = cluster.target().stream()
+                    .flatMap(target -> target.keyspaces().stream())
+                    .filter(options -> options.name().equals(keyspace))
+                    .findFirst()
                     .flatMap(KeyspaceOptions::percent)
                     .orElse(isUserKeyspace ? defaultPercent : 100);
             if (percent < 100) {

@@ -5,6 +5,7 @@ import io.convoy.engine.cassandra.model.CassandraVersion;
 import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.model.RingMember;
 import io.convoy.engine.cassandra.ring.Topology;
+import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.PlannedNode;
 import java.time.Duration;
 
@@ -75,16 +76,28 @@ public record WorkRates(
     private Duration estimateRebuild(DatacenterMigration migration, int concurrency) {
         Duration minDuration = MIN_REBUILD_DURATION.multipliedBy(
                 divideRoundingUp(migration.target().nodeCount(), concurrency));
-        long bytesPerSender = divideRoundingUp(bytesOfSource(migration), countSendingNodes(migration, concurrency));
+        long bytesPerSender = divideRoundingUp(
+                bytesOfSource(migration),
+                countSendingNodes(migration.sourceNodes().size(), concurrency));
         return roundLongDuration(max(minDuration, computeTransferTime(bytesPerSender, sendRatePerNode(migration))));
+    }
+
+    /** Estimates the streaming of some keyspaces, whose size on one source node is known. */
+    public Duration estimateStreaming(CassandraStep.RebuildDatacenter step, long bytesPerNode, int sourceNodes) {
+        long bytesPerSender =
+                divideRoundingUp(bytesPerNode * sourceNodes, countSendingNodes(sourceNodes, step.concurrency()));
+        return roundLongDuration(max(
+                MIN_REBUILD_DURATION,
+                computeTransferTime(
+                        bytesPerSender, step.bytesPerSecond().map(ByteSize::new).orElse(streamingRate))));
     }
 
     /**
      * Returns how many source nodes stream at the same time. A new node reads from one rack at a time, which usually
      * holds a third of the source nodes.
      */
-    private static int countSendingNodes(DatacenterMigration migration, int concurrency) {
-        int sourceCount = Math.max(1, migration.sourceNodes().size());
+    private static int countSendingNodes(int sourceNodes, int concurrency) {
+        int sourceCount = Math.max(1, sourceNodes);
         return Math.min(sourceCount, concurrency * Math.max(1, sourceCount / 3));
     }
 
@@ -101,7 +114,7 @@ public record WorkRates(
 
     /** Returns a sentence that explains the result of {@link #estimateRebuild}. */
     public String explainRebuildEstimate(DatacenterMigration migration) {
-        int sendingNodes = countSendingNodes(migration, chooseRebuildConcurrency(migration));
+        int sendingNodes = countSendingNodes(migration.sourceNodes().size(), chooseRebuildConcurrency(migration));
         return "The expected duration follows from the data of " + migration.source() + ": at most "
                 + new ByteSize(bytesOfSource(migration)) + ", sent by " + sendingNodes + " of "
                 + migration.sourceNodes().size() + " nodes at a time, each at "
@@ -114,7 +127,12 @@ public record WorkRates(
      * 50 %, because nodes wait for other replicas of the same ranges.
      */
     public Duration estimateComparison(DatacenterMigration migration) {
-        Duration readDuration = computeTransferTime(bytesPerReader(migration), validationRate);
+        return estimateComparison(bytesPerReader(migration));
+    }
+
+    /** Like {@link #estimateComparison(DatacenterMigration)}, for a known amount of data on each node. */
+    public Duration estimateComparison(long bytesPerNode) {
+        Duration readDuration = computeTransferTime(bytesPerNode, validationRate);
         return roundLongDuration(
                 max(MIN_COMPARISON_DURATION, readDuration.multipliedBy(3).dividedBy(2)));
     }
@@ -141,6 +159,11 @@ public record WorkRates(
                 migration.keyspaces().stream().filter(each -> !each.isSystem()).count();
         return max(
                 schemaChange, Duration.ofMinutes(estimateComparison(migration).toMinutes() / keyspaces));
+    }
+
+    /** Like {@link #estimateWithdrawal(DatacenterMigration, KeyspaceMigration)}, for a keyspace of known size. */
+    public Duration estimateWithdrawal(long bytesPerNode) {
+        return bytesPerNode <= LARGE_NODE_BYTES ? schemaChange : estimateComparison(bytesPerNode);
     }
 
     /**

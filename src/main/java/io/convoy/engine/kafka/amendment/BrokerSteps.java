@@ -14,8 +14,6 @@ import io.convoy.migration.plan.model.KafkaStep.PromoteMetadata;
 import io.convoy.migration.plan.model.KafkaStep.ProveReplication;
 import io.convoy.migration.plan.model.PlannedBroker;
 import io.convoy.migration.plan.model.Step;
-import io.convoy.migration.plan.model.StepDraft;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -25,8 +23,6 @@ import java.util.stream.Stream;
 
 /** Puts added and replaced brokers into the steps that move partitions, votes and clients. */
 record BrokerSteps(PlanEditor plan, JoinBrokers join, List<BrokerSide> sides, Predicate<Integer> isController) {
-
-    private static final Duration STEP_DURATION = Duration.ofMinutes(1);
 
     void amend(BrokerSide side, List<PlannedBroker> added, List<Integer> replaced) {
         editSteps(side, added, replaced);
@@ -164,9 +160,10 @@ record BrokerSteps(PlanEditor plan, JoinBrokers join, List<BrokerSide> sides, Pr
     private void insertNext(String slug, String title, Step step, String reason) {
         plan.insert(
                 plan.current(),
-                List.of(StepDraft.of(PlanEditor.PHASE, slug, title, step, STEP_DURATION)
+                List.of(PlanEditor.allowForGrowth(plan.draftRepetition(step))
+                        .inPhase(PlanEditor.PHASE)
+                        .named(slug, title)
                         .withReason(reason)
-                        .withTimeLimit(Duration.ofDays(1))
                         .notUndone("The undo of an earlier step covers it.")));
     }
 

@@ -74,6 +74,22 @@ public final class PlanEditor {
                 .toList();
     }
 
+    /**
+     * Drafts a step like the plan's first one of its type, with that one's phase, name, estimate and time limit. It has no
+     * reason and no undo yet.
+     */
+    public StepDraft draftRepetition(Step step) {
+        PlannedStep planned =
+                steps.get(findIndexes(step.getClass()::isInstance).findFirst().orElseThrow());
+        return StepDraft.of(planned.phase(), planned.id().word(), planned.title(), step, planned.expected())
+                .withTimeLimit(planned.limit());
+    }
+
+    /** Adds a day to the time limit of added work, because its data may grow for weeks before its turn comes. */
+    public static StepDraft allowForGrowth(StepDraft draft) {
+        return draft.withTimeLimit(draft.limit().plusDays(1));
+    }
+
     /** Returns the indexes of the matching steps, in ascending order. */
     public IntStream findIndexes(Predicate<Step> condition) {
         return IntStream.range(0, steps.size())

@@ -30,6 +30,18 @@ public record StepDraft(
         return new StepDraft(phase, slug, title, apply, Undo.none(""), "", expected, defaultLimit(expected));
     }
 
+    public StepDraft named(String newSlug, String newTitle) {
+        return new StepDraft(phase, newSlug, newTitle, apply, undo, why, expected, limit);
+    }
+
+    public StepDraft withTitle(String newTitle) {
+        return named(slug, newTitle);
+    }
+
+    public StepDraft inPhase(String newPhase) {
+        return new StepDraft(newPhase, slug, title, apply, undo, why, expected, limit);
+    }
+
     public StepDraft withReason(String reason) {
         return new StepDraft(phase, slug, title, apply, undo, reason, expected, limit);
     }

@@ -3,7 +3,9 @@ package io.convoy.engine.cassandra.amendment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.planning.PlanFacts;
+import io.convoy.engine.cassandra.preflight.PlanningPolicy;
 import io.convoy.engine.cassandra.probe.ExpectedKeyspaces;
 import io.convoy.engine.cassandra.probe.ExpectedRing;
 import io.convoy.engine.cassandra.ring.Peer;
@@ -52,13 +54,17 @@ public final class AmendedRing {
     private boolean isFrozen;
 
     public AmendedRing(ChangePlan plan, Cluster entry) {
+        this(plan, entry, TestClusters.POLICY, 1L << 30);
+    }
+
+    AmendedRing(ChangePlan plan, Cluster entry, PlanningPolicy policy, long bytesPerNode) {
         PlanFacts.extractNodes(plan.facts())
                 .forEach((address, place) -> addNode(address, place.split(" ", 2)[0], place.split(" ", 2)[1]));
         PlanFacts.extractReplications(plan.facts())
                 .forEach((name, text) -> keyspaces.put(name, Replication.parse(text)));
         run = new AmendedRun(plan, entry, (planEditor, entryEditor) -> new ObservedCluster(
-                        peers, keyspaces, Map.of(), List::of, (keyspace, datacenter) -> 1L << 30)
-                .amend(planEditor, entryEditor, AmendedRun.RESOLVER));
+                        peers, keyspaces, Map.of(), List::of, (keyspace, datacenter) -> bytesPerNode)
+                .amend(planEditor, entryEditor, AmendedRun.RESOLVER, policy));
     }
 
     void addNode(String address, String datacenter, String rack) {

@@ -83,6 +83,8 @@ class KafkaAmendmentTest {
         assertThat(listWiped(run.findStep("provision-dc_new").undo().step().orElseThrow()))
                 .containsExactly("127.21.2.2", "127.21.2.3", "127.21.2.9");
         assertThat(run.findStep("retire-dc_old")).isIn(PLAN.steps());
+        assertThat(run.position.plan().steps().get(run.position.step() + 1).limit())
+                .isEqualTo(run.findStep("move-partitions").limit().plusDays(1));
     }
 
     @Test
