@@ -46,6 +46,7 @@ public class EvidenceReports {
             "run.tuned",
             "run.abandoned",
             "run.asked-to-pause",
+            "run.pause-withdrawn",
             "run.asked-to-roll-back",
             "run.paused",
             "run.rolling_back",

@@ -1,6 +1,8 @@
 package io.convoy.program.readiness;
 
 import io.convoy.common.base.Reason;
+import io.convoy.migration.execution.run.Interruption;
+import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.StartPermission;
 import io.convoy.migration.execution.run.UpcomingStep;
@@ -37,10 +39,10 @@ class ControlEnforcer implements StartCondition, StartPermission {
     }
 
     @Override
-    public Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
+    public Optional<Interruption> findInterruption(Run run, UpcomingStep upcomingStep, Instant now) {
         return upcomingStep.passesPointOfNoReturn()
                 ? findObstacleToPointOfNoReturn(rosterCache.memberOf(run, rosterCache.current()), now)
-                        .map(Reason::toString)
+                        .map(reason -> new Interruption(InterruptionCause.PREREQUISITE, reason.toString()))
                 : Optional.empty();
     }
 

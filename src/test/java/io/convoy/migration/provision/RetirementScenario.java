@@ -13,6 +13,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
+import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.PlannedNode;
@@ -101,7 +102,8 @@ public final class RetirementScenario implements Provisioner {
                 Instant.EPOCH,
                 Optional.empty(),
                 notes,
-                TestProofs.EVERYTHING);
+                TestProofs.EVERYTHING,
+                WindDown.notRequested());
         try {
             return RetireHandlerFactory.create(this, check, run -> List.of(), resolver(), portProbe())
                     .advance(step, context);

@@ -17,6 +17,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
 import io.convoy.common.database.Sql;
+import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunRig;
 import io.convoy.migration.execution.run.RunState;
@@ -223,7 +224,8 @@ class ControlsTest {
                 Duration.ZERO,
                 Optional.empty(),
                 false);
-        return inTransaction(() -> enforcer.findWithholdReason(run, upcoming, now));
+        return inTransaction(() -> enforcer.findInterruption(run, upcoming, now))
+                .map(Interruption::reason);
     }
 
     private static Response upload(String file) {

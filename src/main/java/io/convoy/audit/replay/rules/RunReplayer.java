@@ -77,6 +77,8 @@ final class RunReplayer {
             case "run.paused", "run.needs_attention" -> run.recordStop(event);
             case "amendment.proposed", "amendment.approved", "amendment.declined", "amendment.superseded" ->
                 run.recordAmendment(event);
+            case "run.asked-to-pause" -> run.recordPauseRequest(event);
+            case "run.pause-withdrawn", "run.asked-to-roll-back" -> run.endPauseRequest();
             case "run.running" -> run.recordResume();
             case "run.rolling_back" -> applyRollbackStart(event, run);
             case "step.done.last", "run.succeeded" -> applyRunEnd(event, run, true);

@@ -1,12 +1,12 @@
 package io.convoy.audit.replay.rules;
 
 import io.convoy.audit.replay.state.HistoryEvent;
-import io.convoy.audit.replay.state.ReplayedRun;
 import java.util.List;
 
 /**
  * Checks in the audit log that a migration run that is paused or needs attention starts no step until an operator
- * continues it. Reports name this rule {@code standing}, as in "standing still".
+ * continues it. Neither does a run that winds down for its pause.
+ * Reports name this rule {@code standing}, as in "standing still".
  */
 final class StoppedRunRule implements HistoryRule {
 
@@ -20,7 +20,7 @@ final class StoppedRunRule implements HistoryRule {
         if (!event.hasAction(HistoryEvent.STEP_BEGUN)) {
             return List.of();
         }
-        return state.findActiveRun(event).flatMap(ReplayedRun::stoppedBy).stream()
+        return state.findActiveRun(event).flatMap(run -> run.stoppedBy().or(run::pausingSince)).stream()
                 .map(stoppedBy ->
                         "begins step " + event.detailText("step") + " while its run is stopped (" + stoppedBy + ")")
                 .toList();

@@ -18,6 +18,7 @@ public final class ReplayedRun {
     private final ReplayedApplications applications = new ReplayedApplications();
     private Optional<RecordedAdmission> admission = Optional.empty();
     private Optional<String> stoppedBy = Optional.empty();
+    private Optional<String> pausingSince = Optional.empty();
     /** A description of the audit entry that started the rollback; empty if there is no rollback. */
     private Optional<String> rollbackStartedBy = Optional.empty();
 
@@ -94,7 +95,24 @@ public final class ReplayedRun {
     }
 
     public void recordStop(HistoryEvent event) {
+        endPauseRequest();
         stoppedBy = Optional.of(event.action() + ", " + event.describeEntry());
+    }
+
+    /** Describes the request for a pause of this run alone, while the run winds down for it. */
+    public Optional<String> pausingSince() {
+        return pausingSince;
+    }
+
+    /** The pause of a wave is ignored, because it lets a downtime continue. Earlier releases did not record the difference. */
+    public void recordPauseRequest(HistoryEvent event) {
+        if (!event.details().path("withWave").asBoolean(true)) {
+            pausingSince = Optional.of(event.action() + ", " + event.describeEntry());
+        }
+    }
+
+    public void endPauseRequest() {
+        pausingSince = Optional.empty();
     }
 
     public void recordResume() {

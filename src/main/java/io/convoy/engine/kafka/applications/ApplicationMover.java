@@ -10,8 +10,8 @@ import io.convoy.migration.execution.applications.ApplicationQuestion;
 import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.migration.execution.applications.WebhookProgress;
 import io.convoy.migration.execution.guard.StepObjections;
-import io.convoy.migration.execution.notes.CutoverRestriction;
 import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.plan.model.ClientGate.Action;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
 import java.time.Instant;
@@ -179,7 +179,7 @@ final class ApplicationMover {
                 .map(names -> "Waits for the stop of " + names)
                 .or(() -> poll.findGateClosure()
                         .filter(closure -> !move().isReturning())
-                        .map(CutoverRestriction::reason));
+                        .map(Interruption::describeForOwners));
         if (obstacle.isPresent()) {
             dialogue.waitFor(obstacle.get());
             return;

@@ -9,8 +9,9 @@ import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ClientPatterns;
 import io.convoy.migration.execution.applications.ApplicationCutover;
 import io.convoy.migration.execution.guard.StepObjections;
-import io.convoy.migration.execution.notes.CutoverRestriction;
 import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.run.Interruption;
+import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
@@ -155,8 +156,8 @@ final class CutoverPoll {
                 .forEach(move -> store(move.turnBack(context.now())));
     }
 
-    Optional<CutoverRestriction> findGateClosure() {
-        return CutoverRestriction.Cause.GATE.find(context.notes());
+    Optional<Interruption> findGateClosure() {
+        return context.windDown().find(InterruptionCause.CLOSED_GATE);
     }
 
     /** Describes why the application should not begin its move now. A unit that is partly stopped has begun it. */
@@ -165,9 +166,7 @@ final class CutoverPoll {
                         .map(this::moveOf)
                         .anyMatch(move -> move.isReturning() || move.stage() == Stage.STOPPED)
                 ? Optional.empty()
-                : findGateClosure()
-                        .or(() -> CutoverRestriction.Cause.SCHEDULE.find(context.notes()))
-                        .map(CutoverRestriction::reason);
+                : context.windDown().findReasonForOwners();
     }
 
     /** Describes what must happen before the application is asked to leave its cluster. */

@@ -9,8 +9,9 @@ import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
-import io.convoy.migration.execution.notes.CutoverRestriction;
 import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.run.Interruption;
+import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
@@ -59,10 +60,10 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
             // A closed gate waits for a cluster without failing the step.
             return new Outcome.Blocked(
                     RunCode.NODES_UNREADABLE,
-                    CutoverRestriction.Cause.GATE
-                            .find(context.notes())
+                    context.windDown()
+                            .find(InterruptionCause.CLOSED_GATE)
                             .orElseThrow(() -> e)
-                            .reason(),
+                            .describeForOwners(),
                     POLL_INTERVAL);
         }
     }
@@ -115,6 +116,9 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         MoveApplications step = poll.step();
         StepContext context = poll.context();
         movers.forEach(ApplicationMover::publishWayBack);
+        if (context.windDown().isRequested() && movers.stream().anyMatch(ApplicationMover::isInTransit)) {
+            context.windDown().reportWorkInFlight();
+        }
         boolean mayEndEarly = context.confirmation().isPresent()
                 || poll.graph().applications().stream().allMatch(ApplicationUse::isWriter);
         if (step.scope() == Scope.READERS
@@ -185,9 +189,9 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
             progress = asked.progress();
             instructions.addAll(asked.request().instructions());
         }
-        progress = CutoverRestriction.Cause.GATE
-                .find(context.notes())
-                .map(CutoverRestriction::reason)
+        progress = context.windDown()
+                .find(InterruptionCause.CLOSED_GATE)
+                .map(Interruption::describeForOwners)
                 .map(progress::prependDetail)
                 .orElse(progress);
         List<Condition> conditions = new ArrayList<>(outcome.conditions());

@@ -13,7 +13,6 @@ import io.convoy.engine.kafka.model.Replicas;
 import io.convoy.engine.kafka.reassignment.ReassignmentScheduler;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
-import io.convoy.migration.execution.notes.ClientTrial;
 import io.convoy.migration.execution.notes.Incident;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -58,22 +57,23 @@ public record LeaderTrials(
 
     /**
      * Samples the clients if that is due. Returns the step's outcome while partitions are being moved back, and when
-     * the trials have finished for a hold.
+     * the step has wound down.
      *
      * @param now the time of the sample, which follows the poll's start by the duration of a full scan
      */
     public Optional<Outcome> supervise(Instant now) {
-        ClientTrial.begin(context.notes(), context.step());
+
         Optional<LeaderRetreat> retreat = context.notes().find(RETREAT_NOTE);
         if (retreat.isPresent()) {
+            context.windDown().reportWorkInFlight();
             return retreat.map(this::continueRetreat);
         }
         ActiveGroups.recordOnce(
                 context.notes(), () -> cluster.withAdmin(GroupMemberReader::new).listMembers());
-        if (isFinishRequested() && findHolds().finishes().isEmpty()) {
-            ClientTrial.end(context.notes(), context.step());
-            return Optional.of(Outcome.waiting("No partition is on trial, so the run can be held", Duration.ZERO));
+        if (context.windDown().isRequested() && !hasTrialToFinish()) {
+            return Optional.of(reportWoundDown());
         }
+        context.windDown().reportWorkInFlight();
         TrialBatch batch = loadBatch();
         if (now.isBefore(batch.sampledAt().plus(SAMPLE_INTERVAL))) {
             return Optional.empty();
@@ -91,11 +91,28 @@ public record LeaderTrials(
     public ReassignmentScheduler.Holds findHolds() {
         ReassignmentScheduler.Holds holds =
                 loadBatch().toHolds(listOnBothSides().map(PartitionState::id).toList());
-        return isFinishRequested() ? new ReassignmentScheduler.Holds(0, holds.elections(), holds.finishes()) : holds;
+        if (!context.windDown().isRequested()) {
+            return holds;
+        }
+        return new ReassignmentScheduler.Holds(
+                0, context.windDown().isForPause() ? holds.finishes() : holds.elections(), holds.finishes());
     }
 
-    private boolean isFinishRequested() {
-        return ClientTrial.isFinishRequested(context.notes(), context.step(), context.now());
+    public static Outcome reportWoundDown() {
+        return Outcome.waiting("No partition is on trial, so the run can be held", Duration.ZERO);
+    }
+
+    /**
+     * Kafka elects a copied replica by itself, so a partition that is still being copied must be watched too. A pause cannot wait for
+     * that, and finishes only the trials of the leaders that have changed.
+     */
+    private boolean hasTrialToFinish() {
+        return !loadBatch()
+                .selectUnpassed(listOnBothSides()
+                        .filter(partition -> !context.windDown().isForPause() || hasNewLeader(partition))
+                        .map(PartitionState::id)
+                        .toList())
+                .isEmpty();
     }
 
     private Optional<LeaderRetreat> findFailure(TrialBatch batch) {

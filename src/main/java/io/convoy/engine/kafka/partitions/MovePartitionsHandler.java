@@ -115,7 +115,9 @@ public class MovePartitionsHandler implements StepHandler<MovePartitions, Reassi
 
     @Override
     public Outcome advance(MovePartitions step, StepContext context, StepMemory<ReassignmentMemory> memory) {
-        return advance(step, context, memory, List.of());
+        return context.windDown().isRequested() && !watchesClients
+                ? LeaderTrials.reportWoundDown()
+                : advance(step, context, memory, List.of());
     }
 
     /**

@@ -1,9 +1,10 @@
 package io.convoy.migration.execution.amendment;
 
+import io.convoy.migration.execution.run.Interruption;
+import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.StartPermission;
 import io.convoy.migration.execution.run.UpcomingStep;
-import io.convoy.migration.execution.store.Amendment;
 import io.convoy.migration.execution.store.AmendmentStore;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -21,13 +22,13 @@ class AmendmentHold implements StartPermission {
     }
 
     @Override
-    public Optional<String> findWithholdReason(Run run, UpcomingStep step, Instant now) {
+    public Optional<Interruption> findInterruption(Run run, UpcomingStep step, Instant now) {
         return step.isInItsMidst()
                 ? Optional.empty()
                 : amendments
                         .findPending(run.id())
                         .filter(amendment -> amendment.holds(step.planned().id(), step.direction()))
-                        .map(Amendment::describeWait);
+                        .map(amendment -> new Interruption(InterruptionCause.PREREQUISITE, amendment.describeWait()));
     }
 
     @Override

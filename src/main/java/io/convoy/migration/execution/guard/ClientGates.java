@@ -3,17 +3,18 @@ package io.convoy.migration.execution.guard;
 import io.convoy.common.database.DatabaseFailure;
 import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunCode;
-import io.convoy.migration.execution.notes.CutoverRestriction;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.GateClosure;
+import io.convoy.migration.execution.run.Interruption;
+import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.PollMode;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
-import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -26,7 +27,7 @@ import org.jboss.logging.Logger;
 /**
  * Keeps a client gate closed while one of its {@link ClientGateProof}s does not hold. The handler of a closed gate is
  * not called, so no question is asked, no webhook is called and a stored answer has no effect. A step that has begun
- * to move Kafka applications one by one gets a {@link CutoverRestriction} instead.
+ * to move Kafka applications one by one winds down instead.
  */
 @Singleton
 public class ClientGates {
@@ -58,8 +59,9 @@ public class ClientGates {
                 .map(GateClosure::wasOpen)
                 .orElse(attempt.progress().isPresent() || attempt.number() > 1);
         Optional<Outcome> closed = findClosure(gate.get(), wasOpen, position, context);
-        if (gate.get().step() instanceof MoveApplications && (wasOpen || closed.isEmpty())) {
-            CutoverRestriction.Cause.GATE.update(context.notes(), closed.map(ClientGates::toRestriction));
+        if (wasOpen
+                && InterruptionCause.CLOSED_GATE.selectMode(gate.get().step().workToWindDown()) == PollMode.WIND_DOWN) {
+            closed.map(ClientGates::toInterruption).ifPresent(context.windDown()::request);
         } else if (closed.isPresent()) {
             return closed;
         }
@@ -68,11 +70,11 @@ public class ClientGates {
         return attempt.findGateClosure().map(closure -> Outcome.waiting("The gate opens", Duration.ZERO));
     }
 
-    private static CutoverRestriction toRestriction(Outcome closed) {
+    private static Interruption toInterruption(Outcome closed) {
         Progress progress = closed instanceof Outcome.Waiting waiting
                 ? waiting.progress()
                 : ((Outcome.NeedsOperator) closed).progress();
-        return new CutoverRestriction(progress.detail(), StepObjections.listIn(closed));
+        return new Interruption(InterruptionCause.CLOSED_GATE, progress.detail(), StepObjections.listIn(closed));
     }
 
     private Optional<Outcome> findClosure(ClientGate gate, boolean wasOpen, Position position, StepContext context) {

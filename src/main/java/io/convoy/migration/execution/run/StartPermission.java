@@ -10,8 +10,8 @@ import java.util.Optional;
  */
 public interface StartPermission {
 
-    /** Returns why the run may not start or continue the step now, or empty if it may. */
-    Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now);
+    /** Returns why the step may not proceed now. The claim decides whether the run rests at once or winds down first. */
+    Optional<Interruption> findInterruption(Run run, UpcomingStep upcomingStep, Instant now);
 
     /** Returns the 90th percentile of the duration of a step with the given expected duration. */
     Duration estimateP90(Duration expected);

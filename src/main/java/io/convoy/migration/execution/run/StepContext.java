@@ -19,6 +19,7 @@ import java.util.Optional;
  * @param confirmation the operator's comment, if an operator has confirmed the step
  * @param notes the data that the run stores across its steps
  * @param proof what the deletion guards have proven in this poll
+ * @param windDown whether the handler must start nothing new
  */
 public record StepContext(
         RunId run,
@@ -30,7 +31,8 @@ public record StepContext(
         Instant attemptStarted,
         Optional<String> confirmation,
         RunNotes notes,
-        DeletionProof proof) {
+        DeletionProof proof,
+        WindDown windDown) {
 
     /** Creates a context in which nothing may be deleted. */
     public StepContext(
@@ -43,18 +45,34 @@ public record StepContext(
             Instant attemptStarted,
             Optional<String> confirmation,
             RunNotes notes) {
-        this(run, step, direction, cluster, attempt, now, attemptStarted, confirmation, notes, DeletionProof.NONE);
+        this(
+                run,
+                step,
+                direction,
+                cluster,
+                attempt,
+                now,
+                attemptStarted,
+                confirmation,
+                notes,
+                DeletionProof.NONE,
+                WindDown.notRequested());
     }
 
     public StepContext withProof(DeletionProof newProof) {
         return new StepContext(
-                run, step, direction, cluster, attempt, now, attemptStarted, confirmation, notes, newProof);
+                run, step, direction, cluster, attempt, now, attemptStarted, confirmation, notes, newProof, windDown);
+    }
+
+    public StepContext withWindDown(WindDown newWindDown) {
+        return new StepContext(
+                run, step, direction, cluster, attempt, now, attemptStarted, confirmation, notes, proof, newWindDown);
     }
 
     /** Returns the context for work within a step to which the operator's confirmation does not refer. */
     public StepContext withoutConfirmation() {
         return new StepContext(
-                run, step, direction, cluster, attempt, now, attemptStarted, Optional.empty(), notes, proof);
+                run, step, direction, cluster, attempt, now, attemptStarted, Optional.empty(), notes, proof, windDown);
     }
 
     /** Reports what the step has left to copy, for the plot of the copy rate. */

@@ -3,6 +3,7 @@ package io.convoy.migration.execution.run;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.WorkInFlight;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -36,6 +37,23 @@ public record UpcomingStep(
                                 .selectStep(planned)
                                 .map(Step::canBeInterrupted)
                                 .orElse(true));
+    }
+
+    /** Returns the work in flight that follows from the plan alone. A handler may have more to wind down. */
+    public WorkInFlight workInFlight() {
+        if (downtime.isPresent()) {
+            return areClientsDown ? WorkInFlight.STOPPED_CLIENTS : WorkInFlight.NONE;
+        }
+        return begun && !planned.apply().canBeInterrupted() ? WorkInFlight.OPERATION : WorkInFlight.NONE;
+    }
+
+    /** Returns the work that the handler may have in flight. A rollback tries nothing, because the clients know the old side. */
+    public WorkInFlight workToWindDown() {
+        return direction
+                .selectStep(planned)
+                .map(Step::workToWindDown)
+                .filter(work -> begun && !(isWayBack() && work == WorkInFlight.CLIENT_TRIAL))
+                .orElse(WorkInFlight.NONE);
     }
 
     /** Returns whether completing this step makes a rollback impossible. */

@@ -2,8 +2,13 @@ package io.convoy.migration.execution.runner;
 
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Difference;
+import io.convoy.migration.execution.run.Interruption;
+import io.convoy.migration.execution.run.PollMode;
+import io.convoy.migration.execution.run.RunRequest;
 import io.convoy.migration.execution.run.UpcomingStep;
+import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.WorkInFlight;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +23,8 @@ import java.util.Optional;
  * @param attemptedForward whether the step may have been started going forwards, so that there may be something to undo.
  *     The record of a restored run cannot rule that out.
  * @param unreportedDrift external changes to the cluster that the operator has not been notified of
- * @param withholdReason why the run must wait, such as a closed maintenance window; empty if it may proceed
+ * @param interruptions why the step may not proceed, such as a closed maintenance window or a requested pause
+ * @param workInFlight what the run would leave unfinished if it rested now
  * @param isUncomparedRollback whether the run is rolling back and has not been compared with its cluster since a restore
  */
 record ClaimContext(
@@ -27,12 +33,37 @@ record ClaimContext(
         List<Attempt> previousAttempts,
         boolean attemptedForward,
         List<Difference> unreportedDrift,
-        Optional<String> withholdReason,
+        List<Interruption> interruptions,
+        WorkInFlight workInFlight,
         boolean isUncomparedRollback) {
 
     ClaimContext {
         previousAttempts = List.copyOf(previousAttempts);
         unreportedDrift = List.copyOf(unreportedDrift);
+        interruptions = List.copyOf(interruptions);
+    }
+
+    PollMode mode() {
+        return PollMode.select(interruptions, workInFlight);
+    }
+
+    /** Returns the first interruption for which the run rests. */
+    Optional<Interruption> findReasonToRest() {
+        return interruptions.stream()
+                .filter(interruption -> interruption.cause().selectMode(workInFlight) == PollMode.OBSERVE)
+                .findFirst();
+    }
+
+    /** Returns whether the request is a pause that waits for the step to wind down. */
+    boolean defers(RunRequest request) {
+        return request.toInterruption()
+                .filter(pause -> pause.cause().selectMode(workInFlight) == PollMode.WIND_DOWN)
+                .isPresent();
+    }
+
+    WindDown createWindDown() {
+        return new WindDown(
+                interruptions, PollMode.select(interruptions, upcomingStep.workInFlight()) == PollMode.OBSERVE);
     }
 
     /**

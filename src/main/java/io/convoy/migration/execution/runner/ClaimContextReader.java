@@ -1,10 +1,13 @@
 package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.Refusal;
+import io.convoy.migration.execution.notes.LegacyWindDownNotes;
 import io.convoy.migration.execution.notes.RestoredRecord;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Run;
+import io.convoy.migration.execution.run.RunRequest;
 import io.convoy.migration.execution.run.RunState.Active;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.UpcomingStep;
@@ -13,6 +16,7 @@ import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.WorkInFlight;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,12 +44,12 @@ final class ClaimContextReader {
     /**
      * Reads the run's current step and whatever may block it. Returns empty if the run's plan is unreadable.
      *
-     * @param hasRequest whether an operator has requested a pause or rollback. If so, a missing plan also gives an
+     * @param request an operator's pending pause or rollback. If there is one, a missing plan also gives an
      *     empty result, so that the request can be answered; otherwise it causes an exception.
      */
-    Optional<ClaimContext> read(Run run, boolean hasRequest, Instant now) {
-        return (hasRequest ? plans.findReadablePlan(run) : findReadablePlan(run))
-                .map(plan -> buildContext(run, plan, now));
+    Optional<ClaimContext> read(Run run, Optional<RunRequest> request, Instant now) {
+        return (request.isPresent() ? plans.findReadablePlan(run) : findReadablePlan(run))
+                .map(plan -> buildContext(run, plan, request, now));
     }
 
     private Optional<ChangePlan> findReadablePlan(Run run) {
@@ -63,7 +67,7 @@ final class ClaimContextReader {
      * Collects the current step, its earlier attempts, the changes to the cluster that the plan does not explain
      * (drift), and any reason why the run must wait (is withheld), such as a closed maintenance window.
      */
-    private ClaimContext buildContext(Run run, ChangePlan plan, Instant now) {
+    private ClaimContext buildContext(Run run, ChangePlan plan, Optional<RunRequest> request, Instant now) {
         Active state = ClaimDecision.activeState(run);
         PlannedStep plannedStep = plan.steps().get(state.step());
         List<Attempt> previousAttempts = store.listAttempts(run.id(), plannedStep.id(), state.direction());
@@ -83,13 +87,27 @@ final class ClaimContextReader {
                 downtime,
                 downtime.filter(steps -> steps.isUnderWay(state.step(), state.direction(), attempts))
                         .isPresent());
+        RunNotes runNotes = notes.open(run.id());
         return new ClaimContext(
                 plan,
                 upcomingStep,
                 previousAttempts,
-                !forward.isEmpty() || (upcomingStep.isWayBack() && RestoredRecord.existsIn(notes.open(run.id()))),
+                !forward.isEmpty() || (upcomingStep.isWayBack() && RestoredRecord.existsIn(runNotes)),
                 store.findUnreportedDrift(run.id()),
-                policies.findWithholdReason(run, upcomingStep, now),
-                upcomingStep.isWayBack() && RestoredRecord.awaitsComparison(notes.open(run.id())));
+                Stream.concat(
+                                policies.listInterruptions(run, upcomingStep, now).stream(),
+                                request.flatMap(RunRequest::toInterruption).stream())
+                        .toList(),
+                findWorkInFlight(upcomingStep, previousAttempts, runNotes),
+                upcomingStep.isWayBack() && RestoredRecord.awaitsComparison(runNotes));
+    }
+
+    /** A handler is assumed to have work in flight until a poll has wound it down, so a crash cannot hide any. */
+    private static WorkInFlight findWorkInFlight(UpcomingStep step, List<Attempt> attempts, RunNotes runNotes) {
+        boolean mustWindDown = step.workToWindDown() != WorkInFlight.NONE
+                && (!attempts.get(attempts.size() - 1).wasInterrupted()
+                        || LegacyWindDownNotes.hasTrialToFinish(
+                                runNotes, step.planned().id()));
+        return mustWindDown ? step.workToWindDown() : step.workInFlight();
     }
 }

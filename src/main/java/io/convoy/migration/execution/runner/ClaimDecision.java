@@ -2,6 +2,7 @@ package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.Actor;
 import io.convoy.migration.execution.run.Difference;
+import io.convoy.migration.execution.run.PollMode;
 import io.convoy.migration.execution.run.RollbackPolicy;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunRequest;
@@ -20,7 +21,8 @@ import java.util.Optional;
  * <li>An operator's request to pause or roll back is applied, even while the run is on hold.
  * <li>The run stops if its cluster has changed in a way that the plan does not explain and the operator has not been
  * told, unless an uninterruptible step is in progress or clients are down.
- * <li>A hold, a closed maintenance window or a concurrency limit makes the run wait.
+ * <li>A hold, a closed maintenance window or a concurrency limit makes the run wait, unless it must first wind down (see
+ * {@link PollMode}).
  * <li>During a rollback, a step with nothing to undo is skipped. A restored run is compared with its cluster only before an undo,
  * so it stops if it would end without any.
  * <li>The step's handler is called.
@@ -100,8 +102,8 @@ sealed interface ClaimDecision {
                     claimContext.unreportedDrift(),
                     state.needsAttention(Difference.describeDrift(claimContext.unreportedDrift())));
         }
-        if (claimContext.withholdReason().isPresent()) {
-            return withhold(state, claimContext.withholdReason().get(), now);
+        if (claimContext.mode() == PollMode.OBSERVE) {
+            return withhold(state, claimContext.findReasonToRest().orElseThrow().reason(), now);
         }
         if (claimContext.upcomingStep().isWayBack() && !claimContext.needsUndo()) {
             return new ChangeState(

@@ -6,6 +6,7 @@ import io.convoy.migration.execution.notes.StepOverride;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.JsonStepMemory;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -35,7 +36,8 @@ public record ClaimedStep(
         JsonStepMemory memory,
         JsonNotes notes,
         Optional<String> confirmation,
-        Optional<StepOverride> override) {
+        Optional<StepOverride> override,
+        WindDown windDown) {
 
     /** Returns a copy whose run has the source's new conditions, which are stored when the poll is settled. */
     ClaimedStep withConditions(RunConditions.Source source, List<Condition> found, Instant now) {
@@ -48,7 +50,8 @@ public record ClaimedStep(
                 memory,
                 notes,
                 confirmation,
-                override);
+                override,
+                windDown);
     }
 
     /** Returns the step to execute: the planned step, or its undo step during a rollback. */

@@ -77,11 +77,28 @@ public class RunCommands {
     void submitRequest(Run run, RunRequest request, String reason) {
         triggers.wakeUp(run.id());
         store.saveRequest(run.id(), request);
-        policies.recordAudit(
-                request.actor(),
-                request.kind() == RunRequest.Kind.ROLL_BACK ? "run.asked-to-roll-back" : "run.asked-to-pause",
-                run,
-                reason);
+        if (request.kind() == RunRequest.Kind.ROLL_BACK) {
+            policies.recordAudit(request.actor(), "run.asked-to-roll-back", run, reason);
+        } else {
+            policies.recordAudit(
+                    request.actor(),
+                    "run.asked-to-pause",
+                    run,
+                    Map.of("reason", reason, "withWave", request.kind() == RunRequest.Kind.PAUSE_WITH_WAVE));
+        }
+    }
+
+    /** Withdraws a pause of this run that still waits for its step to wind down. Returns false if there is none. */
+    boolean withdrawPause(Run run, String reason, Actor actor) {
+        boolean isPending = !run.state().isFinal()
+                && store.findRequest(run.id())
+                        .filter(request -> request.kind() == RunRequest.Kind.PAUSE)
+                        .isPresent();
+        if (isPending) {
+            store.clearRequest(run.id(), RunRequest.Kind.PAUSE);
+            policies.recordAudit(actor, "run.pause-withdrawn", run, reason);
+        }
+        return isPending;
     }
 
     /** Locks and reads the run, and has it polled as soon as the transaction ends. */

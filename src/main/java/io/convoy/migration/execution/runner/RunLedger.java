@@ -3,6 +3,7 @@ package io.convoy.migration.execution.runner;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.RunId;
 import io.convoy.migration.execution.condition.RunConditions;
+import io.convoy.migration.execution.notes.LegacyWindDownNotes;
 import io.convoy.migration.execution.notes.StepOverride;
 import io.convoy.migration.execution.notes.Tuning;
 import io.convoy.migration.execution.run.Attempt;
@@ -24,6 +25,7 @@ import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.execution.triggers.FiredTrigger;
 import io.convoy.migration.execution.triggers.RunTriggers;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.WorkInFlight;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Instant;
@@ -79,13 +81,10 @@ public class RunLedger {
         Run run = store.findRun(trigger.run()).orElseThrow();
         Optional<RunRequest> pending = store.findRequest(run.id());
         boolean shouldProceed = pending.isPresent() || run.state().isDriven();
-        Optional<ClaimContext> context = shouldProceed && !run.state().isFinal()
-                ? contextReader.read(run, pending.isPresent(), now)
-                : Optional.empty();
-        boolean areClientsDown =
-                context.filter(found -> found.upcomingStep().areClientsDown()).isPresent();
+        Optional<ClaimContext> context =
+                shouldProceed && !run.state().isFinal() ? contextReader.read(run, pending, now) : Optional.empty();
         Optional<RunRequest> request =
-                pending.filter(found -> !areClientsDown || found.kind() != RunRequest.Kind.PAUSE_WITH_WAVE);
+                pending.filter(found -> context.isEmpty() || !context.get().defers(found));
         request.ifPresent(found -> store.clearRequest(run.id(), found.kind()));
         ClaimDecision decision = ClaimDecision.decide(run, request, context, now);
         if (request.isPresent()
@@ -177,6 +176,9 @@ public class RunLedger {
                 new ConfirmationStore.GateId(run.id(), plannedStep.id(), upcomingStep.direction()));
         JsonStepMemory memory = store.loadMemory(run.id(), plannedStep.id(), upcomingStep.direction());
         JsonNotes runNotes = noteStore.open(run.id());
+        if (upcomingStep.workToWindDown() != WorkInFlight.NONE) {
+            LegacyWindDownNotes.remove(runNotes, plannedStep.id());
+        }
         if (RunTuner.hasThrottledCopy(context.plan())) {
             Tuning.update(runNotes, Tuning.Source.WINDOW, policies.findWindowThrottle(run, now));
         }
@@ -191,7 +193,8 @@ public class RunLedger {
                 memory,
                 runNotes,
                 confirmation,
-                override);
+                override,
+                context.createWindDown());
     }
 
     /**
@@ -238,7 +241,13 @@ public class RunLedger {
                 now);
         saveStepMemory(claimedStep, outcome);
         noteStore.save(claimedStep.run().id(), claimedStep.notes());
-        store.saveAttempt(claimedStep.run().id(), settlement.attempt());
+        boolean hasWoundDown =
+                settlement.attempt().isOpen() && claimedStep.windDown().mayRestAfter(outcome);
+        store.saveAttempt(
+                claimedStep.run().id(), hasWoundDown ? settlement.attempt().markInterrupted() : settlement.attempt());
+        if (hasWoundDown) {
+            triggers.schedule(claimedStep.run().id(), now);
+        }
         if (settlement.state() instanceof RunState.Succeeded) {
             policies.announceSuccess(claimedStep.run(), claimedStep.plan());
         }

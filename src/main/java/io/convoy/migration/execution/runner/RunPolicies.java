@@ -4,6 +4,7 @@ import io.convoy.audit.log.AuditLog;
 import io.convoy.common.base.Actor;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.run.Difference;
+import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RetryPolicy;
 import io.convoy.migration.execution.run.Run;
@@ -53,14 +54,15 @@ public class RunPolicies {
     }
 
     /**
-     * Returns why a scheduling rule, such as a maintenance window or concurrency limit, forbids the step now, or empty
-     * if it may proceed. The rules are read under a lock that lasts until the caller's transaction ends.
+     * Lists why the step may not proceed now, with holds and windows first.
+     * The rules are read under a lock that lasts until the caller's transaction ends.
      */
-    Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
+    List<Interruption> listInterruptions(Run run, UpcomingStep upcomingStep, Instant now) {
         admissionLocks.lockRulesForRead();
         return permissions.stream()
-                .flatMap(permission -> permission.findWithholdReason(run, upcomingStep, now).stream())
-                .findFirst();
+                .flatMap(permission -> permission.findInterruption(run, upcomingStep, now).stream())
+                .sorted(Comparator.comparing(Interruption::cause))
+                .toList();
     }
 
     /**

@@ -243,8 +243,12 @@ public class RunService {
     @Transactional
     public Run resume(RunId id, String reason, Actor actor) {
         Run run = commands.lock(id);
+        boolean wasPausing = commands.withdrawPause(run, reason, actor);
         if (run.state() instanceof RunState.Paused paused) {
             return commands.continueRun(run, paused.resume(), reason, actor);
+        }
+        if (wasPausing) {
+            return run;
         }
         throw Refusal.conflict("Run " + id + " is " + run.state().word() + ", not PAUSED: there is nothing to resume");
     }
@@ -282,6 +286,7 @@ public class RunService {
             commands.submitRequest(run, new RunRequest(RunRequest.Kind.ROLL_BACK, actor), reason);
             return run;
         }
+        commands.withdrawPause(run, reason, actor);
         return commands.continueRun(
                 run,
                 RollbackPolicy.startRollback(plans.requirePlan(run), (Active) run.state(), store.listAttempts(id)),

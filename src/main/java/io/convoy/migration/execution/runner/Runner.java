@@ -204,14 +204,15 @@ public class Runner {
                 .orElseThrow(() -> new IllegalStateException(
                         "Cluster " + claimedStep.run().cluster() + " is no longer in the inventory; import it again"));
         return new StepContext(
-                claimedStep.run().id(),
-                claimedStep.plannedStep().id(),
-                claimedStep.direction(),
-                cluster,
-                claimedStep.attempt().number(),
-                clock.instant(),
-                claimedStep.attempt().startedAt(),
-                claimedStep.confirmation(),
-                claimedStep.notes());
+                        claimedStep.run().id(),
+                        claimedStep.plannedStep().id(),
+                        claimedStep.direction(),
+                        cluster,
+                        claimedStep.attempt().number(),
+                        clock.instant(),
+                        claimedStep.attempt().startedAt(),
+                        claimedStep.confirmation(),
+                        claimedStep.notes())
+                .withWindDown(claimedStep.windDown());
     }
 }

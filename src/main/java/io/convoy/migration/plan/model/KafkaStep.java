@@ -91,6 +91,11 @@ public sealed interface KafkaStep extends Step {
         public MovePartitions withThrottle(Optional<Long> throttle) {
             return new MovePartitions(source, destination, crossesOnce, batch, throttle);
         }
+
+        @Override
+        public WorkInFlight workToWindDown() {
+            return WorkInFlight.CLIENT_TRIAL;
+        }
     }
 
     /**

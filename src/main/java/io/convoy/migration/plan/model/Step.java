@@ -24,6 +24,11 @@ public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoC
         return true;
     }
 
+    /** Returns the work that this step may have in flight until its handler has wound down. */
+    default WorkInFlight workToWindDown() {
+        return WorkInFlight.NONE;
+    }
+
     /**
      * Returns whether this step is expected to wait for an operator. The operator's confirmation is either all that the
      * step waits for, or a substitute for the condition that it waits for.

@@ -177,7 +177,12 @@ public sealed interface TwoClusterStep extends Step {
             BACK
         }
 
-        /** The end of a window must not leave an application stopped. */
+        @Override
+        public WorkInFlight workToWindDown() {
+            return WorkInFlight.STOPPED_CLIENTS;
+        }
+
+        /** An application must be able to go back under a hold, and after the end of a window. */
         @Override
         public boolean canBeInterrupted() {
             return false;

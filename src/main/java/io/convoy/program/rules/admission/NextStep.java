@@ -1,5 +1,6 @@
 package io.convoy.program.rules.admission;
 
+import io.convoy.migration.plan.model.WorkInFlight;
 import java.time.Duration;
 
 /**
@@ -28,5 +29,9 @@ public record NextStep(
      */
     public NextStep inDowntime(boolean isUnderWay, Duration downtimeP90) {
         return new NextStep(false, isUnderWay, downtimeP90, rollback, beginsCutover);
+    }
+
+    WorkInFlight workInFlight() {
+        return started && !interruptible ? WorkInFlight.OPERATION : WorkInFlight.NONE;
     }
 }

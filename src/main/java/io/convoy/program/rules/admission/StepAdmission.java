@@ -1,5 +1,7 @@
 package io.convoy.program.rules.admission;
 
+import io.convoy.migration.execution.run.InterruptionCause;
+import io.convoy.migration.execution.run.PollMode;
 import io.convoy.program.rules.model.ProgramMember;
 import java.time.Duration;
 import java.time.Instant;
@@ -10,7 +12,7 @@ import java.util.Optional;
  * Decides whether a run may start its next step or continue its current one. It performs no I/O. The rules are:
  *
  * <ol>
- * <li>A started step that cannot be interrupted always continues. All steps from a stop of clients to their start
+ * <li>A started step that cannot be interrupted winds down. All steps from a stop of clients to their start
  * count as one such step (see {@link NextStep#inDowntime}).
  * <li>A hold, which is a pause set by an operator or an outside system, stops every other step. A health check's hold
  * does not stop a rollback.
@@ -31,9 +33,14 @@ public final class StepAdmission {
      */
     public static Optional<WithholdReason> findWithholdReason(
             ProgramMember member, List<Hold> holds, NextStep nextStep, Instant now) {
-        if (nextStep.started() && !nextStep.interruptible()) {
-            return Optional.empty();
-        }
+        return InterruptionCause.SCHEDULE.selectMode(nextStep.workInFlight()) == PollMode.OBSERVE
+                ? findInterruption(member, holds, nextStep, now)
+                : Optional.empty();
+    }
+
+    /** Returns why the step must start nothing new, whether or not it has work in flight. */
+    public static Optional<WithholdReason> findInterruption(
+            ProgramMember member, List<Hold> holds, NextStep nextStep, Instant now) {
         if (nextStep.rollback()) {
             return ClusterAdmission.findHold(
                     member,
@@ -74,7 +81,8 @@ public final class StepAdmission {
     }
 
     private static Optional<WithholdReason> checkWindow(ProgramMember member, NextStep nextStep, Instant now) {
-        Duration requiredOpenTime = nextStep.interruptible() ? Duration.ZERO : nextStep.p90Duration();
+        Duration requiredOpenTime =
+                nextStep.interruptible() || nextStep.started() ? Duration.ZERO : nextStep.p90Duration();
         return member.open().isOpenFor(requiredOpenTime, now)
                 ? Optional.empty()
                 : Optional.of(new WithholdReason.Closed(

@@ -1,17 +1,13 @@
 package io.convoy.program.scheduling.admission;
 
 import io.convoy.common.base.ByteSize;
-import io.convoy.migration.execution.notes.ClientTrial;
-import io.convoy.migration.execution.notes.CutoverRestriction;
+import io.convoy.migration.execution.run.Interruption;
+import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.StartPermission;
 import io.convoy.migration.execution.run.UpcomingStep;
 import io.convoy.migration.execution.runner.AdmissionLocks;
 import io.convoy.migration.execution.runner.RunService;
-import io.convoy.migration.execution.store.JsonNotes;
-import io.convoy.migration.execution.store.NoteStore;
-import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
-import io.convoy.program.rules.admission.Hold;
 import io.convoy.program.rules.admission.NextStep;
 import io.convoy.program.rules.admission.ProgramRoster;
 import io.convoy.program.rules.admission.StepAdmission;
@@ -22,7 +18,6 @@ import io.convoy.program.scheduling.store.HoldStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -36,7 +31,6 @@ import java.util.Optional;
 @ApplicationScoped
 class ProgramStartPermission implements StartPermission {
 
-    private final NoteStore notes;
     private final HoldStore holds;
     private final RosterCache rosterCache;
     private final SituationReader situationReader;
@@ -50,9 +44,7 @@ class ProgramStartPermission implements StartPermission {
             SituationReader situationReader,
             AdmissionLocks admissionLocks,
             DurationCalibrator calibrator,
-            RunService runs,
-            NoteStore notes) {
-        this.notes = notes;
+            RunService runs) {
         this.holds = holds;
         this.rosterCache = rosterCache;
         this.situationReader = situationReader;
@@ -62,12 +54,10 @@ class ProgramStartPermission implements StartPermission {
     }
 
     @Override
-    public Optional<String> findWithholdReason(Run run, UpcomingStep upcomingStep, Instant now) {
+    public Optional<Interruption> findInterruption(Run run, UpcomingStep upcomingStep, Instant now) {
         ProgramRoster roster = rosterCache.current();
         ProgramMember member = rosterCache.memberOf(run, roster);
-        if (upcomingStep.planned().apply() instanceof MoveApplications) {
-            restrictCutover(run, member, upcomingStep, now);
-        }
+
         // A cutover must not begin before the date agreed with the cluster's owners. The run's steps are queried only
         // while that date is still ahead.
         boolean beginsCutover = !upcomingStep.begun()
@@ -75,40 +65,16 @@ class ProgramStartPermission implements StartPermission {
                         .filter(times -> now.isBefore(times.cutover().from()))
                         .isPresent()
                 && NextStepReader.beginsCutover(runs.listSteps(run), upcomingStep.planned());
-        return StepAdmission.findWithholdReason(
-                        member,
-                        listBindingHolds(run, member, upcomingStep, now),
-                        toNextStep(upcomingStep, beginsCutover),
-                        now)
-                .or(() -> checkPointOfNoReturnLimit(roster, member, upcomingStep))
-                .map(WithholdReason::description);
-    }
-
-    /** Tells a step that moves applications, and is never interrupted, what would stop any other step. */
-    private void restrictCutover(Run run, ProgramMember member, UpcomingStep step, Instant now) {
-        NextStep interruptible = new NextStep(true, step.begun(), step.longest(), step.isWayBack());
-        JsonNotes runNotes = notes.open(run.id());
-        CutoverRestriction.Cause.SCHEDULE.update(
-                runNotes,
-                StepAdmission.findWithholdReason(member, holds.listHolds(), interruptible, now)
-                        .map(reason -> new CutoverRestriction(reason.description(), List.of())));
-        notes.save(run.id(), runNotes);
-    }
-
-    /** Leaves out the holds of health checks while the step has a {@link ClientTrial}, and asks the step to finish it. */
-    private List<Hold> listBindingHolds(Run run, ProgramMember member, UpcomingStep step, Instant now) {
-        List<Hold> all = holds.listHolds();
-        if (!step.begun()
-                || step.isWayBack()
-                || all.stream().map(Hold::scope).noneMatch(scope -> scope.belongsToCheck() && scope.covers(member))) {
-            return all;
+        Optional<Interruption> scheduled = StepAdmission.findInterruption(
+                        member, holds.listHolds(), toNextStep(upcomingStep, beginsCutover), now)
+                .map(reason -> new Interruption(InterruptionCause.SCHEDULE, reason.description()));
+        if (scheduled.isPresent() && !upcomingStep.areClientsDown()) {
+            return scheduled;
         }
-        JsonNotes runNotes = notes.open(run.id());
-        if (!ClientTrial.requestFinish(runNotes, step.planned().id(), now)) {
-            return all;
-        }
-        notes.save(run.id(), runNotes);
-        return all.stream().filter(hold -> !hold.scope().belongsToCheck()).toList();
+        // A downtime continues under a hold, but not beyond a limit.
+        return checkPointOfNoReturnLimit(roster, member, upcomingStep)
+                .map(reason -> new Interruption(InterruptionCause.PREREQUISITE, reason.description()))
+                .or(() -> scheduled);
     }
 
     private Optional<WithholdReason> checkPointOfNoReturnLimit(

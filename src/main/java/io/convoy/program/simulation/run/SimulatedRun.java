@@ -2,6 +2,7 @@ package io.convoy.program.simulation.run;
 
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.WorkInFlight;
 import io.convoy.program.rules.admission.CutoverStep;
 import io.convoy.program.rules.admission.WithholdReason;
 import io.convoy.program.rules.model.ProgramMember;
@@ -151,6 +152,16 @@ public final class SimulatedRun {
     RunState completeStep() {
         lastCompletedIndex = Math.max(lastCompletedIndex, rollingBack ? -1 : stepIndex);
         return activeState().stepCompleted(schedule.steps().size());
+    }
+
+    /** The wind-down of a handler is left out, because a simulated step's work continues while its run rests. */
+    WorkInFlight workInFlight() {
+        if (areClientsDown()) {
+            return WorkInFlight.STOPPED_CLIENTS;
+        }
+        return workState == WorkState.NONE || currentStep().interruptible()
+                ? WorkInFlight.NONE
+                : WorkInFlight.OPERATION;
     }
 
     boolean areClientsDown() {

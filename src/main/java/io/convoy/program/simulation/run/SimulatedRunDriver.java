@@ -1,6 +1,8 @@
 package io.convoy.program.simulation.run;
 
 import io.convoy.common.base.Actor;
+import io.convoy.migration.execution.run.InterruptionCause;
+import io.convoy.migration.execution.run.PollMode;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.program.rules.admission.ClusterProgress;
 import io.convoy.program.rules.admission.NextStep;
@@ -100,7 +102,8 @@ public final class SimulatedRunDriver {
 
     void pauseRun(SimulatedRun run) {
         boolean canPause = run.state().isDriven() || run.state() instanceof RunState.NeedsAttention;
-        run.isPausePending = run.state().isDriven() && run.areClientsDown();
+        run.isPausePending = run.state().isDriven()
+                && InterruptionCause.WAVE_PAUSE.selectMode(run.workInFlight()) == PollMode.WIND_DOWN;
         if (canPause && !run.isPausePending) {
             changeState(run, run.activeState().paused("Paused with its wave"), Actor.CONVOY);
             setNeedsAttention(run, false);

@@ -93,6 +93,13 @@ final class InvalidRunHistories {
                                 .beginStep("a", "one")),
                 violationCase(
                         "standing",
+                        "is stopped (run.asked-to-pause, entry 6",
+                        AuditHistoryBuilder.withOneWave("a")
+                                .startRun("a")
+                                .addEntry("run.asked-to-pause", "a", Map.of("run", runIdOf("a"), "withWave", false))
+                                .beginStep("a", "one")),
+                violationCase(
+                        "standing",
                         "step.gave-up",
                         AuditHistoryBuilder.withOneWave("a")
                                 .startRun("a")

@@ -4,6 +4,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.run.StepMemory;
+import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.plan.model.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,7 +42,8 @@ public final class FastClock {
                                 now,
                                 realContext.confirmation(),
                                 realContext.notes(),
-                                realContext.proof()),
+                                realContext.proof(),
+                                WindDown.notRequested()),
                         memory);
             }
 

@@ -13,6 +13,7 @@ import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,7 +78,8 @@ public final class InMemoryKubernetesClients implements KubernetesClients {
                 Instant.EPOCH,
                 Optional.empty(),
                 JsonNotes.empty(),
-                TestProofs.EVERYTHING);
+                TestProofs.EVERYTHING,
+                WindDown.notRequested());
     }
 
     /** Returns the cluster {@code orders} of {@code inventory/k8ssandra.yaml}. */

@@ -12,6 +12,7 @@ import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -98,7 +99,8 @@ public final class ReferenceTopology implements KubernetesClients {
                 Instant.EPOCH,
                 Optional.empty(),
                 JsonNotes.empty(),
-                TestProofs.EVERYTHING);
+                TestProofs.EVERYTHING,
+                WindDown.notRequested());
     }
 
     private void addOperators(String context, boolean isControlPlane) {

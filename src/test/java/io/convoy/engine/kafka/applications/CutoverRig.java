@@ -13,14 +13,15 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.applications.ApplicationAnswer;
 import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.migration.execution.guard.StepObjections;
-import io.convoy.migration.execution.notes.CutoverRestriction;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
+import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
+import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.TopicSelection;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
@@ -48,6 +49,8 @@ final class CutoverRig {
     private final RunNotes notes = JsonNotes.empty();
     private List<Application> applications = List.of();
     private Instant now = START;
+    private List<Interruption> interruptions = List.of();
+    WindDown windDown = WindDown.notRequested();
 
     CutoverRig(Optional<String> prefix, String... topics) {
         this.prefix = prefix;
@@ -67,16 +70,18 @@ final class CutoverRig {
 
     StepContext nextContext() {
         now = now.plusSeconds(3);
+        windDown = new WindDown(interruptions, true);
         return new StepContext(
-                StepDriver.RUN,
-                new StepId("100-" + scope),
-                scope == Scope.BACK ? Direction.BACK : Direction.FORWARD,
-                cluster,
-                1,
-                now,
-                START,
-                confirmation,
-                notes);
+                        StepDriver.RUN,
+                        new StepId("100-" + scope),
+                        scope == Scope.BACK ? Direction.BACK : Direction.FORWARD,
+                        cluster,
+                        1,
+                        now,
+                        START,
+                        confirmation,
+                        notes)
+                .withWindDown(windDown);
     }
 
     Outcome poll() {
@@ -125,8 +130,8 @@ final class CutoverRig {
         ApplicationAnswer.submit(notes, application, ApplicationAnswer.Kind.GO_BACK, "", new Actor("owner"), now);
     }
 
-    void restrict(CutoverRestriction.Cause cause) {
-        cause.update(notes, Optional.of(new CutoverRestriction("Not now", List.of())));
+    void interrupt(Interruption interruption) {
+        interruptions = List.of(interruption);
     }
 
     void waive(String type, String name) {

@@ -7,8 +7,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.twoclusters.ReleasedTopics;
-import io.convoy.migration.execution.notes.CutoverRestriction;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.run.Interruption;
+import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.plan.model.TopicSelection;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
@@ -250,18 +251,18 @@ class MirroredApplicationsTest {
     @Test
     void outsideAWindowAnAskedApplicationFinishesAndNoOtherIsAsked() {
         rig.settle();
-        rig.restrict(CutoverRestriction.Cause.SCHEDULE);
+        rig.interrupt(new Interruption(InterruptionCause.SCHEDULE, "outage at customer B"));
         rig.move("mail", "orders", OLD, NEW);
 
         assertThat(rig.questions()).isEmpty();
-        assertThat(rig.status("shop").detail()).isEqualTo("Not now");
+        assertThat(rig.status("shop").detail()).isNotBlank().doesNotContain("customer B");
     }
 
     @Test
     void atAClosedGateAStoppedApplicationIsNotReleasedButCanGoBack() {
         rig.answer("mail", "STOP");
         clusters.leave(OLD, "mail");
-        rig.restrict(CutoverRestriction.Cause.GATE);
+        rig.interrupt(new Interruption(InterruptionCause.CLOSED_GATE, "Not now"));
         assertThat(rig.questions()).isEmpty();
 
         rig.goBack("mail");

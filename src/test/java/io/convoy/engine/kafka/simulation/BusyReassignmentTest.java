@@ -12,16 +12,18 @@ import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.partitions.MovePartitionsHandler;
 import io.convoy.migration.execution.guard.NestedStep;
-import io.convoy.migration.execution.notes.ClientTrial;
 import io.convoy.migration.execution.notes.CopyHistory;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Attempt;
+import io.convoy.migration.execution.run.Interruption;
+import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.run.StepHandler;
+import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
 import io.convoy.migration.plan.model.PlannedStep;
@@ -80,7 +82,7 @@ class BusyReassignmentTest {
     }
 
     @Test
-    void aHealthChecksHoldWaitsForThePartitionsOnTrialAndStartsNoOthers() {
+    void aHoldWaitsForThePartitionsOnTrialAndStartsNoOthers() {
         Move move = new Move();
         move.pollFor(Duration.ofSeconds(3));
         Supplier<List<VirtualPartition>> touched = () -> move.world
@@ -92,13 +94,16 @@ class BusyReassignmentTest {
         assertThat(onTrial).anyMatch(partition -> !move.step.destination().contains(partition.leader));
 
         Instant limit = VirtualTime.now().plus(Duration.ofMinutes(20));
-        while (ClientTrial.requestFinish(move.notes, move.attempt.step(), VirtualTime.now())) {
+        Outcome outcome;
+        do {
             assertThat(VirtualTime.now()).isBefore(limit);
+            move.windDown = new WindDown(List.of(new Interruption(InterruptionCause.SCHEDULE, "Held")), true);
             // A duration that has already passed gives exactly one poll.
-            move.pollFor(Duration.ofSeconds(-1));
+            outcome = move.pollFor(Duration.ofSeconds(-1));
             Instant nextPoll = VirtualTime.now().plusSeconds(2);
             VirtualTime.advanceTo(() -> nextPoll);
-        }
+        } while (!move.windDown.mayRestAfter(outcome));
+        move.windDown = WindDown.notRequested();
 
         assertThat(touched.get())
                 .isEqualTo(onTrial)
@@ -182,6 +187,7 @@ class BusyReassignmentTest {
                 .orElseThrow();
         final VirtualPartition arrived;
         final RunNotes notes = JsonNotes.empty();
+        WindDown windDown = WindDown.notRequested();
         Attempt attempt = Attempt.begin(new StepId("move"), RunState.Direction.FORWARD, 1, 1, VirtualTime.now());
 
         Move() {
@@ -198,15 +204,16 @@ class BusyReassignmentTest {
             Instant end = VirtualTime.now().plus(duration);
             while (true) {
                 StepContext context = new StepContext(
-                        StepDriver.RUN,
-                        attempt.step(),
-                        attempt.direction(),
-                        world.cluster(),
-                        1,
-                        VirtualTime.now(),
-                        attempt.startedAt(),
-                        Optional.empty(),
-                        notes);
+                                StepDriver.RUN,
+                                attempt.step(),
+                                attempt.direction(),
+                                world.cluster(),
+                                1,
+                                VirtualTime.now(),
+                                attempt.startedAt(),
+                                Optional.empty(),
+                                notes)
+                        .withWindDown(windDown);
                 StepHandler<MovePartitions, ?> handler = world.beans.get(MovePartitionsHandler.class);
                 Outcome outcome = pollNested(handler, step, context);
                 if (!(outcome instanceof Outcome.Waiting waiting)

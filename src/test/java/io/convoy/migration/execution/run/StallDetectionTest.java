@@ -94,7 +94,8 @@ class StallDetectionTest {
                 new JsonStepMemory(Optional.empty()),
                 JsonNotes.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                WindDown.notRequested());
         Outcome waiting = new Outcome.Waiting(progress, Duration.ofSeconds(2));
         RetryPolicy once = new RetryPolicy(1, new Backoff(Duration.ofSeconds(5), Duration.ofMinutes(1)));
         return Settlement.of(claimedStep, waiting, once, now);

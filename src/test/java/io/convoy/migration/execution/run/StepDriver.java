@@ -150,7 +150,17 @@ public final class StepDriver {
     private <S extends Step, M extends Record> Outcome callHandler(StepHandler<S, M> handler, S step) {
         Instant now = Instant.now();
         StepContext context = new StepContext(
-                RUN, STEP, direction, cluster, 1, now, now, Optional.empty(), notes, TestProofs.EVERYTHING);
+                RUN,
+                STEP,
+                direction,
+                cluster,
+                1,
+                now,
+                now,
+                Optional.empty(),
+                notes,
+                TestProofs.EVERYTHING,
+                WindDown.notRequested());
         JsonStepMemory jsonMemory = new JsonStepMemory(memory);
         try {
             lastOutcome = handler.advance(

@@ -9,6 +9,8 @@ import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Difference;
+import io.convoy.migration.execution.run.Interruption;
+import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunRequest;
 import io.convoy.migration.execution.run.RunState;
@@ -175,7 +177,16 @@ class ClaimDecisionTest {
         List<Attempt> earlier = begun ? List.of(Attempt.begin(planned.id(), direction, 1, 3, NOON)) : List.of();
         UpcomingStep upcomingStep =
                 new UpcomingStep(planned, direction, begun, Duration.ofMinutes(1), Optional.empty(), false);
-        return new ClaimContext(PLAN, upcomingStep, earlier, direction == Direction.BACK, changes, withheld, false);
+        return new ClaimContext(
+                PLAN,
+                upcomingStep,
+                earlier,
+                direction == Direction.BACK,
+                changes,
+                withheld.map(reason -> new Interruption(InterruptionCause.SCHEDULE, reason)).stream()
+                        .toList(),
+                upcomingStep.workInFlight(),
+                false);
     }
 
     private static ClaimContext leftNoTraces(ClaimContext seen) {
@@ -185,7 +196,8 @@ class ClaimDecisionTest {
                 seen.previousAttempts(),
                 false,
                 seen.unreportedDrift(),
-                seen.withholdReason(),
+                seen.interruptions(),
+                seen.workInFlight(),
                 false);
     }
 

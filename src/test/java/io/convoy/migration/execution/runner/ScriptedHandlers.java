@@ -26,6 +26,9 @@ public final class ScriptedHandlers {
     private final Map<String, String> pendingMemories = new HashMap<>();
     private Optional<Note> lastMemory = Optional.empty();
 
+    /** What every handler reports when it winds down. */
+    boolean hasWorkInFlight;
+
     /** The step memory of a scripted handler. */
     record Note(String text) {}
 
@@ -94,6 +97,9 @@ public final class ScriptedHandlers {
             String question = step instanceof Gate gate ? gate.question() : step.tag();
             calls.add(question);
             contexts.add(context);
+            if (hasWorkInFlight) {
+                context.windDown().reportWorkInFlight();
+            }
             lastMemory = memory.get();
             Optional.ofNullable(pendingMemories.remove(question)).map(Note::new).ifPresent(memory::set);
             RuntimeException failure = failures.remove(question);

@@ -15,6 +15,7 @@ import io.convoy.migration.execution.run.RetryPolicy;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.JsonStepMemory;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -205,7 +206,8 @@ class SettlementTest {
                 new JsonStepMemory(memory),
                 JsonNotes.empty(),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+                WindDown.notRequested());
     }
 
     private static PlannedStep planned(String id) {

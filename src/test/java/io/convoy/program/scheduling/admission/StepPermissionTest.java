@@ -9,15 +9,13 @@ import io.convoy.ProgramCalls;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
-import io.convoy.migration.execution.notes.ClientTrial;
-import io.convoy.migration.execution.notes.CutoverRestriction;
+import io.convoy.migration.execution.run.Interruption;
+import io.convoy.migration.execution.run.PollMode;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunRig;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.UpcomingStep;
-import io.convoy.migration.execution.store.JsonNotes;
-import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunReport;
 import io.convoy.migration.execution.store.RunReport.StepStatus;
 import io.convoy.migration.execution.store.RunStore;
@@ -25,8 +23,6 @@ import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
 import io.convoy.migration.plan.model.GeneralStep.Gate;
 import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.Step;
-import io.convoy.migration.plan.model.TopicSelection;
-import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.convoy.migration.plan.model.Undo;
 import io.convoy.program.rules.admission.HoldScope;
 import io.convoy.program.rules.admission.WithholdReason;
@@ -54,7 +50,6 @@ class StepPermissionTest {
     private static final Step DECOMMISSION = new DecommissionNode("10.0.0.1", "old", false);
     private static final Step NO_RETURN = new PointOfNoReturn("No way back.");
 
-    private final NoteStore notes;
     private final ProgramStartPermission guard;
     private final NextStepReader nextSteps;
     private final RosterCache rosterCache;
@@ -73,9 +68,7 @@ class StepPermissionTest {
             HoldService holds,
             RunStore runs,
             PretendFleet fleet,
-            Clock clock,
-            NoteStore notes) {
-        this.notes = notes;
+            Clock clock) {
         this.guard = guard;
         this.nextSteps = nextSteps;
         this.rosterCache = rosterCache;
@@ -137,54 +130,11 @@ class StepPermissionTest {
     }
 
     @Test
-    void aHealthCheckClosesThePointOfNoReturnButLetsAClientTrialFinish() {
+    void aHealthCheckClosesThePointOfNoReturn() {
         program("healthChecks: [{name: unanswered, select: 'name=" + cluster + "', query: up}]");
-        Run run = run(cluster, new RunState.Paused(0, Direction.FORWARD, "not polled"));
-        UpcomingStep begun = step(GATE, Direction.FORWARD, true);
+
         assertThat(kept(cluster, step(NO_RETURN, Direction.FORWARD, true))).isPresent();
-        assertThat(kept(cluster, begun)).isPresent();
-        inTransaction(() -> {
-            runs.insert(run);
-            JsonNotes opened = notes.open(run.id());
-            ClientTrial.begin(opened, begun.planned().id());
-            notes.save(run.id(), opened);
-            return true;
-        });
-
-        Instant now = clock.instant();
-        assertThat(inTransaction(() -> guard.findWithholdReason(run, begun, now)))
-                .isEmpty();
-        assertThat(ClientTrial.isFinishRequested(
-                        notes.open(run.id()), begun.planned().id(), now))
-                .isTrue();
-    }
-
-    @Test
-    void aHoldRestrictsACutoverByApplicationInsteadOfStoppingIt() {
-        Run run = run(cluster, new RunState.Paused(0, Direction.FORWARD, "not polled"));
-        UpcomingStep begun = step(
-                new MoveApplications(
-                        "old",
-                        "new",
-                        Optional.empty(),
-                        MoveApplications.Scope.ALL,
-                        TopicSelection.ALL,
-                        Optional.empty()),
-                Direction.FORWARD,
-                true);
-        hold("cluster:" + cluster);
-        assertThat(inTransaction(() -> {
-                    runs.insert(run);
-                    return guard.findWithholdReason(run, begun, clock.instant());
-                }))
-                .isEmpty();
-        assertThat(CutoverRestriction.Cause.SCHEDULE.find(notes.open(run.id()))).isPresent();
-
-        holds.removeHold(HoldScope.parse("cluster:" + cluster), ANN);
-
-        assertThat(inTransaction(() -> guard.findWithholdReason(run, begun, clock.instant())))
-                .isEmpty();
-        assertThat(CutoverRestriction.Cause.SCHEDULE.find(notes.open(run.id()))).isEmpty();
+        assertThat(kept(cluster, step(GATE, Direction.FORWARD, true))).isPresent();
     }
 
     @Test
@@ -226,8 +176,10 @@ class StepPermissionTest {
     }
 
     private Optional<String> kept(ClusterName moving, UpcomingStep upcomingStep) {
-        return inTransaction(
-                () -> guard.findWithholdReason(run(moving, new RunState.Running(0)), upcomingStep, clock.instant()));
+        return inTransaction(() ->
+                        guard.findInterruption(run(moving, new RunState.Running(0)), upcomingStep, clock.instant()))
+                .filter(found -> found.cause().selectMode(upcomingStep.workInFlight()) == PollMode.OBSERVE)
+                .map(Interruption::reason);
     }
 
     /** Returns what users see of a run that has not yet attempted the step. */
