@@ -24,6 +24,8 @@ import com.tngtech.archunit.library.cycle_detection.Cycle;
 import com.tngtech.archunit.library.cycle_detection.CycleDetector;
 import com.tngtech.archunit.library.cycle_detection.Edge;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.Step;
 import java.net.URL;
 import java.util.Arrays;
 import java.util.Collection;
@@ -66,7 +68,7 @@ class ArchitectureTest {
             engine.kafka        common audit inventory migration
             engine.k8ssandra    common audit inventory migration
             program.rules       common.base inventory
-            program.simulation  common.base audit.log inventory migration.execution program.rules
+            program.simulation  common.base audit.log inventory migration.execution migration.plan.model program.rules
             """);
 
     /** Each line names a library, followed by the packages that may use it. */
@@ -195,6 +197,25 @@ class ArchitectureTest {
                 .orShould()
                 .callMethodWhere(target(owner(type(Runtime.class))).and(target(nameMatching("exec"))))
                 .check(CONVOY);
+    }
+
+    /** Other classes learn what a step means from its traits and the plan's outline. */
+    @Test
+    void onlyEnginesAndPlansKnowTheStepsOfAProduct() {
+        List<String> packages = List.of("engine", "migration.plan.model", "migration.plan.document");
+        List<String> exceptions = List.of(
+                // The sandbox plans and executes real schema freezes, without an engine.
+                "FreezeSchemaHandler",
+                "ReleaseSchemaHandler",
+                "PretendSteps",
+                // An amendment rewrites the addresses in the steps of every product.
+                "EntryChanges");
+        assertThat(findDependencies((from, to) -> to.isAssignableTo(Step.class)
+                        && !to.isEquivalentTo(Step.class)
+                        && !to.isAssignableTo(GeneralStep.class)
+                        && !isInAny(from, packages)
+                        && !exceptions.contains(from.getSimpleName())))
+                .isEmpty();
     }
 
     @Test

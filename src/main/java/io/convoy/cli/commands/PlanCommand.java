@@ -10,7 +10,7 @@ import io.convoy.cli.output.Column;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.Launcher;
 import io.convoy.cli.output.PlanFiles;
-import io.convoy.cli.output.PlanOutline;
+import io.convoy.cli.output.PlanSynopsis;
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
 import io.convoy.web.api.plans.PlanBody;
@@ -58,7 +58,7 @@ final class PlanCommand implements Callable<Integer> {
             Column.fromPointer("digest", "/digest"),
             Column.computed(
                     "blocked",
-                    revision -> PlanOutline.of(revision).describeBlockers().isEmpty() ? "" : "blocked"));
+                    revision -> PlanSynopsis.of(revision).describeBlockers().isEmpty() ? "" : "blocked"));
 
     @Mixin
     ClusterSelectionOptions clusters;
@@ -86,7 +86,7 @@ final class PlanCommand implements Callable<Integer> {
 
     private int planSingleCluster(String cluster) {
         JsonNode revision = createPlan(cluster);
-        PlanOutline plan = PlanOutline.of(revision);
+        PlanSynopsis plan = PlanSynopsis.of(revision);
         writePlanFiles(cluster, plan).forEach(file -> session.err().println("Written: " + file));
         List<String> blockers = plan.describeBlockers();
         session.printMessages(blockers);
@@ -103,10 +103,10 @@ final class PlanCommand implements Callable<Integer> {
      * only the blocked or failed ones get a line.
      */
     private int planManyClusters(List<String> names) {
-        List<PlanOutline> plans = new ArrayList<>();
+        List<PlanSynopsis> plans = new ArrayList<>();
         int exitCode = ClusterSelectionOptions.runForEach(session, names, PLAN_COLUMNS, cluster -> {
             JsonNode revision = createPlan(cluster);
-            PlanOutline plan = PlanOutline.of(revision);
+            PlanSynopsis plan = PlanSynopsis.of(revision);
             writePlanFiles(cluster, plan);
             plans.add(plan);
             List<String> blockers = plan.describeBlockers();
@@ -121,7 +121,7 @@ final class PlanCommand implements Callable<Integer> {
         return exitCode;
     }
 
-    private List<String> summarize(List<PlanOutline> plans, int clusterCount) {
+    private List<String> summarize(List<PlanSynopsis> plans, int clusterCount) {
         long blocked = plans.stream()
                 .filter(plan -> !plan.describeBlockers().isEmpty())
                 .count();
@@ -153,7 +153,7 @@ final class PlanCommand implements Callable<Integer> {
         return session.client().post("/clusters/" + UrlText.encode(cluster) + "/plans", Map.of());
     }
 
-    private List<Path> writePlanFiles(String cluster, PlanOutline plan) {
+    private List<Path> writePlanFiles(String cluster, PlanSynopsis plan) {
         try {
             return PlanFiles.writeLatestPlan(session.client(), cluster, plan.fleet(), directory);
         } catch (IOException e) {

@@ -6,7 +6,7 @@ import io.convoy.cli.client.UrlText;
 import io.convoy.cli.output.ClusterOverview;
 import io.convoy.cli.output.CommandSession;
 import io.convoy.cli.output.Launcher;
-import io.convoy.cli.output.PlanOutline;
+import io.convoy.cli.output.PlanSynopsis;
 import io.convoy.web.api.plans.ClientsBody;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -35,7 +35,7 @@ final class ReviewCommand implements Callable<Integer> {
         ConvoyClient client = session.client();
         String path = "/clusters/" + UrlText.encode(cluster) + "/plans/latest";
         JsonNode plan = client.get(path);
-        List<String> blockers = PlanOutline.of(plan).describeBlockers();
+        List<String> blockers = PlanSynopsis.of(plan).describeBlockers();
         session.printMessages(blockers);
         session.printMessages(ClusterOverview.fetchLines(client, cluster));
         session.printMessages(

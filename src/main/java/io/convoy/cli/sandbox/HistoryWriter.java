@@ -18,7 +18,6 @@ import io.convoy.migration.execution.steps.PretendHandler;
 import io.convoy.migration.execution.store.ConfirmationStore;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.execution.triggers.RunTriggers;
-import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
@@ -219,13 +218,7 @@ class HistoryWriter {
                     run = store.writeState(run, state, now);
                 });
             }
-            Position position = Position.of(run, plan);
-            if (position.completedSteps(CassandraStep.FreezeSchema.class)
-                            .findAny()
-                            .isPresent()
-                    && position.completedSteps(CassandraStep.ReleaseSchema.class)
-                            .findAny()
-                            .isEmpty()) {
+            if (plan.outline().isFrozenBefore(Position.of(run, plan).step())) {
                 freezes.advance(
                         inventory.get(run.cluster()).cluster(),
                         run.id(),

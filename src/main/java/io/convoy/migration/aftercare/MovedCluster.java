@@ -5,10 +5,9 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.plan.model.ChangePlan;
-import io.convoy.migration.plan.model.GeneralStep;
-import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepTrait;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -35,10 +34,8 @@ public record MovedCluster(Run run, ChangePlan plan, Cluster before, Cluster aft
 
     /** Returns how long the old nodes keep their data after the run, or empty if the run has deleted it. */
     public Optional<Duration> findKeepOldData() {
-        return Stream.concat(
-                        listSteps(GeneralStep.RetireNodes.class).map(GeneralStep.RetireNodes::keepData),
-                        listSteps(KubernetesStep.ClearCluster.class).map(KubernetesStep.ClearCluster::keepData))
-                .flatMap(Optional::stream)
+        return plan.outline().stream(StepTrait.KeepsOldData.class)
+                .map(StepTrait.KeepsOldData::duration)
                 .findFirst();
     }
 

@@ -18,9 +18,8 @@ import io.convoy.migration.execution.store.RunReport;
 import io.convoy.migration.execution.store.RunReport.StepReport;
 import io.convoy.migration.plan.document.PlanDocument;
 import io.convoy.migration.plan.document.PlanDocument.StepText;
-import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.migration.plan.model.Step;
-import io.convoy.migration.plan.model.TwoClusterStep;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import io.convoy.migration.plan.review.Approval;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +27,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,27 +62,6 @@ public record Evidence(
 
     /** The status of a step or undo that an operator has marked as done by hand. */
     static final String OVERRIDDEN = "OVERRIDDEN";
-
-    /** The kinds of step that change nothing and only verify a condition. The report lists them as checks. */
-    private static final Set<String> CHECK_STEP_KINDS = Set.of(
-            "preflight",
-            "check-consistency",
-            "verify-settings",
-            "check-ownership",
-            "check-seeds",
-            "check-empty-datacenter",
-            "check-unused-keyspaces",
-            "deliver-hints",
-            "verify-datacenter",
-            "prove-no-clients",
-            "check-partitions",
-            "prove-replication",
-            "leave-clients",
-            "await-quiet",
-            "await-last-records",
-            "move-applications",
-            "start-service",
-            "await-writes");
 
     /** Identifies the plan that was executed. */
     public record PlanReference(int revision, String digest, String strategy, String summary) {}
@@ -229,20 +206,8 @@ public record Evidence(
                 lastAttempt.notes());
     }
 
-    /**
-     * Returns whether the report lists a step as a check. A step that waits for new Kafka servers counts only if it has
-     * settings to verify, which it lacks in older plans. This keeps the reports of past runs, whose digests are already
-     * recorded, unchanged.
-     */
     private static boolean isCheck(Step step) {
-        return CHECK_STEP_KINDS.contains(step.shownTag())
-                || (step instanceof KafkaStep.JoinBrokers brokers
-                        && brokers.settings().isPresent())
-                || (step instanceof KafkaStep.JoinObservers servers
-                        && servers.settings().isPresent())
-                || step instanceof TwoClusterStep.CheckExistingCluster
-                || (step instanceof TwoClusterStep.FoundCluster cluster
-                        && cluster.settings().isPresent());
+        return step.traits().has(Flag.VERIFIES);
     }
 
     /** Returns the verification steps that have passed. */

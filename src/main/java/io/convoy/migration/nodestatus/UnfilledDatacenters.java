@@ -4,9 +4,9 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
-import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.Replication;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepTrait;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.util.ArrayList;
@@ -70,10 +70,11 @@ class UnfilledDatacenters {
             }
             if (rebuilt.isPresent()) {
                 replications.clear();
-            } else if (index <= position.step()
-                    && step instanceof CassandraStep.SetReplication change
-                    && !change.keyspace().matches("system_(auth|distributed|traces)")) {
-                replications.add(change.replication());
+            } else if (index <= position.step()) {
+                step.traits()
+                        .find(StepTrait.Replicates.class)
+                        .filter(change -> !change.keyspace().matches("system_(auth|distributed|traces)"))
+                        .ifPresent(change -> replications.add(change.replication()));
             }
         }
         return Optional.empty();

@@ -12,8 +12,8 @@ import io.convoy.migration.aftercare.ItemContext;
 import io.convoy.migration.aftercare.ItemDefinition;
 import io.convoy.migration.aftercare.MovedCluster;
 import io.convoy.migration.aftercare.OldDataDeleter;
-import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.migration.plan.model.PlannedNode;
+import io.convoy.migration.plan.model.StepTrait;
 import jakarta.inject.Singleton;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -74,14 +74,13 @@ final class InfrastructureLeftoversCheck implements AftercareCheck {
                             ? ItemDefinition.Start.MANUAL
                             : ItemDefinition.Start.AUTOMATIC));
         }
-        cluster.listSteps(KubernetesStep.ReportReleases.class)
-                .filter(step -> !step.releases().isEmpty())
+        cluster.plan().outline().stream(StepTrait.LeavesReleases.class)
                 .findFirst()
-                .ifPresent(step -> items.add(new ItemDefinition(
+                .ifPresent(left -> items.add(new ItemDefinition(
                         "helm-releases",
                         "The old operators are uninstalled",
                         "When no other cluster needs them, uninstall these Helm releases on the old side: "
-                                + step.releases().stream().map(Object::toString).collect(Collectors.joining(", "))
+                                + String.join(", ", left.releases())
                                 + ".",
                         DUE_AFTER,
                         ItemDefinition.Start.MANUAL)));

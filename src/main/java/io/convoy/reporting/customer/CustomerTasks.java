@@ -4,6 +4,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.StepRole;
 import io.convoy.program.scheduling.lifecycle.MigrationState;
 import io.convoy.program.scheduling.service.ClusterDates;
 import io.convoy.program.scheduling.state.MigrationStatus;
@@ -12,7 +13,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Lists what a customer must still do for their applications while their cluster's migration has not ended. The
@@ -22,8 +22,6 @@ import java.util.Set;
  */
 record CustomerTasks(
         Cluster cluster, String strategy, boolean callsWebhook, MigrationStatus status, Optional<ClusterDates> dates) {
-
-    private static final Set<String> SWITCH_PHASES = Set.of("cutover", "consumers", "producers");
 
     /** A rehearsal only lets the customer practise answering, and asks for no change to an application. */
     List<CustomerTask> listForRehearsal(Optional<String> question) {
@@ -69,7 +67,7 @@ record CustomerTasks(
 
     private boolean isSwitching() {
         return status.position()
-                .filter(position -> SWITCH_PHASES.contains(position.phase()))
+                .filter(position -> StepRole.isCutoverPhase(position.phase()))
                 .isPresent();
     }
 

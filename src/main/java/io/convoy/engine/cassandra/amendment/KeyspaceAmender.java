@@ -18,6 +18,7 @@ import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Replication;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepDraft;
+import io.convoy.migration.plan.model.StepRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -204,8 +205,7 @@ final class KeyspaceAmender {
                         .orElse(actual.replicasIn(source)));
         int present = actual.replicasIn(target);
         // A gate that an earlier amendment has interrupted may have been open, so the whole phase counts.
-        boolean isBeforeCutover = plan.steps().stream().limit(plan.current()).noneMatch(step -> step.phase()
-                .equals("cutover"));
+        boolean isBeforeCutover = plan.steps().stream().limit(plan.current()).noneMatch(StepRole.IN_CUTOVER::matches);
         boolean followsSource = isBeforeCutover
                 && present == before.replicasIn(target)
                 && actual.replicasIn(source) > before.replicasIn(source);
@@ -260,12 +260,11 @@ final class KeyspaceAmender {
             factors.keySet()
                     .removeIf(name -> step.replication().replicasIn(name) == 0
                             && (sources.containsKey(name)
-                                    || (sources.containsValue(name)
-                                            && planned.phase().equals("retirement"))));
+                                    || (sources.containsValue(name) && StepRole.IN_RETIREMENT.matches(planned))));
             // A datacenter keeps exactly one replica of system_auth while its nodes leave.
             factors.replaceAll((name, factor) -> keyspace.equals(Keyspace.SYSTEM_AUTH)
                             && step.replication().replicasIn(name) == 1
-                            && (planned.phase().equals("retirement")
+                            && (StepRole.IN_RETIREMENT.matches(planned)
                                     ? sources.containsValue(name)
                                     : sources.containsKey(name)
                                             && !planned.apply().equals(step))

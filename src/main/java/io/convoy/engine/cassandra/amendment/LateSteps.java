@@ -23,6 +23,7 @@ import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepDraft;
+import io.convoy.migration.plan.model.StepRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -67,11 +67,11 @@ final class LateSteps {
         int index = Math.max(
                 plan.current(),
                 IntStream.range(0, steps.size())
-                        .filter(at -> Set.of("cutover", "aftercare")
-                                .contains(steps.get(at).phase()))
+                        .filter(at -> StepRole.IN_CUTOVER.matches(steps.get(at))
+                                || StepRole.IN_AFTERCARE.matches(steps.get(at)))
                         .findFirst()
                         .orElseThrow());
-        while (steps.get(index).phase().equals(PlanEditor.PHASE)
+        while (StepRole.IN_AMENDMENT.matches(steps.get(index))
                 || (index == plan.current() && steps.get(index).apply() instanceof VerifyDatacenter)) {
             index++;
         }

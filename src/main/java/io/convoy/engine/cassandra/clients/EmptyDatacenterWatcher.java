@@ -123,6 +123,6 @@ final class EmptyDatacenterWatcher implements RunWatcher {
                 .map(PlannedStep::apply)
                 .filter(VerifyDatacenter.class::isInstance)
                 .map(VerifyDatacenter.class::cast)
-                .filter(step -> step.again().isEmpty());
+                .filter(step -> step.purpose() == VerifyDatacenter.Purpose.AFTER_COPY);
     }
 }

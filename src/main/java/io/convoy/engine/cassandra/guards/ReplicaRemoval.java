@@ -90,7 +90,7 @@ record ReplicaRemoval(
     }
 
     private static boolean isInitialComparison(VerifyDatacenter comparison) {
-        return !comparison.again().orElse(false);
+        return comparison.purpose() != VerifyDatacenter.Purpose.REPEAT;
     }
 
     /**
@@ -144,7 +144,7 @@ record ReplicaRemoval(
      */
     private boolean wasOpenedToClients(ChangePlan plan, int furthestStep) {
         return PlanQueries.findStepsFrom(plan, furthestStep, VerifyDatacenter.class)
-                .noneMatch(comparison -> (comparison.again().isEmpty()
+                .noneMatch(comparison -> (comparison.purpose() == VerifyDatacenter.Purpose.AFTER_COPY
                                 || (comparison.equals(initialComparison) && isBeforeCutover(plan, furthestStep)))
                         && comparison.datacenter().equals(initialComparison.datacenter()));
     }
@@ -169,9 +169,9 @@ record ReplicaRemoval(
                         + " acknowledged or kept as hints, and that have not reached the datacenter that stays.");
     }
 
-    /** Returns whether this rolls back a restored run, or an amendment's copy, whose first comparison sets {@code again} to false. */
+    /** Returns whether this rolls back a restored run, or an amendment's copy. */
     boolean mayUndoIncompleteCopy(RunNotes notes) {
-        return (initialComparison.again().isPresent() || RestoredRecord.existsIn(notes))
+        return (initialComparison.purpose() != VerifyDatacenter.Purpose.AFTER_COPY || RestoredRecord.existsIn(notes))
                 && leavingDatacenter.equals(initialComparison.datacenter());
     }
 
@@ -213,7 +213,7 @@ record ReplicaRemoval(
         return position.direction() == Direction.BACK
                         && step instanceof SetReplication change
                         && !Keyspace.isSystem(change.keyspace())
-                        && comparison.again().isEmpty()
+                        && comparison.purpose() == VerifyDatacenter.Purpose.AFTER_COPY
                         && PlanQueries.findSteps(position.plan(), VerifyDatacenter.class)
                                 .noneMatch(other -> other.keyspaces().contains(change.keyspace()))
                 ? List.of(change.keyspace())

@@ -2,7 +2,6 @@ package io.convoy.engine.cassandra.probe;
 
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.planning.PlanFacts;
-import io.convoy.migration.execution.replan.PlanEditor;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -15,6 +14,7 @@ import io.convoy.migration.plan.model.KubernetesStep.ApplyCluster;
 import io.convoy.migration.plan.model.KubernetesStep.DeleteCluster;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Replication;
+import io.convoy.migration.plan.model.StepRole;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -129,14 +129,14 @@ public final class ExpectedKeyspaces {
             }
             if (superseded.containsKey(step.keyspace())) {
                 superseded.remove(step.keyspace(), planned.id().value());
-            } else if (!isRollback || !planned.phase().equals(PlanEditor.PHASE)) {
+            } else if (!isRollback || !StepRole.IN_AMENDMENT.matches(planned)) {
                 allowOnly(step.keyspace(), describeReplication(step));
             }
         }
         // A rollback may have begun before or after an amendment's step, and undoes it only at an earlier one.
         for (PlannedStep planned : position.plan().steps()) {
             if (isRollback
-                    && planned.phase().equals(PlanEditor.PHASE)
+                    && StepRole.IN_AMENDMENT.matches(planned)
                     && planned.apply() instanceof SetReplication step) {
                 allowAlso(step.keyspace(), describeReplication(step));
             }

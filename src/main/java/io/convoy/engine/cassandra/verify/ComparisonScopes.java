@@ -55,14 +55,14 @@ record ComparisonScopes(
                 .filter(peer -> !current.hasNode(peer.hostId()))
                 .map(Peer::address)
                 .toList();
-        return step.again().orElse(false) && !silent.isEmpty()
+        return step.purpose() == VerifyDatacenter.Purpose.REPEAT && !silent.isEmpty()
                 ? Optional.of("The comparison starts when the hint counters of " + String.join(", ", silent)
                         + " can be read. Start these nodes, or check that Convoy reaches their JMX and CQL ports")
                 : Optional.empty();
     }
 
     ComparisonScope determine(HintLossSnapshot current) {
-        Optional<HintLossSnapshot> baseline = step.again().orElse(false)
+        Optional<HintLossSnapshot> baseline = step.purpose() == VerifyDatacenter.Purpose.REPEAT
                 ? baselines
                         .findOldestBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()))
                         // A full pass would prolong a downtime, and a partial one there does not renew the baseline.

@@ -20,6 +20,7 @@ import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.StepRole;
 import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.migration.plan.model.TwoClusterStep.MakeTopics;
 import jakarta.inject.Inject;
@@ -36,8 +37,6 @@ import java.util.stream.Stream;
 /** Detects that the source of a restored run is gone, or that the destination has topics, copies or clients that the run does not expect yet. */
 @Singleton
 final class TwoClusterRestoreProbe implements RestoreProbe {
-
-    private static final Set<String> CONSUMER_GATES = Set.of("start-consumers", "consumers-read-both");
 
     private final ClusterContents.Factory clusters;
 
@@ -92,7 +91,7 @@ final class TwoClusterRestoreProbe implements RestoreProbe {
     }
 
     private static Stream<String> listEarlyGroups(Position position, RunNotes notes, ClusterContents destination) {
-        if (hasReached(position, step -> CONSUMER_GATES.contains(step.id().word()))) {
+        if (hasReached(position, StepRole.RELEASES_CONSUMERS::matches)) {
             return Stream.empty();
         }
         Set<String> released = ReleasedGroups.listIn(notes);

@@ -5,6 +5,7 @@ import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.plan.model.StepRole;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.convoy.migration.plan.model.TwoClusterStep.StartService;
 import java.util.Collection;
@@ -23,12 +24,11 @@ import java.util.function.Predicate;
 public record ReleasedTopics(boolean all, boolean services, Optional<Set<String>> ofApplications) {
 
     private static final NoteKey<ReleasedTopics> KEY = new NoteKey<>("kafka/released-topics", ReleasedTopics.class);
-    private static final Set<String> PRODUCER_GATES = Set.of("start-producers", "switch-producers");
 
     /** Records the releases that follow from the run's position. */
     static void record(Position position, RunNotes notes) {
         boolean all = position.plan().steps().subList(0, position.step() + 1).stream()
-                        .anyMatch(step -> PRODUCER_GATES.contains(step.id().word()))
+                        .anyMatch(StepRole.RELEASES_PRODUCERS::matches)
                 || position.completedSteps(MoveApplications.class)
                         .anyMatch(step -> step.scope() == MoveApplications.Scope.ALL);
         boolean services = position.startedSteps(StartService.class).findAny().isPresent();

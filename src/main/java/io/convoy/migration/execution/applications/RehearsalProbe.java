@@ -5,6 +5,7 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
+import io.convoy.migration.plan.model.StepRole;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +21,7 @@ final class RehearsalProbe implements ApplicationProbe {
     @Override
     public boolean appliesTo(ClientGate gate, Position position) {
         return isRehearsal(position)
-                && position.plan().steps().get(position.step()).phase().equals("cutover");
+                && StepRole.IN_CUTOVER.matches(position.plan().steps().get(position.step()));
     }
 
     @Override

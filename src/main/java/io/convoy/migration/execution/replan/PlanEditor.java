@@ -3,7 +3,6 @@ package io.convoy.migration.execution.replan;
 import io.convoy.common.base.StepId;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
-import io.convoy.migration.plan.model.CassandraStep.SetReplication;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Fact;
 import io.convoy.migration.plan.model.GeneralStep.PointOfNoReturn;
@@ -11,6 +10,8 @@ import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.plan.model.StepDraft;
+import io.convoy.migration.plan.model.StepRole;
+import io.convoy.migration.plan.model.StepTrait;
 import io.convoy.migration.plan.model.Undo;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
 public final class PlanEditor {
 
     /** The phase of the work that an amendment adds between the planned phases. */
-    public static final String PHASE = "amendment";
+    public static final String PHASE = StepRole.AMENDMENT_PHASE;
 
     private final Position position;
     private final List<PlannedStep> steps;
@@ -136,9 +137,10 @@ public final class PlanEditor {
                     ? (retire.keepData().isPresent() ? "Stop the nodes of " : "Stop and delete the nodes of ")
                             + retire.datacenter()
                     : old.title();
-            String undoReason = undo.equals(old.undo().step()) || !(undo.orElse(null) instanceof SetReplication back)
-                    ? old.undo().why()
-                    : "Back to " + back.replication() + ".";
+            String undoReason = undo.filter(edited -> !undo.equals(old.undo().step()))
+                    .flatMap(edited -> edited.traits().find(StepTrait.Replicates.class))
+                    .map(back -> "Back to " + back.replication() + ".")
+                    .orElse(old.undo().why());
             steps.set(
                     index,
                     new PlannedStep(

@@ -1,17 +1,14 @@
 package io.convoy.migration.execution.run;
 
 import io.convoy.migration.execution.run.RunState.Direction;
-import io.convoy.migration.plan.model.ClientGate;
+import io.convoy.migration.plan.model.PlanOutline;
 import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.TwoClusterStep;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 
 /**
  * The steps from the gate that stops clients to the gate that starts the last of them again. They are admitted as one
@@ -24,26 +21,11 @@ import java.util.stream.IntStream;
  */
 public record ClientDowntime(int stop, int start, Duration expected) {
 
-    /**
-     * Lists the downtimes of a plan in order. Overlapping ones are merged. A stop that no start follows is no downtime,
-     * because the service's successor already runs.
-     */
+    /** Lists the downtimes of a plan in order. */
     public static List<ClientDowntime> listIn(List<PlannedStep> steps) {
-        List<ClientDowntime> downtimes = new ArrayList<>();
-        for (int stop = 0; stop < steps.size(); stop++) {
-            int start = findStart(steps, stop);
-            if (start > stop) {
-                for (int index = stop + 1; index < start; index++) {
-                    start = Math.max(start, findStart(steps, index));
-                }
-                Duration expected = steps.subList(stop, start + 1).stream()
-                        .map(PlannedStep::expected)
-                        .reduce(Duration.ZERO, Duration::plus);
-                downtimes.add(new ClientDowntime(stop, start, expected));
-                stop = start;
-            }
-        }
-        return downtimes;
+        return PlanOutline.of(steps).downtimes().stream()
+                .map(span -> new ClientDowntime(span.first(), span.last(), span.expected()))
+                .toList();
     }
 
     /** Returns the downtime to which the step with this index belongs. */
@@ -51,31 +33,6 @@ public record ClientDowntime(int stop, int start, Duration expected) {
         return listIn(steps).stream()
                 .filter(downtime -> downtime.contains(index))
                 .findFirst();
-    }
-
-    /** Returns the index of the step that starts what the given step stops, or -1 if there is none. */
-    private static int findStart(List<PlannedStep> steps, int stop) {
-        return findSubject(steps.get(stop), ClientGate.Action.STOP)
-                .map(stopped -> IntStream.range(stop + 1, steps.size())
-                        .filter(index -> findSubject(steps.get(index), ClientGate.Action.START)
-                                .equals(Optional.of(stopped)))
-                        .findFirst()
-                        .orElse(-1))
-                .orElse(-1);
-    }
-
-    /** Returns a key for what the step stops or starts: one service, or the cluster's other clients. */
-    private static Optional<String> findSubject(PlannedStep planned, ClientGate.Action action) {
-        return ClientGate.ofStep(planned)
-                .filter(gate -> gate.action() == action)
-                .map(gate -> {
-                    if (gate.step() instanceof TwoClusterStep.StopService stop) {
-                        return stop.service().kind() + "/" + stop.service().name();
-                    }
-                    return gate.step() instanceof TwoClusterStep.StartService start
-                            ? start.service().kind() + "/" + start.service().name()
-                            : "clients";
-                });
     }
 
     /** Describes the downtime for the audit entry of one of its steps, with durations in seconds. */

@@ -15,13 +15,8 @@ public final class RollbackPolicy {
      * is already in progress may always continue.
      */
     public static boolean canRollBack(ChangePlan plan, Active state) {
-        return plan.pointOfNoReturn()
-                .map(id -> state.step() <= indexOf(plan, id) || state.direction() == RunState.Direction.BACK)
-                .orElse(true);
-    }
-
-    private static int indexOf(ChangePlan plan, io.convoy.common.base.StepId id) {
-        return plan.steps().indexOf(plan.step(id));
+        return state.direction() == RunState.Direction.BACK
+                || state.step() <= plan.outline().findPointOfNoReturn().orElse(Integer.MAX_VALUE);
     }
 
     /** Starts a rollback at the last step that has begun. That is a later one than the current step if an amendment has interrupted it. */

@@ -8,13 +8,11 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RollbackPolicy;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Direction;
-import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
-import io.convoy.migration.plan.model.KubernetesStep;
 import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -62,7 +60,8 @@ final class LeftoverFinder {
         if (RollbackPolicy.canRollBack(position.plan(), RunState.inProgressAt(position.step(), position.direction()))) {
             for (int i = position.step() - 1; i >= 0; i--) {
                 PlannedStep completedStep = steps.get(i);
-                if (completedStep.undo().step().isPresent() && !isLease(completedStep.apply())) {
+                if (completedStep.undo().step().isPresent()
+                        && !completedStep.apply().traits().has(Flag.TAKES_LEASE)) {
                     leftovers.add(createLeftover(
                             Kind.IN_EFFECT,
                             completedStep,
@@ -106,16 +105,6 @@ final class LeftoverFinder {
             }
         }
         return leftovers;
-    }
-
-    /**
-     * Returns whether the step only makes a temporary change that Convoy reverts by itself, so that the operator need
-     * not undo it.
-     */
-    private static boolean isLease(Step step) {
-        return step instanceof CassandraStep.FreezeSchema
-                || step instanceof CassandraStep.PauseRepairs
-                || step instanceof KubernetesStep.PauseOperators;
     }
 
     private static Leftover createLeftover(Kind kind, PlannedStep step, String text) {

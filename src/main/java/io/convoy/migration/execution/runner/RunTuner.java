@@ -12,10 +12,8 @@ import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
-import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.migration.plan.model.ChangePlan;
-import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
-import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.StepTrait;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
@@ -93,7 +91,7 @@ public class RunTuner {
         ChangePlan plan = requireTunablePlan(run);
         if (throttle.filter(rate -> rate.compareTo(LOWEST_CASSANDRA_THROTTLE) < 0)
                         .isPresent()
-                && plan.steps().stream().anyMatch(step -> step.apply() instanceof RebuildDatacenter)) {
+                && plan.outline().stream(StepTrait.Rebuilds.class).findAny().isPresent()) {
             throw Refusal.invalidAt(
                     "/throttle", "Cassandra's lowest throttle is " + LOWEST_CASSANDRA_THROTTLE + " a second");
         }
@@ -156,11 +154,6 @@ public class RunTuner {
     }
 
     private static Stream<Optional<Long>> listPlannedThrottles(ChangePlan plan) {
-        return plan.steps().stream().map(PlannedStep::apply).flatMap(step -> {
-            if (step instanceof RebuildDatacenter rebuild) {
-                return Stream.of(rebuild.bytesPerSecond());
-            }
-            return step instanceof MovePartitions move ? Stream.of(move.throttleBytesPerSecond()) : Stream.empty();
-        });
+        return plan.outline().stream(StepTrait.Throttled.class).map(StepTrait.Throttled::planned);
     }
 }

@@ -8,7 +8,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.migration.plan.model.StepTrait;
 import io.convoy.migration.schema.freeze.FreezeProgress;
 import io.convoy.migration.schema.freeze.SchemaFreezes;
 import io.convoy.migration.schema.permits.SchemaFreeze;
@@ -104,8 +104,8 @@ class FreezeGaps {
                 .orElse(context.now());
         // A view repair continues the freeze of the steps before it, and gets only the time that they have left.
         boolean continuesFreeze = cycle.isEmpty()
-                && position.currentSteps(CassandraStep.RepairViews.class)
-                        .findAny()
+                && SchemaWindows.findGaps(position)
+                        .filter(StepTrait.LeavesGaps::continuesFreeze)
                         .isPresent();
         FreezeCycle.beginFreeze(requestedAt, longestFreeze.get(), continuesFreeze ? requestedAt : context.now())
                 .saveTo(context.notes(), context.step());

@@ -4,7 +4,7 @@ import io.convoy.migration.execution.guard.RestoreProbe;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.plan.model.CassandraStep.FreezeSchema;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import io.convoy.migration.schema.freeze.SchemaFreezes;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -21,7 +21,7 @@ final class FreezeRestoreProbe implements RestoreProbe {
 
     @Override
     public List<Difference> findLaterProgress(Position position, StepContext context) {
-        if (position.plan().steps().stream().noneMatch(step -> step.apply() instanceof FreezeSchema)) {
+        if (!position.plan().outline().has(Flag.FREEZES_SCHEMA)) {
             return List.of();
         }
         return freezes.listNodesFrozenWithoutOriginals(context.cluster()).stream()

@@ -4,20 +4,12 @@ import io.convoy.migration.execution.notes.RemainingNodes;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
-import io.convoy.migration.plan.model.CassandraStep.DecommissionNode;
-import io.convoy.migration.plan.model.CassandraStep.FreezeSchema;
-import io.convoy.migration.plan.model.CassandraStep.LeaveDatacenter;
-import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
-import io.convoy.migration.plan.model.CassandraStep.ReleaseSchema;
-import io.convoy.migration.plan.model.CassandraStep.RepairViews;
-import io.convoy.migration.plan.model.CassandraStep.SetReplication;
-import io.convoy.migration.plan.model.KubernetesStep.DeleteCluster;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepTrait;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Derives from a run's current step whether its cluster's schema must not change. That is the case while data is
@@ -36,8 +28,8 @@ final class SchemaWindows {
      */
     static boolean reliesOnFreeze(Position position) {
         return position.direction() == Direction.FORWARD
-                && isFrozenAfter(position.completedSteps())
-                && position.currentSteps(ReleaseSchema.class).findAny().isEmpty();
+                && position.plan().outline().isFrozenBefore(position.step())
+                && !position.plan().outline().traitsAt(position.step()).has(Flag.RELEASES_SCHEMA);
     }
 
     /**
@@ -45,26 +37,22 @@ final class SchemaWindows {
      * has not completed the step that releases it.
      */
     static boolean mayHoldFreeze(Position position) {
-        return isFrozenAfter(position.completedSteps())
-                || position.currentSteps(FreezeSchema.class).findAny().isPresent();
+        return position.plan().outline().isFrozenBefore(position.step())
+                || position.currentSteps().stream()
+                        .anyMatch(step -> step.traits().has(Flag.FREEZES_SCHEMA));
     }
 
     /** Returns the longest freeze, if the current step leaves gaps in the freeze. */
     static Optional<Duration> findLongestFreeze(Position position) {
-        return Stream.concat(
-                        position.currentSteps(RebuildDatacenter.class).map(RebuildDatacenter::longestFreeze),
-                        position.currentSteps(RepairViews.class).map(RepairViews::longestFreeze))
-                .flatMap(Optional::stream)
-                .filter(longest -> position.direction() == Direction.FORWARD)
-                .findFirst();
+        return findGaps(position).map(StepTrait.LeavesGaps::longestFreeze);
     }
 
-    private static boolean isFrozenAfter(List<Step> steps) {
-        boolean isFrozen = false;
-        for (Step step : steps) {
-            isFrozen = step instanceof FreezeSchema || (isFrozen && !(step instanceof ReleaseSchema));
-        }
-        return isFrozen;
+    static Optional<StepTrait.LeavesGaps> findGaps(Position position) {
+        return position.plan()
+                .outline()
+                .traitsAt(position.step())
+                .find(StepTrait.LeavesGaps.class)
+                .filter(gaps -> position.direction() == Direction.FORWARD);
     }
 
     /**
@@ -103,25 +91,19 @@ final class SchemaWindows {
                         .skip(position.step())
                         .map(PlannedStep::apply)
                         .takeWhile(step -> !replicatesAuth(step))
-                        .filter(DecommissionNode.class::isInstance)
-                        .map(DecommissionNode.class::cast)
+                        .flatMap(step -> step.traits().stream(StepTrait.Decommissions.class))
                         .limit(1)
                         .anyMatch(step -> RemainingNodes.existIn(notes, step.datacenter()));
     }
 
-    /**
-     * Returns whether the step removes nodes from the ring. {@link LeaveDatacenter} does so only in a rollback, where
-     * it removes the new datacenter's nodes. As a forward step it runs before those nodes start, and only checks that
-     * none of them is in the ring.
-     */
     private static boolean removesNodes(Step step, boolean isForward) {
         return isForward
-                ? step instanceof DecommissionNode
-                : step instanceof LeaveDatacenter || step instanceof DeleteCluster;
+                ? step.traits().find(StepTrait.Decommissions.class).isPresent()
+                : step.traits().has(Flag.CLEARS_DATACENTER);
     }
 
     private static boolean replicatesAuth(Step step) {
-        return step instanceof SetReplication replication
-                && replication.keyspace().equals(SYSTEM_AUTH);
+        return step.traits().stream(StepTrait.Replicates.class)
+                .anyMatch(change -> change.keyspace().equals(SYSTEM_AUTH));
     }
 }

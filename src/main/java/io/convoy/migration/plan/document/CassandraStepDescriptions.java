@@ -312,7 +312,7 @@ final class CassandraStepDescriptions {
                             + s.percent()
                                     .map(CassandraStepDescriptions::describeSamples)
                                     .orElse("")
-                            + (s.again().orElse(false)
+                            + (s.purpose() == VerifyDatacenter.Purpose.REPEAT
                                     ? ". Only ranges with a replica that may have missed a write since the last comparison"
                                             + " are compared."
                                     : "."),

@@ -1,6 +1,7 @@
 package io.convoy.migration.plan.model;
 
 import io.convoy.common.base.SecretReference;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -14,19 +15,39 @@ public sealed interface CassandraStep extends Step {
     /**
      * Checks that nothing in the live cluster prevents adding the datacenter {@code target} alongside {@code source}.
      */
-    record Preflight(String source, String target) implements CassandraStep {}
+    record Preflight(String source, String target) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
+    }
 
     /**
      * Ensures that Convoy has its own superuser, so that it does not depend on the role {@code cassandra}, whose logins
      * read at QUORUM.
      */
-    record EnsureSuperuser(String role, SecretReference password) implements CassandraStep {}
+    record EnsureSuperuser(String role, SecretReference password) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /** Drops the given role if it exists. */
-    record DropSuperuser(String role) implements CassandraStep {}
+    record DropSuperuser(String role) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /** Sets a keyspace's replication and waits until all nodes agree on the schema. */
-    record SetReplication(String keyspace, Replication replication) implements CassandraStep {}
+    record SetReplication(String keyspace, Replication replication) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(new StepTrait.Replicates(keyspace, replication));
+        }
+    }
 
     /**
      * Runs a full repair of a keyspace on every node of the given datacenters, so that its replicas agree.
@@ -43,6 +64,11 @@ public sealed interface CassandraStep extends Step {
         public RepairKeyspace(String keyspace, List<String> datacenters) {
             this(keyspace, datacenters, Optional.empty());
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
@@ -52,6 +78,11 @@ public sealed interface CassandraStep extends Step {
     record JoinDatacenter(String datacenter, Map<String, Integer> nodesPerRack) implements CassandraStep {
         public JoinDatacenter {
             nodesPerRack = Collections.unmodifiableMap(new TreeMap<>(nodesPerRack));
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
         }
     }
 
@@ -75,6 +106,17 @@ public sealed interface CassandraStep extends Step {
             planned = Collections.unmodifiableMap(new TreeMap<>(planned));
             chosen = Collections.unmodifiableMap(new TreeMap<>(chosen));
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(
+                    Flag.VERIFIES,
+                    new StepTrait.LossIfSkipped(
+                            "settings",
+                            datacenter,
+                            "Writes that nodes with unchecked settings in " + datacenter
+                                    + " refuse or do not make durable"));
+        }
     }
 
     /**
@@ -86,19 +128,34 @@ public sealed interface CassandraStep extends Step {
         public boolean acceptsConfirmation() {
             return true;
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
     }
 
     /**
      * Grants access to {@code datacenter} to every role that is restricted to certain datacenters and may use {@code
      * source}.
      */
-    record ExtendRoles(String source, String datacenter) implements CassandraStep {}
+    record ExtendRoles(String source, String datacenter) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * Undoes {@link ExtendRoles} by removing {@code datacenter} from every role's {@code ACCESS TO DATACENTERS} list
      * that includes {@code source}.
      */
-    record RestrictRoles(String source, String datacenter) implements CassandraStep {}
+    record RestrictRoles(String source, String datacenter) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * Checks that every node has a seed that is still in the ring. If a node has no such seed, an operator can confirm
@@ -109,10 +166,20 @@ public sealed interface CassandraStep extends Step {
         public boolean acceptsConfirmation() {
             return true;
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
     }
 
     /** Removes all nodes of the datacenter from the ring, one at a time, once no keyspace needs them. */
-    record LeaveDatacenter(String datacenter) implements CassandraStep {}
+    record LeaveDatacenter(String datacenter) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.CLEARS_DATACENTER);
+        }
+    }
 
     /**
      * Checks the data files of these keyspaces for corruption on every node of the datacenter. Cassandra streams whole
@@ -121,6 +188,11 @@ public sealed interface CassandraStep extends Step {
     record CheckFiles(String datacenter, List<String> keyspaces) implements CassandraStep {
         public CheckFiles {
             keyspaces = List.copyOf(keyspaces);
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
         }
     }
 
@@ -132,13 +204,23 @@ public sealed interface CassandraStep extends Step {
         public FreezeSchema {
             datacenters = List.copyOf(datacenters);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.FREEZES_SCHEMA, Flag.TAKES_LEASE);
+        }
     }
 
     /**
      * Allows tables to be dropped and truncated again, by ending this run's schema freeze and restoring each node's
      * original guardrail settings.
      */
-    record ReleaseSchema() implements CassandraStep {}
+    record ReleaseSchema() implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.RELEASES_SCHEMA);
+        }
+    }
 
     /**
      * Streams to every node of the datacenter all ranges that it owns. Source replicas are chosen so that a quorum read
@@ -175,8 +257,12 @@ public sealed interface CassandraStep extends Step {
         }
 
         @Override
-        public Optional<String> findRebuiltDatacenter() {
-            return Optional.of(datacenter);
+        public StepTraits traits() {
+            return StepTraits.of(
+                            Flag.COPIES_DATA,
+                            new StepTrait.Rebuilds(datacenter),
+                            new StepTrait.Throttled(bytesPerSecond))
+                    .with(longestFreeze.map(longest -> new StepTrait.LeavesGaps(longest, false)));
         }
     }
 
@@ -191,6 +277,11 @@ public sealed interface CassandraStep extends Step {
         public RepairViews {
             datacenters = List.copyOf(datacenters);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE.with(longestFreeze.map(longest -> new StepTrait.LeavesGaps(longest, true)));
+        }
     }
 
     /**
@@ -198,8 +289,7 @@ public sealed interface CassandraStep extends Step {
      * accept that constantly changing rows are not compared.
      *
      * @param percent the percentage to compare, for each keyspace that is only sampled
-     * @param again whether this repeats an earlier comparison, and so covers only the ranges in which a replica may
-     *     have missed a write since then; false, instead of empty, for the first comparison of keyspaces that an amendment adds
+     * @param again the stored form of {@link #purpose()}
      * @param standstill whether clients are stopped during the comparison. If so, counter tables and materialized views
      *     are left to a later comparison, which is safe because lightweight transactions never read them.
      */
@@ -239,6 +329,33 @@ public sealed interface CassandraStep extends Step {
         public boolean acceptsConfirmation() {
             return true;
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES)
+                    .withIf(
+                            standstill.orElse(false),
+                            new StepTrait.LossIfSkipped(
+                                    "commits",
+                                    datacenter,
+                                    "Lightweight transactions that only one of " + source + " and " + datacenter
+                                            + " has, and that a client then overwrites in the other"));
+        }
+
+        /** Why a comparison is in the plan. */
+        public enum Purpose {
+            /** The first comparison after the planned copy. No client may use the datacenter before it. */
+            AFTER_COPY,
+            /** The first comparison of keyspaces that an amendment adds. Clients may use the datacenter's other keyspaces already. */
+            AFTER_AMENDMENT,
+            /** Repeats an earlier comparison, for the ranges in which a replica may have missed a write since then. */
+            REPEAT
+        }
+
+        public Purpose purpose() {
+            return again.map(isRepeat -> isRepeat ? Purpose.REPEAT : Purpose.AFTER_AMENDMENT)
+                    .orElse(Purpose.AFTER_COPY);
+        }
     }
 
     /**
@@ -251,7 +368,12 @@ public sealed interface CassandraStep extends Step {
      *     their request counters include Convoy's own reads
      */
     record CheckEmptyDatacenter(String datacenter, boolean followsLoginRepair, boolean followsComparison)
-            implements CassandraStep {}
+            implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
+    }
 
     /**
      * Checks that no client uses these keyspaces through a datacenter that is about to get empty replicas of them.
@@ -264,6 +386,11 @@ public sealed interface CassandraStep extends Step {
             implements CassandraStep {
         public CheckUnusedKeyspaces {
             keyspaces = List.copyOf(keyspaces);
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
         }
     }
 
@@ -281,6 +408,11 @@ public sealed interface CassandraStep extends Step {
         public ProveNoClients(String datacenter, Duration apart) {
             this(datacenter, apart, Optional.empty());
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
     }
 
     /**
@@ -290,7 +422,12 @@ public sealed interface CassandraStep extends Step {
      * @param allAtOnce whether all clients switch to the new datacenter together; if they do not, the step also checks
      *     that no client uses lightweight transactions
      */
-    record CheckConsistency(String datacenter, boolean allAtOnce) implements CassandraStep {}
+    record CheckConsistency(String datacenter, boolean allAtOnce) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
+    }
 
     /**
      * Completes all unfinished lightweight transactions in these keyspaces. This is necessary because only the
@@ -301,21 +438,46 @@ public sealed interface CassandraStep extends Step {
             datacenters = List.copyOf(datacenters);
             keyspaces = List.copyOf(keyspaces);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
      * Pauses the schedules of Cassandra Reaper, the repair scheduler, and waits until none of its repairs is running.
      */
-    record PauseRepairs() implements CassandraStep {}
+    record PauseRepairs() implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.TAKES_LEASE);
+        }
+    }
 
     /** Adds this datacenter's nodes to Cassandra Reaper's seed hosts, while Reaper can still reach its old seeds. */
-    record AddReaperSeeds(String datacenter) implements CassandraStep {}
+    record AddReaperSeeds(String datacenter) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /** Resumes Cassandra Reaper's schedules and points it at the nodes of this datacenter. */
-    record ResumeRepairs(String datacenter) implements CassandraStep {}
+    record ResumeRepairs(String datacenter) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /** Waits until no node of the datacenter holds hints for a node in another datacenter. */
-    record DeliverHints(String datacenter) implements CassandraStep {}
+    record DeliverHints(String datacenter) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
+    }
 
     /**
      * Takes a node out of the ring, by decommissioning it if it is up or removing it if it is down.
@@ -333,14 +495,29 @@ public sealed interface CassandraStep extends Step {
         public boolean canBeInterrupted() {
             return false;
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(new StepTrait.Decommissions(datacenter));
+        }
     }
 
     /**
      * Clears the record of already streamed ranges on every node of the datacenter, because a later rebuild would skip
      * those ranges.
      */
-    record ForgetRebuild(String datacenter) implements CassandraStep {}
+    record ForgetRebuild(String datacenter) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /** Takes a snapshot of all keyspaces on every node of an old datacenter, before it loses its replicas. */
-    record TakeSnapshot(String datacenter) implements CassandraStep {}
+    record TakeSnapshot(String datacenter) implements CassandraStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 }

@@ -44,7 +44,7 @@ public record ChangePlan(
     public ChangePlan {
         findings = List.copyOf(findings);
         facts = List.copyOf(facts);
-        steps = List.copyOf(steps);
+        steps = OutlinedSteps.copyOf(steps);
         long distinctIds = steps.stream().map(PlannedStep::id).distinct().count();
         if (distinctIds != steps.size()) {
             throw new IllegalArgumentException("Two steps of the plan for " + cluster + " have the same id");
@@ -83,6 +83,10 @@ public record ChangePlan(
         return new ChangePlan(fleet, cluster, strategy, summary, findings, facts, combined, overview);
     }
 
+    public PlanOutline outline() {
+        return PlanOutline.of(steps);
+    }
+
     /** Returns the sum of the steps' expected durations. */
     public Duration expected() {
         return steps.stream().map(PlannedStep::expected).reduce(Duration.ZERO, Duration::plus);
@@ -98,9 +102,8 @@ public record ChangePlan(
 
     /** Returns the step after which no rollback is possible, if the plan has one. */
     public Optional<StepId> pointOfNoReturn() {
-        return steps.stream()
-                .filter(step -> step.apply() instanceof GeneralStep.PointOfNoReturn)
-                .map(PlannedStep::id)
+        return outline().findPointOfNoReturn().stream()
+                .mapToObj(index -> steps.get(index).id())
                 .findFirst();
     }
 

@@ -1,10 +1,11 @@
 package io.convoy.migration.plan.model;
 
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import java.util.Optional;
 
 /**
  * A step that asks people, or calls a cutover webhook, to move, stop or start clients. It is recognised by the step's
- * kind and id, so plans do not store it.
+ * traits and role, so plans do not store it.
  *
  * @param step the planned step, or its undo in a rollback
  * @param action what {@code step} asks for; the undo of a stop is a start, and the undo of a start is a stop
@@ -30,19 +31,12 @@ public record ClientGate(Step step, Action action) {
     }
 
     private static Optional<ClientGate> of(Step step, PlannedStep planned, Action forStopId, Action forStartId) {
-        boolean isGate = step instanceof GeneralStep.Gate
-                || step instanceof GeneralStep.Webhook
-                || step instanceof KafkaStep.LeaveClients
-                || step instanceof TwoClusterStep.MoveApplications
-                || step instanceof TwoClusterStep.StopService
-                || step instanceof TwoClusterStep.StartService;
-        if (!isGate) {
+        if (!step.traits().has(Flag.ASKS_CLIENTS)) {
             return Optional.empty();
         }
-        String name = planned.id().word();
-        if (name.startsWith("stop-")) {
+        if (StepRole.STOPS_CLIENTS.matches(planned)) {
             return Optional.of(new ClientGate(step, forStopId));
         }
-        return Optional.of(new ClientGate(step, name.startsWith("start-") ? forStartId : Action.MOVE));
+        return Optional.of(new ClientGate(step, StepRole.STARTS_CLIENTS.matches(planned) ? forStartId : Action.MOVE));
     }
 }

@@ -1,12 +1,14 @@
 package io.convoy.migration.plan.model;
 
 import io.convoy.common.base.SecretReference;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -21,6 +23,11 @@ public sealed interface GeneralStep extends Step {
         public boolean waitsForOperator() {
             return true;
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.ASKS_CLIENTS);
+        }
     }
 
     /**
@@ -30,7 +37,12 @@ public sealed interface GeneralStep extends Step {
      * @param url a reference to the URL, which is secret because it may contain a token
      * @param secret a reference to the signing keys, or empty to use the Convoy server's own
      */
-    record Webhook(SecretReference url, Optional<SecretReference> secret, String purpose) implements GeneralStep {}
+    record Webhook(SecretReference url, Optional<SecretReference> secret, String purpose) implements GeneralStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.ASKS_CLIENTS);
+        }
+    }
 
     /**
      * Lists the connections that the migration needs, and has the provisioner test them if it can.
@@ -73,6 +85,11 @@ public sealed interface GeneralStep extends Step {
                                     "Open these connections before the run; convoy network exports them as a firewall request. A provisioner that can probe tests them before a new node starts.")
                             .notUndone("This step changes nothing.")));
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /** Waits until an operator agrees to continue. After this step, the run can no longer be rolled back. */
@@ -80,6 +97,11 @@ public sealed interface GeneralStep extends Step {
         @Override
         public boolean waitsForOperator() {
             return true;
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.POINT_OF_NO_RETURN);
         }
     }
 
@@ -121,6 +143,12 @@ public sealed interface GeneralStep extends Step {
             Map<String, String> merged = new TreeMap<>(settings);
             nodeSettings.map(byNode -> byNode.get(node.name())).ifPresent(merged::putAll);
             return merged;
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(new StepTrait.AddsNodes(
+                    software, datacenter, nodes, "controller".equals(settings.get("process.roles"))));
         }
     }
 
@@ -164,6 +192,12 @@ public sealed interface GeneralStep extends Step {
         public RetireNodes(String datacenter, String software, String version, List<PlannedNode> nodes) {
             this(datacenter, software, version, nodes, Optional.empty());
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(new StepTrait.RetiresNodes(software, datacenter, nodes))
+                    .with(keepData.map(StepTrait.KeepsOldData::new));
+        }
     }
 
     /** Returns a copy sorted by key, because a plan's digest depends on the order of keys. */
@@ -180,6 +214,11 @@ public sealed interface GeneralStep extends Step {
                     .withReason("The real plan has steps here that a sketch cannot know.")
                     .notUndone("The real plan says how its steps are undone.");
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
@@ -188,6 +227,27 @@ public sealed interface GeneralStep extends Step {
      * @param original the real step that a sandbox shows in its place
      */
     record Pretend(String work, Duration lasting, Optional<Original> original) implements GeneralStep {
+
+        /** The real steps that a sandbox's evidence lists as checks. Only their tags are stored, so their traits are unknown. */
+        private static final Set<String> SHOWN_AS_CHECKS = Set.of(
+                "preflight",
+                "check-consistency",
+                "verify-settings",
+                "check-ownership",
+                "check-seeds",
+                "check-empty-datacenter",
+                "check-unused-keyspaces",
+                "deliver-hints",
+                "verify-datacenter",
+                "prove-no-clients",
+                "check-partitions",
+                "prove-replication",
+                "leave-clients",
+                "await-quiet",
+                "await-last-records",
+                "move-applications",
+                "start-service",
+                "await-writes");
 
         /** A real step's tag and descriptions. It is only text, so that no handler, guard or lease can act on it. */
         public record Original(String kind, String result, String command, String clientImpact, String residualRisk) {}
@@ -199,6 +259,11 @@ public sealed interface GeneralStep extends Step {
         @Override
         public String shownTag() {
             return original.map(Original::kind).orElseGet(this::tag);
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE.withIf(SHOWN_AS_CHECKS.contains(shownTag()), Flag.VERIFIES);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.convoy.migration.plan.model;
 
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -23,6 +24,11 @@ public sealed interface KafkaStep extends Step {
         public CheckPartitions {
             source = List.copyOf(source);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
     }
 
     /**
@@ -39,6 +45,12 @@ public sealed interface KafkaStep extends Step {
             brokers = List.copyOf(brokers);
             settings = settings.map(values -> Collections.unmodifiableMap(new TreeMap<>(values)));
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(StepTrait.LossIfSkipped.ofBrokerSettings(datacenter))
+                    .withIf(settings.isPresent(), Flag.VERIFIES);
+        }
     }
 
     /** Proves that each new broker and each other broker can copy from each other, with a topic in which each leads one partition. */
@@ -47,10 +59,20 @@ public sealed interface KafkaStep extends Step {
             source = List.copyOf(source);
             destination = List.copyOf(destination);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
     }
 
     /** Deletes the topic of this run's {@link ProveReplication} step, if it exists. */
-    record DeleteProbeTopic() implements KafkaStep {}
+    record DeleteProbeTopic() implements KafkaStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * Ensures that none of these brokers is registered in the cluster any more, and that none still held a replica when
@@ -63,6 +85,11 @@ public sealed interface KafkaStep extends Step {
 
         public LeaveBrokers {
             brokers = List.copyOf(brokers);
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
         }
     }
 
@@ -96,6 +123,11 @@ public sealed interface KafkaStep extends Step {
         public WorkInFlight workToWindDown() {
             return WorkInFlight.CLIENT_TRIAL;
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.COPIES_DATA, new StepTrait.Throttled(throttleBytesPerSecond));
+        }
     }
 
     /**
@@ -109,6 +141,11 @@ public sealed interface KafkaStep extends Step {
         public MeasureOffsets {
             datacenters = List.copyOf(datacenters);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
@@ -116,7 +153,12 @@ public sealed interface KafkaStep extends Step {
      * these metrics only if some client quota exists, so the step sets a quota for Convoy's own client id that is too
      * high ever to be reached.
      */
-    record NameClients(boolean named) implements KafkaStep {}
+    record NameClients(boolean named) implements KafkaStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * Waits until no client uses these brokers or is known to have them in its bootstrap list. Every client that was
@@ -131,6 +173,11 @@ public sealed interface KafkaStep extends Step {
         @Override
         public boolean waitsForOperator() {
             return true;
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES, Flag.ASKS_CLIENTS);
         }
     }
 
@@ -149,6 +196,11 @@ public sealed interface KafkaStep extends Step {
             servers = List.copyOf(servers);
             voters = List.copyOf(voters);
             settings = settings.map(keys -> Collections.unmodifiableMap(new TreeMap<>(keys)));
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE.withIf(settings.isPresent(), Flag.VERIFIES);
         }
     }
 
@@ -181,6 +233,11 @@ public sealed interface KafkaStep extends Step {
         public boolean canBeInterrupted() {
             return false;
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
@@ -200,6 +257,11 @@ public sealed interface KafkaStep extends Step {
         @Override
         public boolean canBeInterrupted() {
             return false;
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
         }
     }
 
@@ -230,6 +292,11 @@ public sealed interface KafkaStep extends Step {
         public boolean canBeInterrupted() {
             return false;
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
@@ -241,6 +308,11 @@ public sealed interface KafkaStep extends Step {
             servers = List.copyOf(servers);
             leaving = List.copyOf(leaving);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /** Upgrades the KRaft quorum to {@code kraft.version} 1, so that its voters can be changed while it runs. */
@@ -248,6 +320,11 @@ public sealed interface KafkaStep extends Step {
         @Override
         public boolean canBeInterrupted() {
             return false;
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
         }
     }
 
@@ -268,6 +345,11 @@ public sealed interface KafkaStep extends Step {
          */
         public MoveControllers(List<Integer> voters) {
             this(voters, Optional.empty());
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
         }
     }
 }

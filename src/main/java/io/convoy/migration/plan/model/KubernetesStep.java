@@ -1,5 +1,7 @@
 package io.convoy.migration.plan.model;
 
+import io.convoy.inventory.model.ClusterKind;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -20,7 +22,12 @@ public sealed interface KubernetesStep extends Step {
      * Checks that both Kubernetes clusters respond, grant the permissions that the plan needs, and have no blocking
      * findings.
      */
-    record CheckKubernetes() implements KubernetesStep {}
+    record CheckKubernetes() implements KubernetesStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * A namespace in one of the Kubernetes clusters of a migration's source or target.
@@ -67,6 +74,11 @@ public sealed interface KubernetesStep extends Step {
             return new KeepVolumes(
                     locations.stream().map(DatacenterLocation::name).toList(), kept, Optional.of(locations));
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
@@ -77,12 +89,22 @@ public sealed interface KubernetesStep extends Step {
         public PauseOperators {
             operators = List.copyOf(operators);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.TAKES_LEASE);
+        }
     }
 
     /** Resumes these Kubernetes operators, unless another run still needs them paused. */
     record ResumeOperators(List<Operator> operators) implements KubernetesStep {
         public ResumeOperators {
             operators = List.copyOf(operators);
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
         }
     }
 
@@ -127,6 +149,11 @@ public sealed interface KubernetesStep extends Step {
         public List<String> all() {
             return Stream.concat(Stream.of(superuser), others.stream()).toList();
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
@@ -137,12 +164,22 @@ public sealed interface KubernetesStep extends Step {
         public CopyResources {
             resources = List.copyOf(resources);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /** Deletes the copies that {@link CopyResources} made, unless another cluster uses them. */
     record DeleteCopies(List<ResourceCopy> resources) implements KubernetesStep {
         public DeleteCopies {
             resources = List.copyOf(resources);
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
         }
     }
 
@@ -165,6 +202,11 @@ public sealed interface KubernetesStep extends Step {
         public DeleteSecrets {
             secrets = List.copyOf(secrets);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
@@ -177,6 +219,29 @@ public sealed interface KubernetesStep extends Step {
         public ApplyCluster {
             manifest = sortedTree(manifest);
             changes = List.copyOf(changes);
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(listDatacenters()
+                    .map(datacenter ->
+                            new StepTrait.AddsNodes(ClusterKind.CASSANDRA.word(), datacenter, List.of(), false)));
+        }
+
+        /** Lists the names that the manifest's datacenters have in Cassandra. */
+        private Stream<String> listDatacenters() {
+            return findAt(manifest, "spec", "cassandra", "datacenters").stream()
+                    .<Object>flatMap(value -> value instanceof List<?> list ? list.stream() : Stream.empty())
+                    .flatMap(spec -> findAt(spec, "datacenterName").or(() -> findAt(spec, "metadata", "name")).stream())
+                    .map(Object::toString);
+        }
+
+        private static Optional<Object> findAt(Object tree, String... path) {
+            Optional<Object> found = Optional.of(tree);
+            for (String key : path) {
+                found = found.map(value -> value instanceof Map<?, ?> map ? map.get(key) : null);
+            }
+            return found;
         }
     }
 
@@ -194,16 +259,31 @@ public sealed interface KubernetesStep extends Step {
         public DeleteCluster(String name) {
             this(name, Optional.empty());
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.CLEARS_DATACENTER);
+        }
     }
 
     /**
      * Removes the references to the old datacenters from the new K8ssandraCluster resource. Otherwise
      * k8ssandra-operator would add the old datacenters back to the replication of the system keyspaces.
      */
-    record DetachCluster(String name) implements KubernetesStep {}
+    record DetachCluster(String name) implements KubernetesStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /** Waits until k8ssandra-operator has reconciled the new K8ssandraCluster without an error. */
-    record AwaitCluster(String name) implements KubernetesStep {}
+    record AwaitCluster(String name) implements KubernetesStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * Marks the old K8ssandraCluster for deletion, after all of its nodes have left the ring. Its Kubernetes operators,
@@ -222,6 +302,13 @@ public sealed interface KubernetesStep extends Step {
         public RetireCluster {
             locations = locations.map(List::copyOf);
             nodes = Collections.unmodifiableMap(new TreeMap<>(nodes));
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(nodes.entrySet().stream()
+                    .map(entry -> new StepTrait.RetiresNodes(
+                            ClusterKind.CASSANDRA.word(), entry.getKey(), entry.getValue())));
         }
     }
 
@@ -246,6 +333,11 @@ public sealed interface KubernetesStep extends Step {
             locations = locations.map(List::copyOf);
             datacenters = List.copyOf(datacenters);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE.with(keepData.map(StepTrait.KeepsOldData::new));
+        }
     }
 
     /**
@@ -255,10 +347,9 @@ public sealed interface KubernetesStep extends Step {
      * @param source the source datacenter's name in Cassandra
      */
     record RebuildPods(String datacenter, String source) implements KubernetesStep {
-
         @Override
-        public Optional<String> findRebuiltDatacenter() {
-            return Optional.of(datacenter);
+        public StepTraits traits() {
+            return StepTraits.of(Flag.COPIES_DATA, new StepTrait.Rebuilds(datacenter));
         }
     }
 
@@ -266,7 +357,12 @@ public sealed interface KubernetesStep extends Step {
      * Removes the annotations that ask k8ssandra-operator to rebuild this new datacenter, and deletes the CassandraTask
      * of any earlier rebuild.
      */
-    record ClearRebuildTask(String datacenter) implements KubernetesStep {}
+    record ClearRebuildTask(String datacenter) implements KubernetesStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * Asks k8ssandra-operator to rebuild a new datacenter from another new one, and checks that the resulting
@@ -283,13 +379,18 @@ public sealed interface KubernetesStep extends Step {
         }
 
         @Override
-        public Optional<String> findRebuiltDatacenter() {
-            return Optional.of(datacenter);
+        public StepTraits traits() {
+            return StepTraits.of(Flag.COPIES_DATA, new StepTrait.Rebuilds(datacenter));
         }
     }
 
     /** Backs up a new datacenter with Medusa, and waits until the backup appears in Medusa's storage. */
-    record BackUpDatacenter(String datacenter) implements KubernetesStep {}
+    record BackUpDatacenter(String datacenter) implements KubernetesStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * Creates the MedusaBackupSchedules of a new datacenter.
@@ -300,19 +401,42 @@ public sealed interface KubernetesStep extends Step {
         public ScheduleBackups {
             schedules = sortedTree(schedules);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /** Waits until the Reaper of the new K8ssandraCluster is running. */
-    record AwaitReaper() implements KubernetesStep {}
+    record AwaitReaper() implements KubernetesStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /** Requests the metrics of every new pod, and lists the pods that return none in the run's report. */
-    record ScrapeMetrics() implements KubernetesStep {}
+    record ScrapeMetrics() implements KubernetesStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /** Records in the run's report which of these Helm releases remain in the old Kubernetes cluster. */
     record ReportReleases(List<Release> releases) implements KubernetesStep {
 
         public ReportReleases {
             releases = List.copyOf(releases);
+        }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE.withIf(
+                    !releases.isEmpty(),
+                    new StepTrait.LeavesReleases(
+                            releases.stream().map(Release::toString).toList()));
         }
     }
 

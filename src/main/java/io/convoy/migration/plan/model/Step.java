@@ -9,6 +9,9 @@ import java.util.Optional;
  */
 public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoClusterStep, KubernetesStep {
 
+    /** Declares what this step means to the readers of a plan. There is no default, so that a new kind of step must decide. */
+    StepTraits traits();
+
     /** Returns the stable name of this kind of step in YAML and JSON, for example {@code set-replication}. */
     default String tag() {
         return tagOf(getClass());
@@ -47,7 +50,7 @@ public sealed interface Step permits GeneralStep, CassandraStep, KafkaStep, TwoC
 
     /** Returns the Cassandra datacenter to which this step streams the existing data, if it is a rebuild. */
     default Optional<String> findRebuiltDatacenter() {
-        return Optional.empty();
+        return traits().find(StepTrait.Rebuilds.class).map(StepTrait.Rebuilds::datacenter);
     }
 
     static String tagOf(Class<?> stepType) {

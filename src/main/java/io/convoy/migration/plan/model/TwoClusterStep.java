@@ -1,5 +1,7 @@
 package io.convoy.migration.plan.model;
 
+import io.convoy.inventory.model.KafkaService;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -28,19 +30,40 @@ public sealed interface TwoClusterStep extends Step {
             brokers = List.copyOf(brokers);
             settings = settings.map(values -> Collections.unmodifiableMap(new TreeMap<>(values)));
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(StepTrait.LossIfSkipped.ofBrokerSettings(datacenter))
+                    .withIf(settings.isPresent(), Flag.VERIFIES);
+        }
     }
 
     /**
      * Checks that the existing cluster with this id answers, and repeats the planning checks: no name collides, and the
      * cluster would accept every topic.
      */
-    record CheckExistingCluster(String datacenter, String clusterId, MakeTopics topics) implements TwoClusterStep {}
+    record CheckExistingCluster(String datacenter, String clusterId, MakeTopics topics) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
+    }
 
     /** Deletes from an existing cluster the topics, by their ids, and the ACLs that this run has created there. */
-    record ClearDestination(String datacenter) implements TwoClusterStep {}
+    record ClearDestination(String datacenter) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /** Deletes from an existing cluster the topics that this run has created for MirrorMaker's own state. */
-    record DropMirrorTopics(String datacenter) implements TwoClusterStep {}
+    record DropMirrorTopics(String datacenter) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * Creates every non-internal topic of the source in the destination, with the same partition count and
@@ -61,6 +84,11 @@ public sealed interface TwoClusterStep extends Step {
         public MakeTopics(String source, String destination) {
             this(source, destination, Optional.empty(), Optional.empty());
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
@@ -72,24 +100,44 @@ public sealed interface TwoClusterStep extends Step {
         public boolean waitsForOperator() {
             return true;
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
      * Deletes from the destination cluster the topics that also exist in the source cluster, provided that they hold no
      * unread records in the destination.
      */
-    record DropTopics(String source, String destination) implements TwoClusterStep {}
+    record DropTopics(String source, String destination) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * Waits until every consumer group that is active in the source also consumes the same topics in the destination.
      */
-    record ReadBoth(String source, String destination) implements TwoClusterStep {}
+    record ReadBoth(String source, String destination) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * Waits until no record is written to the cluster between two polls, which are separated by the duration {@code
      * apart}.
      */
-    record AwaitQuiet(String datacenter, Duration apart) implements TwoClusterStep {}
+    record AwaitQuiet(String datacenter, Duration apart) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
+    }
 
     /**
      * Waits until records arrive in the cluster, or until an operator confirms that the producers are currently idle.
@@ -99,23 +147,43 @@ public sealed interface TwoClusterStep extends Step {
         public boolean waitsForOperator() {
             return true;
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
     }
 
     /**
      * Waits until every consumer group has committed the end offsets of its partitions, and no record was written for
      * the duration {@code apart}.
      */
-    record DrainTopics(String datacenter, Duration apart) implements TwoClusterStep {}
+    record DrainTopics(String datacenter, Duration apart) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /** Waits until no consumer group and no Kafka Connect cluster has a live member in the cluster. */
-    record LeaveGroups(String datacenter) implements TwoClusterStep {}
+    record LeaveGroups(String datacenter) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
+    }
 
     /**
      * Waits until MirrorMaker has copied every partition of the source to the destination.
      *
      * @param behind the maximum remaining lag in records, or 0 to require a complete copy
      */
-    record MirrorTopics(String source, String destination, long behind) implements TwoClusterStep {}
+    record MirrorTopics(String source, String destination, long behind) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.RELIES_ON_MIRROR);
+        }
+    }
 
     /**
      * Gives the source's stopped consumer groups the offsets of their next records in the destination. As an undo, it
@@ -132,6 +200,11 @@ public sealed interface TwoClusterStep extends Step {
         public TranslateGroups(String source, String destination, String prefix, Duration apart) {
             this(source, destination, prefix, apart, Optional.empty());
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
@@ -142,6 +215,11 @@ public sealed interface TwoClusterStep extends Step {
         public ReadThere {
             groups = List.copyOf(groups);
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.NONE;
+        }
     }
 
     /**
@@ -149,8 +227,12 @@ public sealed interface TwoClusterStep extends Step {
      *
      * @param mirrored whether records arrive when MirrorMaker has copied them, rather than when every group has read them
      */
-    record AwaitLastRecords(String from, String to, TopicSelection topics, boolean mirrored)
-            implements TwoClusterStep {}
+    record AwaitLastRecords(String from, String to, TopicSelection topics, boolean mirrored) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES);
+        }
+    }
 
     /**
      * Asks and proves each of the cluster's applications separately, in the order that their topics demand.
@@ -192,6 +274,11 @@ public sealed interface TwoClusterStep extends Step {
         public boolean waitsForOperator() {
             return scope == Scope.READERS;
         }
+
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.VERIFIES, Flag.ASKS_CLIENTS, Flag.MOVES_APPLICATIONS);
+        }
     }
 
     /**
@@ -199,13 +286,31 @@ public sealed interface TwoClusterStep extends Step {
      *
      * @param copiedTo the cluster to which MirrorMaker must then have copied the service's last records; empty if nothing is copied
      */
-    record StopService(PlannedService service, String datacenter, Optional<String> copiedTo)
-            implements TwoClusterStep {}
+    record StopService(PlannedService service, String datacenter, Optional<String> copiedTo) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(Flag.ASKS_CLIENTS, new StepTrait.SwitchesService(service.kind(), service.name()));
+        }
+    }
 
     /**
      * Waits until a service runs in the cluster, with the connectors or the schema ids that it had in the source.
      *
      * @param prefix the name prefix of the topics that hold the service's state in this cluster, which may be an empty string; absent if its state was not copied
      */
-    record StartService(PlannedService service, String datacenter, Optional<String> prefix) implements TwoClusterStep {}
+    record StartService(PlannedService service, String datacenter, Optional<String> prefix) implements TwoClusterStep {
+        @Override
+        public StepTraits traits() {
+            return StepTraits.of(
+                            Flag.VERIFIES,
+                            Flag.ASKS_CLIENTS,
+                            new StepTrait.SwitchesService(service.kind(), service.name()))
+                    .withIf(
+                            service.kind() == KafkaService.Kind.SCHEMA_REGISTRY,
+                            new StepTrait.LossIfSkipped(
+                                    "schemas",
+                                    service.name(),
+                                    "Records whose schema id is unknown to the moved registry, or names another schema there"));
+        }
+    }
 }

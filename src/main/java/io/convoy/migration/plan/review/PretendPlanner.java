@@ -6,13 +6,13 @@ import io.convoy.common.base.DurationText;
 import io.convoy.common.database.SandboxMode;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.SimulatedClusters;
-import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Fact;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Overview;
 import io.convoy.migration.plan.model.PretendActivity;
 import io.convoy.migration.plan.model.StepDraft;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -81,7 +81,7 @@ final class PretendPlanner implements Planner {
         return Optional.of(cluster)
                 .filter(this::usesRealPlanner)
                 .flatMap(any -> sandboxPlans.createPlan(
-                        fleet, cluster, step -> step instanceof CassandraStep.FreezeSchema ? permitWait : slack))
+                        fleet, cluster, step -> step.traits().has(Flag.FREEZES_SCHEMA) ? permitWait : slack))
                 .map(plan -> plan.withFacts(readFacts(cluster)))
                 .orElseGet(() -> createGenericPlan(fleet, cluster, slack));
     }

@@ -5,13 +5,13 @@ import io.convoy.common.base.Refusal;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.migration.plan.document.StepDescriptions;
-import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.GeneralStep.Pretend;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import io.convoy.migration.plan.model.Undo;
 import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
@@ -117,8 +117,8 @@ public class SandboxPlans {
     private static Step simulate(Step step, String work, Duration lasting) {
         return step instanceof GeneralStep.Gate
                         || step instanceof GeneralStep.PointOfNoReturn
-                        || step instanceof CassandraStep.FreezeSchema
-                        || step instanceof CassandraStep.ReleaseSchema
+                        || step.traits().has(Flag.FREEZES_SCHEMA)
+                        || step.traits().has(Flag.RELEASES_SCHEMA)
                 ? step
                 : new Pretend(work, lasting, Optional.of(StepDescriptions.describe(step)));
     }

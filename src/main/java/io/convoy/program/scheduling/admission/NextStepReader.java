@@ -8,8 +8,8 @@ import io.convoy.migration.execution.store.Amendment;
 import io.convoy.migration.execution.store.AmendmentStore;
 import io.convoy.migration.execution.store.RunReport;
 import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.PlanOutline;
 import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.program.rules.admission.CutoverStep;
 import io.convoy.program.rules.admission.Hold;
 import io.convoy.program.rules.admission.NextStep;
 import io.convoy.program.rules.admission.ProgramRoster;
@@ -113,10 +113,10 @@ public class NextStepReader {
      * been attempted.
      */
     static boolean beginsCutover(List<RunReport.StepReport> steps, PlannedStep step) {
-        int index = CutoverStep.indexIn(
-                steps,
-                report -> report.planned().phase(),
-                report -> report.planned().apply() instanceof GeneralStep.PointOfNoReturn);
+        int index = PlanOutline.of(
+                        steps.stream().map(RunReport.StepReport::planned).toList())
+                .findCutover()
+                .orElse(-1);
         return index >= 0
                 && steps.get(index).planned().id().equals(step.id())
                 && steps.get(index).attempts().isEmpty();

@@ -19,10 +19,10 @@ import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.RunReport.StepReport;
-import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.PlanOutline;
 import io.convoy.migration.plan.model.Step;
-import io.convoy.migration.plan.model.TwoClusterStep;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import io.convoy.program.scheduling.triage.Triage.TriageAnswer;
 import io.convoy.program.scheduling.triage.Triage.TriageVerdict;
 import java.time.Duration;
@@ -127,13 +127,13 @@ public record RunSignals(
         if (!state.isDriven() && isInUninterruptibleStep()) {
             return POSSIBLY.because("The run has stopped within a step that should not be interrupted.");
         }
-        if (!state.isDriven() && hasPassed(TwoClusterStep.MirrorTopics.class)) {
+        if (!state.isDriven() && hasPassed(Flag.RELIES_ON_MIRROR)) {
             return UNKNOWN.because("Convoy does not watch MirrorMaker while the run is stopped.");
         }
         return NO.because("No check reports a risk. "
                 + (state.direction() == RunState.Direction.BACK
                         ? "The run is being rolled back."
-                        : hasPassed(GeneralStep.PointOfNoReturn.class)
+                        : hasPassed(Flag.POINT_OF_NO_RETURN)
                                 ? "The run has passed its point of no return."
                                 : "The run can still be rolled back."));
     }
@@ -149,7 +149,7 @@ public record RunSignals(
         if (assessData().verdict() != NO) {
             return POSSIBLY.because("First rule out the risk to the data.");
         }
-        String freeze = hasPassed(CassandraStep.FreezeSchema.class) && !hasPassed(CassandraStep.ReleaseSchema.class)
+        String freeze = outline().isFrozenBefore(state.step())
                 ? " Jobs that drop or truncate tables may have to wait meanwhile."
                 : "";
         return clients == NO
@@ -203,10 +203,12 @@ public record RunSignals(
         return steps.stream().anyMatch(step -> step.planned().apply() instanceof GeneralStep.Pretend);
     }
 
-    private boolean hasPassed(Class<? extends Step> type) {
-        return steps.stream()
-                .limit(state.step())
-                .anyMatch(step -> type.isInstance(step.planned().apply()));
+    private boolean hasPassed(Flag flag) {
+        return outline().hasBefore(flag, state.step());
+    }
+
+    private PlanOutline outline() {
+        return PlanOutline.of(steps.stream().map(StepReport::planned).toList());
     }
 
     private StepReport currentStep() {

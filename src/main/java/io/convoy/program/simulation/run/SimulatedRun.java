@@ -2,8 +2,8 @@ package io.convoy.program.simulation.run;
 
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.PlanOutline;
 import io.convoy.migration.plan.model.WorkInFlight;
-import io.convoy.program.rules.admission.CutoverStep;
 import io.convoy.program.rules.admission.WithholdReason;
 import io.convoy.program.rules.model.ProgramMember;
 import java.util.Optional;
@@ -62,8 +62,9 @@ public final class SimulatedRun {
         this.id = id;
         this.stepIndex = schedule.currentIndex();
         this.lastCompletedIndex = stepIndex - 1;
-        this.cutoverIndex =
-                CutoverStep.indexIn(schedule.steps(), SimulatedStep::phase, SimulatedStep::passesPointOfNoReturn);
+        this.cutoverIndex = PlanOutline.findCutover(
+                        schedule.steps(), SimulatedStep::phase, SimulatedStep::passesPointOfNoReturn)
+                .orElse(-1);
         this.forwardAttempts = new int[schedule.steps().size()];
         this.undoAttempts = new int[forwardAttempts.length];
     }

@@ -10,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** The parts of a plan document that commands summarise. It omits the steps' actions, whose kinds depend on the server's version. */
-public record PlanOutline(String fleet, List<Finding> findings, List<StepOutline> steps) {
+public record PlanSynopsis(String fleet, List<Finding> findings, List<StepOutline> steps) {
 
     public record StepOutline(String phase, Optional<Duration> expected) {}
 
     /** Reads the plan from an API response that contains one plan revision. */
-    public static PlanOutline of(JsonNode revision) {
-        return ApiResponses.read(revision.path("plan"), PlanOutline.class);
+    public static PlanSynopsis of(JsonNode revision) {
+        return ApiResponses.read(revision.path("plan"), PlanSynopsis.class);
     }
 
     /** Describes each problem found during planning that prevents the plan's approval, with its remedy. */
