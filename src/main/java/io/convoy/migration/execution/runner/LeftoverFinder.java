@@ -8,13 +8,14 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RollbackPolicy;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.RunState.Direction;
-import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
-import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.StepTrait;
 import io.convoy.migration.plan.model.StepTrait.Flag;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -90,21 +91,26 @@ final class LeftoverFinder {
     }
 
     private static List<Leftover> listProvisionedNodes(List<PlannedStep> begunSteps, Position position) {
-        Set<PlannedNode> retiredNodes = position.completedSteps(RetireNodes.class)
-                .flatMap(step -> step.nodes().stream())
+        Set<PlannedNode> retiredNodes = position.completedSteps().stream()
+                .flatMap(step -> step.traits().stream(StepTrait.RetiresNodes.class))
+                .flatMap(retirement -> retirement.nodes().stream())
                 .collect(Collectors.toSet());
-        List<Leftover> leftovers = new ArrayList<>();
-        for (PlannedStep step : begunSteps) {
-            if (step.apply() instanceof ProvisionNodes order && !retiredNodes.containsAll(order.nodes())) {
-                String names = order.nodes().stream().map(PlannedNode::name).collect(Collectors.joining(", "));
-                leftovers.add(createLeftover(
-                        Kind.NODES,
-                        step,
-                        "Ordered " + order.software() + " nodes in " + order.datacenter()
-                                + ", which may hold the only copy of data: " + names));
-            }
-        }
-        return leftovers;
+        // A Kubernetes manifest repeats the datacenters of the manifests before it.
+        Map<StepTrait.AddsNodes, PlannedStep> orders = new LinkedHashMap<>();
+        begunSteps.forEach(step -> step.apply().traits().stream(StepTrait.AddsNodes.class)
+                .filter(order -> order.nodes().isEmpty() || !retiredNodes.containsAll(order.nodes()))
+                .forEach(order -> orders.putIfAbsent(order, step)));
+        return orders.entrySet().stream()
+                .map(order -> createLeftover(Kind.NODES, order.getValue(), describe(order.getKey())))
+                .toList();
+    }
+
+    private static String describe(StepTrait.AddsNodes order) {
+        return "Ordered " + order.software() + " nodes in " + order.datacenter()
+                + ", which may hold the only copy of data: "
+                + (order.nodes().isEmpty()
+                        ? "all its pods and their volumes"
+                        : order.nodes().stream().map(PlannedNode::name).collect(Collectors.joining(", ")));
     }
 
     private static Leftover createLeftover(Kind kind, PlannedStep step, String text) {

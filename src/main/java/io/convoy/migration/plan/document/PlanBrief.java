@@ -10,7 +10,7 @@ import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Overview;
 import io.convoy.migration.plan.model.PlanPhases;
 import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.TwoClusterStep;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,35 +89,22 @@ public final class PlanBrief {
     }
 
     private List<String> describeEffects() {
-        List<PlannedStep> stops = listGates(ClientGate.Action.STOP);
-        List<PlannedStep> starts = listGates(ClientGate.Action.START);
-        String downtime =
-                plan.steps().stream().anyMatch(step -> step.apply() instanceof TwoClusterStep.MoveApplications)
-                        ? "No common downtime is planned."
-                        : "No downtime is planned.";
-        if (!stops.isEmpty() && !starts.isEmpty()) {
-            PlannedStep last = starts.get(starts.size() - 1);
-            Duration length = phases.expectedBefore(last.id())
-                    .plus(last.expected())
-                    .minus(phases.expectedBefore(stops.get(0).id()));
-            if (length.compareTo(Duration.ZERO) > 0) {
-                downtime = "Downtime between " + stops.get(0).id() + " and " + last.id() + ", for up to about "
-                        + DurationText.format(length) + ".";
-            }
-        } else if (isSketch()) {
-            downtime = "Whether they need a downtime is known only when the cluster has been read.";
-        }
-        return Stream.concat(Stream.of(downtime), plan.steps().stream().flatMap(step -> lookUp(EFFECTS, step)))
+        return Stream.concat(describeDowntimes().stream(), plan.steps().stream().flatMap(step -> lookUp(EFFECTS, step)))
                 .distinct()
                 .toList();
     }
 
-    private List<PlannedStep> listGates(ClientGate.Action action) {
-        return plan.steps().stream()
-                .filter(step -> ClientGate.ofStep(step)
-                        .filter(gate -> gate.action() == action)
-                        .isPresent())
-                .toList();
+    private List<String> describeDowntimes() {
+        String none = plan.outline().has(Flag.MOVES_APPLICATIONS)
+                ? "No common downtime is planned."
+                : "No downtime is planned.";
+        return orElse(
+                plan.outline().downtimes().stream()
+                        .map(downtime -> "Downtime between "
+                                + plan.steps().get(downtime.first()).id() + " and "
+                                + plan.steps().get(downtime.last()).id() + ", for up to about "
+                                + DurationText.format(downtime.expected()) + "."),
+                isSketch() ? "Whether they need a downtime is known only when the cluster has been read." : none);
     }
 
     private List<String> describeTasks() {

@@ -12,8 +12,11 @@ import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
 import io.convoy.inventory.applications.Application;
+import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.plan.document.PlanBrief;
+import io.convoy.migration.plan.document.PlanDocument;
 import io.convoy.migration.plan.document.PlanMarkdown;
 import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -46,6 +49,19 @@ class ApplicationPlanTest {
                 .contains("moves after mail", "can go back until it is asked");
         assertThat(PlanSerializer.fromYaml(PlanSerializer.toYaml(plan))).isEqualTo(plan);
         assertThat(PlanMarkdown.render(plan)).contains("move-applications");
+    }
+
+    @Test
+    void theChangeBoardReadsOfTheTwoDowntimesThatTheRunnerHas() {
+        ChangePlan plan = MirrorMakerPlanBuilder.build("fleet", withTopic("orderMatters: true", "payments", "delete"));
+
+        assertThat(ClientDowntime.listIn(plan.steps())).hasSize(2);
+        assertThat(PlanBrief.of(PlanDocument.of(plan)))
+                .flatExtracting(PlanBrief.Answer::lines)
+                .filteredOn(line -> line.startsWith("Downtime"))
+                .satisfiesExactly(
+                        line -> assertThat(line).contains("stop-consumers", "start-consumers", "30 min"),
+                        line -> assertThat(line).contains("stop-producers", "start-producers", "30 min"));
     }
 
     @Test

@@ -6,19 +6,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.notes.Leftover;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
+import io.convoy.migration.plan.document.PlanSerializer;
 import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.plan.model.Undo;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LeftoverFinderTest {
 
@@ -60,6 +67,21 @@ class LeftoverFinderTest {
     void inARollbackOnlyWhatIsNotUndoneIsListed() {
         assertThat(list(1, Direction.BACK, "freeze"))
                 .containsExactly("NODES start", "INTERRUPTED freeze", "IN_EFFECT start", "RELEASED ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"demo", "k8ssandra"})
+    void atTheFirstDecommissionTheNewNodesMayHoldTheOnlyCopy(String fleet) throws IOException {
+        ChangePlan plan = PlanSerializer.fromYaml(Files.readString(Path.of("changeplans", fleet, "orders.yaml")));
+        int decommission =
+                plan.steps().stream().map(step -> step.apply().tag()).toList().indexOf("decommission-node");
+
+        assertThat(LeftoverFinder.listLeftovers(
+                        new Position(plan, decommission, Direction.FORWARD), List.of(), List.of()))
+                .filteredOn(left -> left.kind() == Leftover.Kind.NODES)
+                .singleElement()
+                .asString()
+                .contains("dc_new", "only copy");
     }
 
     private static List<String> list(int step, Direction direction, String lastBegun) {
