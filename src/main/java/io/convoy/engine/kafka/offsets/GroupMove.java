@@ -5,9 +5,12 @@ package io.convoy.engine.kafka.offsets;
  *
  * @param detail a text for the operator, which follows the group's name
  * @param rereads the greatest number of records that the group may read again; 0 if its offsets are exact
+ * @param usesOffsetReset whether some partitions have no committed offset, so that {@code auto.offset.reset} applies
  */
-public record GroupMove(Status status, String detail, long rereads) {
-    static final String RESET_CLAUSE = "; auto.offset.reset applies to ";
+public record GroupMove(Status status, String detail, long rereads, boolean usesOffsetReset) {
+    public GroupMove(Status status, String detail, long rereads) {
+        this(status, detail, rereads, false);
+    }
 
     /** Whether the group may start in the other cluster. */
     public enum Status {
@@ -20,7 +23,7 @@ public record GroupMove(Status status, String detail, long rereads) {
 
     /** Returns whether the group's owner should read the detail before the group starts. */
     public boolean hasCaveat() {
-        return rereads > 0 || detail.contains(RESET_CLAUSE);
+        return rereads > 0 || usesOffsetReset;
     }
 
     static GroupMove pending(String detail) {

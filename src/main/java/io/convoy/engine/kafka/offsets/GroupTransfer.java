@@ -89,7 +89,8 @@ final class GroupTransfer {
                     MovedGroup.digest(given),
                     context.now(),
                     move.detail(),
-                    move.rereads());
+                    move.rereads(),
+                    Optional.of(move.usesOffsetReset()));
             note.saveTo(context.notes(), name);
             moves.put(name, confirm(note, current));
         });
@@ -150,7 +151,7 @@ final class GroupTransfer {
         return leaving.isStandalone() && context.now().isBefore(note.at().plus(STANDALONE_QUIET_TIME))
                 ? GroupMove.pending("commits without members, so its offsets in " + fromName
                         + " must stay unchanged for " + STANDALONE_QUIET_TIME.toSeconds() + " s")
-                : new GroupMove(GroupMove.Status.MOVED, note.detail(), note.rereads());
+                : note.toMove();
     }
 
     private GroupMove stillReads() {

@@ -114,7 +114,10 @@ final class GroupTranslation {
                     "waits for MirrorMaker or for an open transaction in " + MigrationBlocker.abbreviateList(waiting));
         }
         return new GroupMove(
-                GroupMove.Status.MOVED, offsets.isEmpty() ? "has no offsets to move" : describe(), rereads);
+                GroupMove.Status.MOVED,
+                offsets.isEmpty() ? "has no offsets to move" : describe(),
+                rereads,
+                !offsets.isEmpty() && uncommitted > 0);
     }
 
     private String describe() {
@@ -126,7 +129,7 @@ final class GroupTranslation {
                                 + MigrationBlocker.abbreviateList(ambiguous))
                 + (uncommitted == 0
                         ? ""
-                        : GroupMove.RESET_CLAUSE + Plurals.format(uncommitted, "partition")
+                        : "; auto.offset.reset applies to " + Plurals.format(uncommitted, "partition")
                                 + " without a committed offset");
     }
 }

@@ -16,9 +16,16 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
  *
  * @param left a digest of the offsets, by topic, in the cluster that the group left
  * @param given the same for the cluster that it joined, just after the move
+ * @param usesOffsetReset empty in notes of earlier releases
  */
 record MovedGroup(
-        boolean forward, Map<String, String> left, Map<String, String> given, Instant at, String detail, long rereads) {
+        boolean forward,
+        Map<String, String> left,
+        Map<String, String> given,
+        Instant at,
+        String detail,
+        long rereads,
+        Optional<Boolean> usesOffsetReset) {
     private static final NoteKey<MovedGroup> KEY = new NoteKey<>("kafka/moved-group", MovedGroup.class);
 
     static Optional<MovedGroup> find(RunNotes notes, String group) {
@@ -27,7 +34,12 @@ record MovedGroup(
 
     /** Returns the note of a move back that changes no offset. */
     MovedGroup reverse(String newDetail) {
-        return new MovedGroup(!forward, /* left= */ given, /* given= */ left, at, newDetail, 0);
+        return new MovedGroup(!forward, /* left= */ given, /* given= */ left, at, newDetail, 0, Optional.of(false));
+    }
+
+    /** An earlier release's note may have a caveat only in its detail, so that is always shown. */
+    GroupMove toMove() {
+        return new GroupMove(GroupMove.Status.MOVED, detail, rereads, usesOffsetReset.orElse(true));
     }
 
     void saveTo(RunNotes notes, String group) {
