@@ -10,6 +10,7 @@ import io.convoy.migration.execution.applications.ApplicationCutover;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.NestedStep;
+import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
@@ -101,6 +102,11 @@ final class DowntimeProof implements ClientGateProof {
             BiFunction<VerifyDatacenter, StepContext, Duration> comparisonEstimator) {
         this.stepPoller = stepPoller;
         this.comparisonEstimator = comparisonEstimator;
+    }
+
+    @Override
+    public OrderedCheck.Stage stage() {
+        return OrderedCheck.Stage.FINAL;
     }
 
     /** The name sorts after those of the other proofs, whose comparisons change the estimate. */

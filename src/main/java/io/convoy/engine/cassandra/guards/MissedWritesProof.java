@@ -74,6 +74,11 @@ final class MissedWritesProof implements ClientGateProof {
     }
 
     @Override
+    public Stage stage() {
+        return Stage.COMPARISON;
+    }
+
+    @Override
     public String name() {
         return "missed-writes";
     }

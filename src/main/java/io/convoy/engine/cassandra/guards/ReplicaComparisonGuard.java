@@ -73,6 +73,11 @@ final class ReplicaComparisonGuard implements DeletionGuard {
     }
 
     @Override
+    public Stage stage() {
+        return Stage.COMPARISON;
+    }
+
+    @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
         List<ReplicaRemoval> removals = ReplicaRemoval.listPlanned(step, position);
         String keyspaces = ReplicaRemoval.joinNames(removals, ReplicaRemoval::keyspace);

@@ -35,6 +35,11 @@ final class ReplicationDriftGuard implements DeletionGuard {
     }
 
     @Override
+    public Stage stage() {
+        return Stage.FINAL;
+    }
+
+    @Override
     public Optional<StepObjection> findRisk(Step step, Position position) {
         return step instanceof SetReplication change ? Optional.of(describeLoss(change)) : Optional.empty();
     }

@@ -10,11 +10,10 @@ import java.util.Optional;
  * A condition that must hold for as long as Convoy asks for clients to be moved, stopped or started. Engines implement
  * it as beans. {@link ClientGates} checks every proof before the gate's handler in every poll, also in a rollback.
  */
-public interface ClientGateProof {
+public interface ClientGateProof extends OrderedCheck {
 
     /**
-     * Returns a stable name such as {@code hints}. Proofs are checked in the order of their names, and an operator
-     * leaves one out of a run by waiving {@code proof:NAME}.
+     * Returns a stable name such as {@code hints}. An operator leaves one out of a run by waiving {@code proof:NAME}.
      */
     String name();
 

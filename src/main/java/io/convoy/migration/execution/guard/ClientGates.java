@@ -19,7 +19,6 @@ import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jboss.logging.Logger;
@@ -40,9 +39,7 @@ public class ClientGates {
     private final List<ClientGateProof> proofs;
 
     public ClientGates(@All List<ClientGateProof> proofs) {
-        this.proofs = proofs.stream()
-                .sorted(Comparator.comparing(ClientGateProof::name))
-                .toList();
+        this.proofs = OrderedCheck.sort(proofs, ClientGateProof::name);
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.Optional;
  * must therefore cope with a deletion that is half done. It may rely on the cluster and on the data that the run has
  * stored, but never on an earlier step having completed, because an operator may have marked that step as done by hand.
  */
-public interface DeletionGuard {
+public interface DeletionGuard extends OrderedCheck {
 
     /**
      * Describes the worst data loss that the step can cause if this guard is skipped, or returns empty if the guard

@@ -10,7 +10,6 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.Step;
 import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -26,12 +25,7 @@ public class DeletionGuards {
     private final List<DeletionGuard> guards;
 
     public DeletionGuards(@All List<DeletionGuard> guards) {
-        // The guards are sorted by class name, because CDI's order is undefined and an operator must accept the data
-        // loss that the first failing guard reports. Take care when renaming one: HintDeliveryGuard must precede
-        // ReplicaComparisonGuard.
-        this.guards = guards.stream()
-                .sorted(Comparator.comparing(guard -> guard.getClass().getName()))
-                .toList();
+        this.guards = OrderedCheck.sort(guards);
     }
 
     /**

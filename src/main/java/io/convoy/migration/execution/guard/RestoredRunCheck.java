@@ -13,7 +13,6 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.quarkus.arc.All;
-import jakarta.annotation.Priority;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
@@ -22,11 +21,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Compares a restored run with its cluster before it executes or undoes a step. Its priority puts it before the other
+ * Compares a restored run with its cluster before it executes or undoes a step. Its stage puts it before the other
  * preconditions, some of which change the cluster.
  */
 @Singleton
-@Priority(1)
 final class RestoredRunCheck implements StepPrecondition {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(15);
@@ -37,6 +35,11 @@ final class RestoredRunCheck implements StepPrecondition {
     RestoredRunCheck(DriftChecker drift, @All List<RestoreProbe> probes) {
         this.drift = drift;
         this.probes = probes;
+    }
+
+    @Override
+    public Stage stage() {
+        return Stage.RECORD;
     }
 
     @Override

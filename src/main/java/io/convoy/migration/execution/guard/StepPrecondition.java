@@ -9,7 +9,7 @@ import java.util.Optional;
  * Delays a step for a reason other than data loss. Preconditions are checked in every poll, before the deletion guards
  * and the handler.
  */
-public interface StepPrecondition {
+public interface StepPrecondition extends OrderedCheck {
 
     /**
      * Returns the outcome that takes the place of the handler's, usually a waiting one, or empty if the step may

@@ -8,6 +8,7 @@ import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.HandlerDecorator;
+import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.guard.WatcherFindings;
@@ -79,7 +80,7 @@ public class Runner {
             Clock clock) {
         this.ledger = ledger;
         this.handlers = handlers;
-        this.preconditions = preconditions;
+        this.preconditions = OrderedCheck.sort(preconditions);
         this.gates = gates;
         this.decorator = decorator;
         this.guards = guards;
