@@ -93,6 +93,8 @@ public final class SimulatedConvoy {
         Position position = position();
         long epoch = tables.current().epoch();
         execute(() -> get(Runner.class).poll(new FiredTrigger(id(), "simulation")));
+        // An attempt that has wound down has no epoch, but its claim and its outcome have each raised the run's.
+        boolean isSettled = tables.current().epoch() > epoch + 1;
         Optional<Attempt> stored =
                 tables
                         .listAttempts(
@@ -100,7 +102,7 @@ public final class SimulatedConvoy {
                                 position.plan().steps().get(position.step()).id(),
                                 position.direction())
                         .stream()
-                        .filter(attempt -> isUp() && attempt.epoch() > epoch)
+                        .filter(attempt -> isUp() && (attempt.epoch() > epoch || (isSettled && attempt.isOpen())))
                         .findFirst();
         isBeingPolled = stored.isPresent();
         return stored;

@@ -95,7 +95,7 @@ public record LeaderTrials(
             return holds;
         }
         return new ReassignmentScheduler.Holds(
-                0, context.windDown().isForPause() ? holds.finishes() : holds.elections(), holds.finishes());
+                0, context.windDown().isForPause() ? holds.finishes() : holds.elections(), holds.finishes(), true);
     }
 
     public static Outcome reportWoundDown() {

@@ -81,9 +81,14 @@ public final class ReassignmentScheduler {
      * @param starts how many further partitions of applications may start to move
      * @param elections the partitions that keep their leader for now
      * @param finishes the partitions that keep their old replicas for now
+     * @param isWindingDown whether no further partition may start, not even an internal one
      */
-    public record Holds(int starts, Set<PartitionId> elections, Set<PartitionId> finishes) {
+    public record Holds(int starts, Set<PartitionId> elections, Set<PartitionId> finishes, boolean isWindingDown) {
         public static final Holds NONE = new Holds(Integer.MAX_VALUE, Set.of(), Set.of());
+
+        public Holds(int starts, Set<PartitionId> elections, Set<PartitionId> finishes) {
+            this(starts, elections, finishes, false);
+        }
 
         private boolean isHeld(PartitionTransition transition) {
             return (transition.nextPhase().equals(Optional.of(Phase.ELECT)) ? elections : finishes)
@@ -147,7 +152,9 @@ public final class ReassignmentScheduler {
         started.values().stream()
                 .filter(transition -> !holds.isHeld(transition))
                 .forEach(slots::startNextPhaseIfFree);
-        startQueued(slots, holds);
+        if (!holds.isWindingDown()) {
+            startQueued(slots, holds);
+        }
         return slots.toOperations();
     }
 
