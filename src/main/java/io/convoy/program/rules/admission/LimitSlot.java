@@ -9,9 +9,9 @@ import io.convoy.program.rules.model.LimitBound;
  * @param value the value that the group's clusters share, such as the region's name
  * @param description a human-readable description of the limit
  */
-record LimitSlot(LimitBound bound, String value, String description) {
+public record LimitSlot(LimitBound bound, String value, String description) {
 
-    static LimitSlot of(LimitBound bound, String value) {
+    public static LimitSlot of(LimitBound bound, String value) {
         return new LimitSlot(bound, value, bound.describe(value));
     }
 }

@@ -139,9 +139,6 @@ final class LimitUsageCounter {
             return new WithholdReason.OverLimit(slot.description(), share.amount());
         }
         return new WithholdReason.AtLimit(
-                slot.description(),
-                used[share.slot()],
-                share.amount(),
-                Optional.ofNullable(earliestSoakEnd[share.slot()]));
+                slot, used[share.slot()], share.amount(), Optional.ofNullable(earliestSoakEnd[share.slot()]));
     }
 }

@@ -1,7 +1,6 @@
 package io.convoy.program.rules.admission;
 
 import io.convoy.common.base.ClusterName;
-import io.convoy.program.rules.model.LimitBound;
 import io.convoy.program.rules.model.Program;
 import io.convoy.program.rules.model.ProgramMember;
 import io.convoy.program.rules.selection.SchedulingSubject;
@@ -122,16 +121,10 @@ public final class ProgramRoster {
         return fractions;
     }
 
-    /**
-     * Returns the bound of one of the cluster's concurrency limits. The limit is identified by its description, as
-     * given in {@link WithholdReason.AtLimit}. The result is empty if that limit does not apply to the cluster.
-     */
-    public Optional<LimitBound> findBound(ProgramMember member, String limit) {
+    /** Returns whether the cluster counts towards this concurrency limit. */
+    public boolean hasShareIn(ProgramMember member, LimitSlot slot) {
         return member.shares().stream()
-                .map(share -> slots.get(share.slot()))
-                .filter(slot -> slot.description().equals(limit))
-                .map(LimitSlot::bound)
-                .findFirst();
+                .anyMatch(share -> slots.get(share.slot()).equals(slot));
     }
 
     /**

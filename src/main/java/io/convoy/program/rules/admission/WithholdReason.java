@@ -196,10 +196,10 @@ public sealed interface WithholdReason {
     }
 
     /** Other migrating clusters have used up a concurrency limit. */
-    record AtLimit(String limit, long used, long wanted, Optional<Instant> releaseTime) implements WithholdReason {
+    record AtLimit(LimitSlot slot, long used, long wanted, Optional<Instant> releaseTime) implements WithholdReason {
         @Override
         public Reason reason() {
-            return Reason.of("The " + limit + " is reached (" + used + " used, " + wanted + " wanted)"
+            return Reason.of("The " + slot.description() + " is reached (" + used + " used, " + wanted + " wanted)"
                     + releaseTime
                             .map(end -> "; a moved cluster counts until its soak ends at "
                                     + DurationText.formatInstant(end))

@@ -100,8 +100,10 @@ final class CriticalChainTracer {
 
     private Rule toRule(ProgramMember member, WithholdReason reason) {
         if (reason instanceof WithholdReason.AtLimit limit) {
-            LimitBound bound = result.roster().findBound(member, limit.limit()).orElseThrow();
-            return new Rule(result.roster().program().limits().keyOf(bound), "the " + limit.limit());
+            LimitBound bound = limit.slot().bound();
+            return new Rule(
+                    result.roster().program().limits().keyOf(bound),
+                    "the " + limit.slot().description());
         }
         String wave = member.wave().name();
         return switch (reason.kind()) {
@@ -151,13 +153,13 @@ final class CriticalChainTracer {
         return byReleaseTime.getOrDefault(at, List.of()).stream()
                 .filter(member -> !visited.contains(member.cluster()))
                 .filter(member -> !(withholdReason instanceof WithholdReason.AtLimit limit)
-                        || result.roster().findBound(member, limit.limit()).isPresent())
+                        || result.roster().hasShareIn(member, limit.slot()))
                 .findFirst();
     }
 
     private static String describeCause(WithholdReason withholdReason, ProgramMember other) {
         if (withholdReason instanceof WithholdReason.AtLimit limit) {
-            return limit.limit() + ", until " + other + " released its share";
+            return limit.slot().description() + ", until " + other + " released its share";
         }
         if (withholdReason instanceof WithholdReason.WaveAfter wave) {
             return "wave " + wave.precedingWave() + ", which ended with " + other;

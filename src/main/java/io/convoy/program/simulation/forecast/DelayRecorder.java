@@ -67,7 +67,7 @@ final class DelayRecorder implements SimulationListener {
 
     private static boolean isSameReason(WithholdReason previous, WithholdReason next) {
         if (previous instanceof WithholdReason.AtLimit first && next instanceof WithholdReason.AtLimit second) {
-            return first.limit().equals(second.limit());
+            return first.slot().equals(second.slot());
         }
         return previous.getClass().equals(next.getClass());
     }

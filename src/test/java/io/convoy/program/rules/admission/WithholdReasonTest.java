@@ -2,6 +2,9 @@ package io.convoy.program.rules.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.program.rules.model.LimitBound;
+import io.convoy.program.rules.model.LimitMeasure;
+import io.convoy.program.rules.selection.Dimension;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -10,10 +13,12 @@ import org.junit.jupiter.api.Test;
 /** Runs keep the words of what withholds them, and are shown to people who may see one cluster only. */
 class WithholdReasonTest {
 
+    private static final LimitSlot LIMIT =
+            LimitSlot.of(new LimitBound(Dimension.REGION, Optional.empty(), LimitMeasure.CLUSTERS, 3), "aws/us-east-1");
+
     @Test
     void aLimitThatASoakingClusterUsesNamesTheSoak() {
-        assertThat(new WithholdReason.AtLimit(
-                                "limit of 1 cluster", 1, 1, Optional.of(Instant.parse("2027-01-05T09:00:00Z")))
+        assertThat(new WithholdReason.AtLimit(LIMIT, 1, 1, Optional.of(Instant.parse("2027-01-05T09:00:00Z")))
                         .description())
                 .contains("soak ends", "2027-01-05");
     }
@@ -29,8 +34,7 @@ class WithholdReasonTest {
                         "It is moving, at step 1: " + held("wave:one").description()))
                 .isTrue();
         assertThat(WithholdReason.revealsOtherClusters(
-                        new WithholdReason.AtLimit("limit of 3 clusters in aws/us-east-1", 3, 1, Optional.empty())
-                                .description()))
+                        new WithholdReason.AtLimit(LIMIT, 3, 1, Optional.empty()).description()))
                 .isTrue();
     }
 
