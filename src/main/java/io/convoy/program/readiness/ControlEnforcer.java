@@ -1,6 +1,7 @@
 package io.convoy.program.readiness;
 
 import io.convoy.common.base.Reason;
+import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Run;
@@ -42,7 +43,9 @@ class ControlEnforcer implements StartCondition, StartPermission {
     public Optional<Interruption> findInterruption(Run run, UpcomingStep upcomingStep, Instant now) {
         return upcomingStep.passesPointOfNoReturn()
                 ? findObstacleToPointOfNoReturn(rosterCache.memberOf(run, rosterCache.current()), now)
-                        .map(reason -> new Interruption(InterruptionCause.PREREQUISITE, reason.toString()))
+                        .map(reason -> new Interruption(
+                                InterruptionCause.PREREQUISITE,
+                                ScheduleCode.CONTROL_UNMET.toCondition(reason.toString())))
                 : Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.amendment;
 
+import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Run;
@@ -28,7 +29,9 @@ class AmendmentHold implements StartPermission {
                 : amendments
                         .findPending(run.id())
                         .filter(amendment -> amendment.holds(step.planned().id(), step.direction()))
-                        .map(amendment -> new Interruption(InterruptionCause.PREREQUISITE, amendment.describeWait()));
+                        .map(amendment -> new Interruption(
+                                InterruptionCause.PREREQUISITE,
+                                ScheduleCode.AMENDMENT_PENDING.toCondition(amendment.describeWait())));
     }
 
     @Override

@@ -71,7 +71,8 @@ public class ClientGates {
         Progress progress = closed instanceof Outcome.Waiting waiting
                 ? waiting.progress()
                 : ((Outcome.NeedsOperator) closed).progress();
-        return new Interruption(InterruptionCause.CLOSED_GATE, progress.detail(), StepObjections.listIn(closed));
+        return new Interruption(
+                InterruptionCause.CLOSED_GATE, progress.detail(), closed.conditions(), StepObjections.listIn(closed));
     }
 
     private Optional<Outcome> findClosure(ClientGate gate, boolean wasOpen, Position position, StepContext context) {

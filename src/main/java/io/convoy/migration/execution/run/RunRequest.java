@@ -1,6 +1,7 @@
 package io.convoy.migration.execution.run;
 
 import io.convoy.common.base.Actor;
+import io.convoy.migration.execution.condition.ScheduleCode;
 import java.util.Optional;
 
 /**
@@ -18,9 +19,14 @@ public record RunRequest(Kind kind, Actor actor) {
     /** Returns empty for a rollback, which reverses the work in flight instead of waiting for it. */
     public Optional<Interruption> toInterruption() {
         return switch (kind) {
-            case PAUSE -> Optional.of(new Interruption(InterruptionCause.RUN_PAUSE, "The run is being paused"));
+            case PAUSE ->
+                Optional.of(new Interruption(
+                        InterruptionCause.RUN_PAUSE,
+                        ScheduleCode.PAUSE_PENDING.toCondition("The run is being paused")));
             case PAUSE_WITH_WAVE ->
-                Optional.of(new Interruption(InterruptionCause.WAVE_PAUSE, "The run is being paused with its wave"));
+                Optional.of(new Interruption(
+                        InterruptionCause.WAVE_PAUSE,
+                        ScheduleCode.PAUSE_PENDING.toCondition("The run is being paused with its wave")));
             case ROLL_BACK -> Optional.empty();
         };
     }

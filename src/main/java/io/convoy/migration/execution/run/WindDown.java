@@ -1,8 +1,10 @@
 package io.convoy.migration.execution.run;
 
+import io.convoy.migration.execution.condition.Condition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Asks the handler, for one poll, to start nothing new, and takes its answer. The run may rest after the poll unless the
@@ -48,6 +50,14 @@ public final class WindDown {
 
     public Optional<String> findReasonForOwners() {
         return interruptions.stream().findFirst().map(Interruption::describeForOwners);
+    }
+
+    /** Adds the conditions of a closed gate, whose outcome the handler's has replaced. */
+    public List<Condition> addGateConditions(List<Condition> others) {
+        return Stream.concat(
+                        find(InterruptionCause.CLOSED_GATE).stream().flatMap(gate -> gate.conditions().stream()),
+                        others.stream())
+                .toList();
     }
 
     public void reportWorkInFlight() {

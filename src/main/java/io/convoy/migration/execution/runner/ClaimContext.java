@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.runner;
 
+import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Interruption;
@@ -59,6 +60,12 @@ record ClaimContext(
         return request.toInterruption()
                 .filter(pause -> pause.cause().selectMode(workInFlight) == PollMode.WIND_DOWN)
                 .isPresent();
+    }
+
+    List<Condition> listConditions() {
+        return interruptions.stream()
+                .flatMap(interruption -> interruption.conditions().stream())
+                .toList();
     }
 
     WindDown createWindDown() {

@@ -1,6 +1,8 @@
 package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.Actor;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.PollMode;
 import io.convoy.migration.execution.run.RollbackPolicy;
@@ -54,7 +56,7 @@ sealed interface ClaimDecision {
     record ReportDrift(List<Difference> drift, RunState nextState) implements ClaimDecision {}
 
     /** Makes the run wait at its current step and polls it again soon. */
-    record Withhold(RunState.Waiting nextState) implements ClaimDecision {}
+    record Withhold(RunState.Waiting nextState, List<Condition> conditions) implements ClaimDecision {}
 
     /** Rejects an operator's request that is no longer possible. The run continues. */
     record RejectRequest(Actor actor, String reason) implements ClaimDecision {}
@@ -80,7 +82,11 @@ sealed interface ClaimDecision {
             return new Suspend();
         }
         return context.map(claimContext -> decideNextAction(state, claimContext, now))
-                .orElseGet(() -> withhold(state, UNREADABLE_PLAN_REASON, now));
+                .orElseGet(() -> withhold(
+                        state,
+                        UNREADABLE_PLAN_REASON,
+                        List.of(ScheduleCode.PLAN_UNREADABLE.toCondition(UNREADABLE_PLAN_REASON)),
+                        now));
     }
 
     private static ClaimDecision applyRequest(Active state, RunRequest request, Optional<ClaimContext> context) {
@@ -103,7 +109,8 @@ sealed interface ClaimDecision {
                     state.needsAttention(Difference.describeDrift(claimContext.unreportedDrift())));
         }
         if (claimContext.mode() == PollMode.OBSERVE) {
-            return withhold(state, claimContext.findReasonToRest().orElseThrow().reason(), now);
+            return withhold(
+                    state, claimContext.findReasonToRest().orElseThrow().reason(), claimContext.listConditions(), now);
         }
         if (claimContext.upcomingStep().isWayBack() && !claimContext.needsUndo()) {
             return new ChangeState(
@@ -115,8 +122,8 @@ sealed interface ClaimDecision {
         return new CallHandler(claimContext);
     }
 
-    private static ClaimDecision withhold(Active state, String reason, Instant now) {
-        return new Withhold(state.waits(now.plus(WITHHOLD_RETRY_DELAY), reason));
+    private static ClaimDecision withhold(Active state, String reason, List<Condition> conditions, Instant now) {
+        return new Withhold(state.waits(now.plus(WITHHOLD_RETRY_DELAY), reason), conditions);
     }
 
     /** Returns the state of a run that has not ended. A pending run counts as being at its first step. */

@@ -2,6 +2,8 @@ package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.RunId;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.LegacyWindDownNotes;
 import io.convoy.migration.execution.notes.StepOverride;
@@ -95,27 +97,43 @@ public class RunLedger {
                             context.orElseThrow().plan(), ClaimDecision.activeState(run), store.listAttempts(run.id())),
                     change.actor());
         }
-        if (!(decision instanceof ClaimDecision.CallHandler)) {
-            context.ifPresent(found -> interruptAttempt(run, found));
-        }
-        return applyDecision(decision, run, now);
+        boolean isInterrupted = context.isPresent() && !(decision instanceof ClaimDecision.CallHandler);
+        return applyDecision(decision, isInterrupted ? interruptAttempt(run, context.get()) : run, now);
     }
 
     /**
      * Records that the open attempt is not being polled, so that the wait does not count against its time limit. An open
      * client gate also withdraws its question, because its proofs are not checked. It asks again in its next poll.
      */
-    private void interruptAttempt(Run run, ClaimContext context) {
-        context.previousAttempts().stream().filter(Attempt::isOpen).forEach(attempt -> {
-            boolean withdrawsQuestion = attempt.progress().isPresent()
-                    && attempt.findGateClosure().isEmpty()
-                    && !context.upcomingStep().areClientsDown()
-                    && policies.isAtGateWithProofs(Position.of(run, context.plan()));
-            if (withdrawsQuestion || !attempt.wasInterrupted()) {
-                store.saveAttempt(
-                        run.id(), (withdrawsQuestion ? attempt.withoutProgress() : attempt).markInterrupted());
-            }
-        });
+    private Run interruptAttempt(Run run, ClaimContext context) {
+        Attempt attempt = context.previousAttempts().stream()
+                .filter(Attempt::isOpen)
+                .findFirst()
+                .orElse(null);
+        if (attempt == null) {
+            return run;
+        }
+        boolean withdrawsQuestion = attempt.progress().isPresent()
+                && attempt.findGateClosure().isEmpty()
+                && !context.upcomingStep().areClientsDown()
+                && policies.isAtGateWithProofs(Position.of(run, context.plan()));
+        if (withdrawsQuestion || !attempt.wasInterrupted()) {
+            store.saveAttempt(run.id(), (withdrawsQuestion ? attempt.withoutProgress() : attempt).markInterrupted());
+        }
+        return withdrawsQuestion ? withoutQuestions(run) : run;
+    }
+
+    private static Run withoutQuestions(Run run) {
+        return run.conditions()
+                .findReport(RunConditions.Source.STEP)
+                .map(report -> run.withConditions(
+                        report.source(),
+                        report.conditions().stream()
+                                .filter(condition -> !condition.hasCode(RunCode.ANSWER_AWAITED)
+                                        && !condition.hasCode(RunCode.APPLICATIONS_AWAITED))
+                                .toList(),
+                        report.observedAt()))
+                .orElse(run);
     }
 
     private Optional<ClaimedStep> applyDecision(ClaimDecision decision, Run run, Instant now) {
@@ -135,7 +153,7 @@ public class RunLedger {
         } else if (decision instanceof ClaimDecision.ChangeState change) {
             changeState(run, change.nextState(), change.actor(), now);
         } else if (decision instanceof ClaimDecision.Withhold withhold) {
-            withhold(run, withhold.nextState(), now);
+            withhold(run, withhold.nextState(), withhold.conditions(), now);
         } else if (decision instanceof ClaimDecision.RejectRequest rejection) {
             policies.recordAudit(rejection.actor(), "run.rollback-refused", run, rejection.reason());
             triggers.schedule(run.id(), now);
@@ -149,9 +167,14 @@ public class RunLedger {
      * Makes the run wait because a scheduling rule, such as a maintenance window, withholds its step. Its state is
      * written only when the reason changes, not on every poll.
      */
-    private void withhold(Run run, RunState.Waiting nextState, Instant now) {
-        if (!run.state().reason().equals(nextState.reason())) {
-            store.writeState(run, nextState, now);
+    private void withhold(Run run, RunState.Waiting nextState, List<Condition> conditions, Instant now) {
+        boolean hasSameReason = run.state().reason().equals(nextState.reason());
+        if (!hasSameReason
+                || !run.conditions().listFrom(RunConditions.Source.ADMISSION).equals(conditions)) {
+            store.writeState(
+                    run.withConditions(RunConditions.Source.ADMISSION, conditions, now),
+                    nextState,
+                    hasSameReason ? run.changedAt() : now);
         }
         triggers.schedule(run.id(), nextState.until());
     }
@@ -161,7 +184,10 @@ public class RunLedger {
      * "done by hand" override from an operator. The write increments the run's epoch, its optimistic-locking version.
      */
     private ClaimedStep beginAttempt(Run run, ClaimContext context, Instant now) {
-        Run claimedRun = store.writeState(run, ClaimDecision.activeState(run).resume(), now);
+        Run claimedRun = store.writeState(
+                run.withConditions(RunConditions.Source.ADMISSION, context.listConditions(), now),
+                ClaimDecision.activeState(run).resume(),
+                now);
         UpcomingStep upcomingStep = context.upcomingStep();
         PlannedStep plannedStep = upcomingStep.planned();
         Attempt attempt = context.currentOrNextAttempt(claimedRun.epoch(), now);
@@ -236,7 +262,12 @@ public class RunLedger {
         Settlement settlement = Settlement.of(claimedStep, outcome, policies.retryPolicy(), now);
         scheduleNextPoll(claimedStep.run().id(), settlement.state(), now);
         store.writeState(
-                claimedStep.run().withConditions(RunConditions.Source.STEP, settlement.listConditions(outcome), now),
+                claimedStep
+                        .run()
+                        .withConditions(
+                                RunConditions.Source.STEP,
+                                claimedStep.windDown().addGateConditions(settlement.listConditions(outcome)),
+                                now),
                 settlement.state(),
                 now);
         saveStepMemory(claimedStep, outcome);

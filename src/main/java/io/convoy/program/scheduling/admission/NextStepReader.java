@@ -1,6 +1,7 @@
 package io.convoy.program.scheduling.admission;
 
 import io.convoy.common.base.Reason;
+import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
@@ -72,11 +73,10 @@ public class NextStepReader {
     }
 
     private Optional<WithholdReason> findAmendment(Run run) {
-        return run.state() instanceof RunState.Waiting waiting
+        return run.conditions().list().stream().anyMatch(found -> found.hasCode(ScheduleCode.AMENDMENT_PENDING))
                 ? amendments
                         .findPending(run.id())
                         .map(Amendment::describeWait)
-                        .filter(waiting.reason()::equals)
                         .map(text -> new WithholdReason.Amendment(
                                 new Reason(text, "convoy amend " + run.cluster() + " shows it")))
                 : Optional.empty();

@@ -2,7 +2,6 @@ package io.convoy.program.scheduling.admission;
 
 import io.convoy.common.base.ByteSize;
 import io.convoy.migration.execution.run.Interruption;
-import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.StartPermission;
 import io.convoy.migration.execution.run.UpcomingStep;
@@ -67,13 +66,13 @@ class ProgramStartPermission implements StartPermission {
                 && NextStepReader.beginsCutover(runs.listSteps(run), upcomingStep.planned());
         Optional<Interruption> scheduled = StepAdmission.findInterruption(
                         member, holds.listHolds(), toNextStep(upcomingStep, beginsCutover), now)
-                .map(reason -> new Interruption(InterruptionCause.SCHEDULE, reason.description()));
+                .map(StepInterruptions::toInterruption);
         if (scheduled.isPresent() && !upcomingStep.areClientsDown()) {
             return scheduled;
         }
         // A downtime continues under a hold, but not beyond a limit.
         return checkPointOfNoReturnLimit(roster, member, upcomingStep)
-                .map(reason -> new Interruption(InterruptionCause.PREREQUISITE, reason.description()))
+                .map(StepInterruptions::toInterruption)
                 .or(() -> scheduled);
     }
 

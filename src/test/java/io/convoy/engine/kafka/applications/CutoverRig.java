@@ -50,7 +50,7 @@ final class CutoverRig {
     private List<Application> applications = List.of();
     private Instant now = START;
     private List<Interruption> interruptions = List.of();
-    WindDown windDown = WindDown.notRequested();
+    private WindDown windDown = WindDown.notRequested();
 
     CutoverRig(Optional<String> prefix, String... topics) {
         this.prefix = prefix;
@@ -128,6 +128,11 @@ final class CutoverRig {
 
     void goBack(String application) {
         ApplicationAnswer.submit(notes, application, ApplicationAnswer.Kind.GO_BACK, "", new Actor("owner"), now);
+    }
+
+    boolean mayRest() {
+        Outcome outcome = settle();
+        return windDown.mayRestAfter(outcome);
     }
 
     void interrupt(Interruption interruption) {

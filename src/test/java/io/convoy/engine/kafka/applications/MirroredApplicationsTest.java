@@ -5,12 +5,17 @@ import static io.convoy.engine.kafka.applications.FakeClusterPair.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.convoy.common.base.Actor;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.twoclusters.ReleasedTopics;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.execution.run.InterruptionCause;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.RunRequest;
 import io.convoy.migration.plan.model.TopicSelection;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
 import java.util.Map;
@@ -251,18 +256,38 @@ class MirroredApplicationsTest {
     @Test
     void outsideAWindowAnAskedApplicationFinishesAndNoOtherIsAsked() {
         rig.settle();
-        rig.interrupt(new Interruption(InterruptionCause.SCHEDULE, "outage at customer B"));
+        rig.interrupt(new Interruption(
+                InterruptionCause.SCHEDULE,
+                ScheduleCode.HELD.toCondition("outage at customer B").withAudience(Condition.Audience.FLEET)));
         rig.move("mail", "orders", OLD, NEW);
 
         assertThat(rig.questions()).isEmpty();
         assertThat(rig.status("shop").detail()).isNotBlank().doesNotContain("customer B");
+        assertThat(rig.poll().toString()).doesNotContain("customer B");
+    }
+
+    @Test
+    void aPauseOfTheWaveWaitsUntilAStoppedApplicationRunsAgain() {
+        rig.answer("mail", "STOP");
+        clusters.leave(OLD, "mail");
+        rig.interrupt(new RunRequest(RunRequest.Kind.PAUSE_WITH_WAVE, Actor.CONVOY)
+                .toInterruption()
+                .orElseThrow());
+        assertThat(rig.mayRest()).isFalse();
+
+        rig.answer("mail", "START");
+        clusters.read(NEW, "mail", "orders");
+
+        assertThat(rig.mayRest()).isTrue();
+        assertThat(rig.questions()).isEmpty();
     }
 
     @Test
     void atAClosedGateAStoppedApplicationIsNotReleasedButCanGoBack() {
         rig.answer("mail", "STOP");
         clusters.leave(OLD, "mail");
-        rig.interrupt(new Interruption(InterruptionCause.CLOSED_GATE, "Not now"));
+        rig.interrupt(
+                new Interruption(InterruptionCause.CLOSED_GATE, KafkaCode.MIRROR_UNHEALTHY.toCondition("Not now")));
         assertThat(rig.questions()).isEmpty();
 
         rig.goBack("mail");

@@ -11,6 +11,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.partitions.MovePartitionsHandler;
+import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.guard.NestedStep;
 import io.convoy.migration.execution.notes.CopyHistory;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -97,7 +98,8 @@ class BusyReassignmentTest {
         Outcome outcome;
         do {
             assertThat(VirtualTime.now()).isBefore(limit);
-            move.windDown = new WindDown(List.of(new Interruption(InterruptionCause.SCHEDULE, "Held")), true);
+            move.windDown = new WindDown(
+                    List.of(new Interruption(InterruptionCause.SCHEDULE, ScheduleCode.HELD.toCondition("Held"))), true);
             // A duration that has already passed gives exactly one poll.
             outcome = move.pollFor(Duration.ofSeconds(-1));
             Instant nextPoll = VirtualTime.now().plusSeconds(2);

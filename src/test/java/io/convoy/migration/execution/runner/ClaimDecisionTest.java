@@ -7,6 +7,7 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Interruption;
@@ -86,7 +87,8 @@ class ClaimDecisionTest {
 
         assertThat(decide(new RunState.Running(GATE), NOTHING, held))
                 .isEqualTo(new ClaimDecision.Withhold(
-                        new RunState.Waiting(GATE, Direction.FORWARD, NOON.plusSeconds(1), "Held by ben")));
+                        new RunState.Waiting(GATE, Direction.FORWARD, NOON.plusSeconds(1), "Held by ben"),
+                        List.of(ScheduleCode.HELD.toCondition("Held by ben"))));
     }
 
     @Test
@@ -183,7 +185,10 @@ class ClaimDecisionTest {
                 earlier,
                 direction == Direction.BACK,
                 changes,
-                withheld.map(reason -> new Interruption(InterruptionCause.SCHEDULE, reason)).stream()
+                withheld
+                        .map(reason ->
+                                new Interruption(InterruptionCause.SCHEDULE, ScheduleCode.HELD.toCondition(reason)))
+                        .stream()
                         .toList(),
                 upcomingStep.workInFlight(),
                 false);

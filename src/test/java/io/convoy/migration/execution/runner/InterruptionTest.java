@@ -7,8 +7,10 @@ import io.convoy.ProgramCalls;
 import io.convoy.common.base.ClusterName;
 import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
+import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.PollMode;
+import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunRig;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.NoteStore;
@@ -129,6 +131,27 @@ class InterruptionTest {
         assertThat(poll()).isEqualTo(afterFailure);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "HOLD, REBUILD, HELD, CLUSTER",
+        "HEALTH_CHECK, APPLICATION, HEALTH_CHECK_FAILING, FLEET",
+        "WINDOW, REBUILD, WINDOW_CLOSED, CLUSTER"
+    })
+    void anInterruptionIsAConditionUntilItEnds(Cause cause, Work work, String code, Condition.Audience audience) {
+        begin(work);
+        interrupt(cause);
+        poll();
+        assertThat(readRun().conditions().list())
+                .singleElement()
+                .returns(code, Condition::code)
+                .returns(audience, Condition::audience);
+
+        holds.removeHold(HoldScope.parse("cluster:" + cluster), RunRig.ANN);
+        putProgram("");
+        poll();
+        assertThat(readRun().conditions().list()).isEmpty();
+    }
+
     @Test
     void aPauseCanBeWithdrawnWhileTheStepWindsDown() {
         begin(Work.LEADER_TRIAL);
@@ -205,6 +228,10 @@ class InterruptionTest {
             case WAVE_PAUSE -> rig.sendCommand(runs -> runs.pauseWithWave(rig.run, RunRig.ANN));
             case RUN_PAUSE -> rig.sendCommand(runs -> runs.pause(rig.run, RunRig.ANN));
         }
+    }
+
+    private Run readRun() {
+        return RunRig.inTransaction(() -> rig.runs.find(rig.run)).orElseThrow();
     }
 
     private void putProgram(String rule) {
