@@ -60,9 +60,8 @@ public record ClientCutover(VerifyDatacenter comparison, boolean isRollback) {
                         Optional.of(!isFull)),
                 context.withoutConfirmation());
         if (outcome instanceof Outcome.Waiting waiting) {
-            return Optional.of(new Outcome.Waiting(
-                    waiting.progress().prependDetail(reason + ", so the datacenters are compared"),
-                    waiting.checkAgainAfter()));
+            return Optional.of(waiting.withProgress(
+                    waiting.progress().prependDetail(reason + ", so the datacenters are compared")));
         }
         if (outcome instanceof Outcome.Failed failed) {
             return Optional.of(

@@ -245,7 +245,7 @@ final class DowntimeProof implements ClientGateProof {
 
     private static Outcome describe(Outcome outcome, String activity) {
         if (outcome instanceof Outcome.Waiting waiting) {
-            return new Outcome.Waiting(waiting.progress().prependDetail(activity), waiting.checkAgainAfter());
+            return waiting.withProgress(waiting.progress().prependDetail(activity));
         }
         return outcome instanceof Outcome.Done ? Outcome.waiting(activity, Duration.ZERO) : outcome;
     }

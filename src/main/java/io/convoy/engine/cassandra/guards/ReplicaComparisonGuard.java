@@ -237,12 +237,10 @@ final class ReplicaComparisonGuard implements DeletionGuard {
             StepContext context) {
         Outcome outcome = clusterAccess.pollComparison(removal.toComparison(pass.isFull()), context);
         if (outcome instanceof Outcome.Waiting waiting && pass.restarts() > 0) {
-            return Optional.of(new Outcome.Waiting(
-                    waiting.progress()
-                            .prependDetail("Restarted or replaced nodes have invalidated "
-                                    + Plurals.format(pass.restarts(), "comparison") + " of " + removal.keyspace()
-                                    + ". Restart no node of " + removal.leavingDatacenter() + " until this one ends"),
-                    waiting.checkAgainAfter()));
+            return Optional.of(waiting.withProgress(waiting.progress()
+                    .prependDetail("Restarted or replaced nodes have invalidated "
+                            + Plurals.format(pass.restarts(), "comparison") + " of " + removal.keyspace()
+                            + ". Restart no node of " + removal.leavingDatacenter() + " until this one ends")));
         }
         if (outcome instanceof Outcome.Failed failed) {
             return raiseObjection(removal, context, explainIncompleteCopy(removal, context) + failed.reason());

@@ -236,7 +236,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                             waiting.progress().fraction(),
                             now)
                     .saveTo(context.notes(), context.step());
-            return new Outcome.Waiting(waiting.progress(), Duration.ZERO);
+            return waiting.withDelay(Duration.ZERO);
         }
         return outcome;
     }

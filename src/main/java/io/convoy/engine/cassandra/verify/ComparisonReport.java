@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.verify;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
@@ -299,12 +300,19 @@ record ComparisonReport(
                 ? 1
                 : (closedParts + openPartsFraction)
                         / (closedParts + memory.openParts().size());
-        return new Outcome.Waiting(
+        Outcome.Waiting waiting = new Outcome.Waiting(
                 Progress.of(
                         describeProgress(treesFraction),
                         treesFraction < 1 ? treesFraction / 2 : (1 + rowsFraction) / 2,
                         List.of()),
                 memory.downSince().isEmpty() ? pollDelay : SLOW_POLL_INTERVAL);
+        List<String> differingRows = describeRowsByTable(SubrangeProgress::differingKeys);
+        return differingRows.isEmpty()
+                ? waiting
+                : waiting.addCondition(CassandraCode.ROWS_DIFFER
+                        .toCondition("Different so far: " + String.join("; ", differingRows))
+                        .withEffect(Effect.WAIT)
+                        .withRemedy("Let the comparison end. It then names the rows that still need a repair."));
     }
 
     private String describeProgress(double treesFraction) {

@@ -30,6 +30,6 @@ public final class ApiErrorPolicy {
         String reason = String.valueOf(error.getMessage());
         return error.isPermanent()
                 ? new Outcome.Blocked(K8ssandraCode.KUBERNETES_REFUSED, reason, BLOCKED_RETRY_INTERVAL)
-                : Outcome.waiting(reason, RETRY_INTERVAL);
+                : Outcome.waiting(K8ssandraCode.KUBERNETES_UNAVAILABLE, reason, RETRY_INTERVAL);
     }
 }

@@ -62,11 +62,8 @@ record LateReplicaMover(BiFunction<MovePartitions, StepContext, Outcome> moveLat
 
     private static Outcome addProgressNote(Outcome outcome) {
         return outcome instanceof Outcome.Waiting waiting
-                ? new Outcome.Waiting(
-                        waiting.progress()
-                                .appendDetail(
-                                        "partitions that were created meanwhile move before any broker is deleted"),
-                        waiting.checkAgainAfter())
+                ? waiting.withProgress(waiting.progress()
+                        .appendDetail("partitions that were created meanwhile move before any broker is deleted"))
                 : outcome;
     }
 

@@ -31,14 +31,16 @@ public final class MirrorProof implements ClientGateProof {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final ClusterContents.Factory clusters;
-    private final Function<StepContext, Optional<String>> keepMirrorRunning;
+    private final Function<StepContext, Optional<Outcome>> keepMirrorRunning;
 
     @Inject
     public MirrorProof(KafkaConnections connections, MirrorMakerReconciler reconciler) {
-        this(LiveClusterContents.createFactory(connections), reconciler::keepRunning);
+        this(
+                LiveClusterContents.createFactory(connections),
+                context -> reconciler.keepRunningAtGate(context, RECHECK_INTERVAL));
     }
 
-    MirrorProof(ClusterContents.Factory clusters, Function<StepContext, Optional<String>> keepMirrorRunning) {
+    MirrorProof(ClusterContents.Factory clusters, Function<StepContext, Optional<Outcome>> keepMirrorRunning) {
         this.clusters = clusters;
         this.keepMirrorRunning = keepMirrorRunning;
     }
@@ -66,7 +68,6 @@ public final class MirrorProof implements ClientGateProof {
                 .forEach((topic, reason) -> objections.add(StepObjection.waivable("topic", topic, reason)));
         return keepMirrorRunning
                 .apply(context)
-                .<Outcome>map(problem -> new Outcome.Blocked(KafkaCode.MIRROR_UNHEALTHY, problem, RECHECK_INTERVAL))
                 .or(() -> StepObjections.raise(
                         KafkaCode.MIRROR_MISSED_RECORDS,
                         context,

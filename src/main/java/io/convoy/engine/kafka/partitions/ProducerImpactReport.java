@@ -19,10 +19,8 @@ record ProducerImpactReport(int plannedCopies, ReassignmentConcurrency concurren
         if (outcome instanceof Outcome.Waiting waiting) {
             Progress progressWithLatency =
                     appendDetail(waiting.progress(), Optional.of(concurrency.describe(plannedCopies)));
-            return new Outcome.Waiting(
-                    appendDetail(
-                            progressWithLatency, canaryFailure.map(reason -> "the canary has no result: " + reason)),
-                    waiting.checkAgainAfter());
+            return waiting.withProgress(appendDetail(
+                    progressWithLatency, canaryFailure.map(reason -> "the canary has no result: " + reason)));
         }
         if (outcome instanceof Outcome.Done done) {
             List<String> evidence = new ArrayList<>(done.evidence());

@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.connection.OwnedTopics;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ExistingTarget;
+import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
@@ -84,10 +85,11 @@ public class MirrorMakerReconciler {
      *
      * @param instructions the actions that the operator has to take; empty if Convoy restarts the workers automatically
      */
-    record MirrorProblem(String detail, List<String> instructions) {
+    record MirrorProblem(KafkaCode code, String detail, List<String> instructions) {
 
-        static MirrorProblem of(String detail, Collection<ProvisionState> provisionStates) {
+        static MirrorProblem of(KafkaCode code, String detail, Collection<ProvisionState> provisionStates) {
             return new MirrorProblem(
+                    code,
                     detail,
                     provisionStates.stream()
                             .filter(ProvisionState.ActionRequired.class::isInstance)
@@ -99,8 +101,16 @@ public class MirrorMakerReconciler {
         Outcome toOutcome(Progress progress, Duration checkAgainAfter) {
             return instructions.isEmpty()
                     ? new Outcome.Waiting(progress, checkAgainAfter)
+                            .addCondition(code.toCondition(detail).withEffect(Effect.WAIT))
                     : Outcome.NeedsOperator.of(
                             KafkaCode.MIRROR_WORKERS_AWAITED, progress.detail(), instructions, checkAgainAfter);
+        }
+
+        /** A gate has no time limit, so every problem but a planned restart asks for the operator. */
+        Outcome toGateObstacle(Duration checkAgainAfter) {
+            return instructions.isEmpty() && code != KafkaCode.MIRROR_RESTARTING
+                    ? new Outcome.Blocked(code, detail, checkAgainAfter)
+                    : toOutcome(Progress.unmeasured(detail), checkAgainAfter);
         }
     }
 
@@ -138,6 +148,11 @@ public class MirrorMakerReconciler {
     public Optional<String> keepRunning(StepContext context) {
         return reconcile(context)
                 .map(problem -> (problem.detail() + ". " + String.join(" ", problem.instructions())).strip());
+    }
+
+    /** Restarts dead or failed workers, and returns why a client gate must stay closed meanwhile. */
+    public Optional<Outcome> keepRunningAtGate(StepContext context, Duration checkAgainAfter) {
+        return reconcile(context).map(problem -> problem.toGateObstacle(checkAgainAfter));
     }
 
     /** Restarts dead or failed workers and returns the problem; empty if MirrorMaker is healthy. */
@@ -216,7 +231,7 @@ public class MirrorMakerReconciler {
         String detail = stoppedWorkers.entrySet().stream()
                 .map(worker -> "MirrorMaker " + worker.getKey() + " is not running" + describeRemedy(worker.getValue()))
                 .collect(Collectors.joining(". "));
-        return Optional.of(MirrorProblem.of(detail, stoppedWorkers.values()));
+        return Optional.of(MirrorProblem.of(KafkaCode.MIRROR_UNHEALTHY, detail, stoppedWorkers.values()));
     }
 
     private static Map<String, ProvisionState> stopWorkers(Provisioner provisioner, List<NodeOrder> workers) {
@@ -283,7 +298,8 @@ public class MirrorMakerReconciler {
                         .map(MirrorMakerReconciler::describeProvisionState)
                         .distinct()
                         .collect(Collectors.joining());
-        return MirrorProblem.of(detail, lastRestart.stops().values());
+        return MirrorProblem.of(
+                KafkaCode.MIRROR_UNHEALTHY, detail, lastRestart.stops().values());
     }
 
     private static String describeProvisionState(ProvisionState state) {

@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.twoclusters;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.provision.NodeOrder;
@@ -59,6 +60,9 @@ record WorkerSettingUpdater(Provisioner provisioner, Supplier<Optional<String>> 
         }
         context.notes().put(KEY, new Restart(isStarting ? last.value() : value, next, context.now()));
         return Optional.of(MirrorMakerReconciler.MirrorProblem.of(
+                states.stream().anyMatch(ProvisionState.Failed.class::isInstance)
+                        ? KafkaCode.MIRROR_UNHEALTHY
+                        : KafkaCode.MIRROR_RESTARTING,
                 "MirrorMaker restarts " + purpose
                         + states.stream()
                                 .map(state ->

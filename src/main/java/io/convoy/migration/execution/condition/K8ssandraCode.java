@@ -14,6 +14,12 @@ public enum K8ssandraCode implements ConditionCode {
             "Check the Kubernetes access",
             "Correct the credentials, rights or policy that the API server names. The run then continues by itself."),
 
+    KUBERNETES_UNAVAILABLE(
+            Effect.WAIT,
+            Concern.UNKNOWN,
+            "Check the Kubernetes API server",
+            "The run continues by itself when the API server answers again."),
+
     OLD_RESOURCE_RECREATED(
             Effect.NEED_PERSON,
             Concern.UNKNOWN,

@@ -68,17 +68,23 @@ public enum KafkaCode implements ConditionCode {
             "Check the missing records",
             "Keep the old cluster, and move no consumers. Follow the step's message to copy the topics again."),
 
+    MIRROR_RESTARTING(
+            Effect.WAIT,
+            Concern.SCHEDULE,
+            "Wait for the mirror",
+            "The workers restart with new settings, and the copy then continues by itself."),
+
     MIRROR_UNHEALTHY(
             Effect.CLOSE_GATE,
-            Concern.DATA,
+            Concern.CLIENTS_AND_DATA,
             "Check the mirror",
-            "Restore MirrorMaker before the source's retention deletes records that it has not copied."),
+            "Convoy restarts the workers. If they keep failing, correct the cause before the source's retention deletes records that it has not copied."),
 
     MIRROR_WORKERS_AWAITED(
             Effect.NEED_PERSON,
-            Concern.SCHEDULE,
+            Concern.CLIENTS_AND_DATA,
             "Attend to the MirrorMaker workers",
-            "Start or stop the workers as the step's instructions say."),
+            "Start or stop the workers as the step's instructions say. Consumers that have moved may get no records meanwhile."),
 
     OFFSETS_UNREADABLE(
             Effect.NEED_PERSON,

@@ -113,6 +113,9 @@ public class ClientGates {
         Outcome.NeedsOperator blocked = toNeedsOperator(obstacle, closure);
         List<String> instructions = new ArrayList<>(blocked.request().instructions());
         List<StepObjection> objections = StepObjections.listIn(blocked);
+        if (instructions.isEmpty()) {
+            blocked.conditions().forEach(condition -> instructions.add(condition.remedy()));
+        }
         if (objections.isEmpty()) {
             objections = List.of(closure.toObjection());
             instructions.add("If this check is wrong: convoy waive "

@@ -27,7 +27,7 @@ public final class StepObjections {
 
     /**
      * Returns an outcome that makes the step wait because of the given objections (named reasons not to continue), and
-     * that lists the commands with which an operator can overrule them. Returns empty if all are already overruled.
+     * that lists the code's safe remedy and then the commands with which an operator can overrule them. Returns empty if all are already overruled.
      *
      * @param summary what is wrong, and how to correct it without overruling anything
      */
@@ -45,6 +45,7 @@ public final class StepObjections {
         }
         List<String> instructions = new ArrayList<>();
         unresolved.forEach(objection -> instructions.add(objection.name() + ": " + objection.detail()));
+        instructions.add(code.definition().remedy());
         String waivableNames = quoteNames(unresolved.stream().filter(objection -> !objection.isLoss()), " ");
         if (!waivableNames.isEmpty()) {
             instructions.add("To leave them out of the check: convoy waive "

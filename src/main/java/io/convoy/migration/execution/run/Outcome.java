@@ -2,6 +2,7 @@ package io.convoy.migration.execution.run;
 
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.ConditionCode;
+import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunCode;
 import java.time.Duration;
 import java.util.List;
@@ -179,6 +180,12 @@ public sealed interface Outcome {
 
     static Outcome done(String... evidence) {
         return new Done(List.of(evidence));
+    }
+
+    /** Creates a wait for something that passes by itself, so that no person is asked and no waiver is offered. */
+    static Outcome waiting(ConditionCode code, String detail, Duration checkAgainAfter) {
+        return new Waiting(Progress.unmeasured(detail), checkAgainAfter)
+                .addCondition(code.toCondition(detail).withEffect(Effect.WAIT));
     }
 
     static Outcome waiting(String detail, Duration checkAgainAfter) {

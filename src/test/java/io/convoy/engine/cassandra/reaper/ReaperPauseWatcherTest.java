@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.TestClusters;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.CassandraCode;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.Effect;
+import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.guard.WatcherFindings;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunRig;
@@ -54,6 +59,31 @@ class ReaperPauseWatcherTest {
         isPaused = false;
 
         assertThat(watchOnDay(20)).isEmpty();
+    }
+
+    @Test
+    void theWarningShowsBesideAnotherOneWhileAStepWorksOrWaitsForAPerson() {
+        assertThat(watchOnDay(0)).isEmpty();
+        WatcherFindings findings = new WatcherFindings(List.of(
+                Outcome.NeedsOperator.of(
+                        CassandraCode.LOST_NODE_IN_RING, "old-3 is lost", List.of("Replace it"), Duration.ZERO),
+                watchOnDay(12).orElseThrow()));
+        List<Outcome> steps = List.of(
+                Outcome.waiting("the step's text", Duration.ZERO),
+                new Outcome.Blocked(RunCode.POINT_OF_NO_RETURN, "the step's text", Duration.ZERO),
+                Outcome.NeedsOperator.of(RunCode.APPLICATIONS_AWAITED, "the step's text", List.of(), Duration.ZERO));
+
+        assertThat(findings.listConditions())
+                .allMatch(warning ->
+                        warning.effect() == Effect.WARN && warning.concern().includesData())
+                .extracting(Condition::code)
+                .containsExactly("LOST_NODE_IN_RING", "REPAIRS_PAUSED_TOO_LONG");
+        assertThat(steps).allSatisfy(step -> {
+            Outcome.NeedsOperator shown = (Outcome.NeedsOperator) findings.addTo(step);
+            assertThat(shown.progress().detail()).contains("the step's text", "old-3", "shop.orders");
+            assertThat(shown.request().instructions()).hasSize(2);
+            assertThat(shown.conditions()).isEqualTo(step.conditions());
+        });
     }
 
     private Optional<Outcome> watchOnDay(int day) {

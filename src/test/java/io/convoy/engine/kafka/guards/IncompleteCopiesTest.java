@@ -10,6 +10,7 @@ import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
 import io.convoy.inventory.model.Cluster;
+import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.Measurement;
@@ -296,7 +297,10 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
     }
 
     private MirrorProof proof() {
-        return new MirrorProof(this, polled -> mirrorProblem);
+        return new MirrorProof(
+                this,
+                polled -> mirrorProblem.map(
+                        problem -> new Outcome.Blocked(KafkaCode.MIRROR_UNHEALTHY, problem, Duration.ZERO)));
     }
 
     private PlanPosition at(String stepName) {

@@ -161,7 +161,9 @@ class MirrorMakerReconcilerTest {
         assertThat(withSync.apply("false").updateWorkers(context)).isFalse();
 
         assertThat(withSync.apply("").keepRunning(context)).isPresent();
-        assertThat(withSync.apply("").keepRunning(context)).isPresent();
+        assertThat(withSync.apply("").keepRunningAtGate(context, Duration.ZERO))
+                .as("A planned restart needs neither a person nor a waiver")
+                .containsInstanceOf(Outcome.Waiting.class);
 
         assertThat(recorder.stopped).hasSize(1);
         assertThat(recorder.orders).singleElement().satisfies(order -> assertThat(order.settings())

@@ -85,6 +85,13 @@ class ClientGateTest {
         assertThat(inTransaction(() -> rig.runs.findRequest(readRun())).map(OperatorRequest::need))
                 .hasValue(OperatorRequest.Need.CORRECTION);
         assertThatThrownBy(this::answer).isInstanceOf(Refusal.class).hasMessageContaining("A keyspace is missing");
+        assertThat(inTransaction(() -> readRun().conditions().list())).isEqualTo(MISSING.conditions());
+        assertThat(inTransaction(() -> rig.runs.findRequest(readRun()))
+                        .orElseThrow()
+                        .instructions())
+                .as("The safe remedy precedes the waiver")
+                .hasSize(2)
+                .startsWith(MISSING.conditions().get(0).remedy());
 
         proofResult = Optional::empty;
         rig.pollOnce();

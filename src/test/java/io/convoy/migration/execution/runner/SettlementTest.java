@@ -8,7 +8,9 @@ import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.run.Attempt;
+import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.RetryPolicy;
@@ -108,6 +110,38 @@ class SettlementTest {
     }
 
     @Test
+    void aFailureNeedsAPersonOnlyOnceTheRunHasStoppedAndIsUnknownUnlessClassified() {
+        assertThat(describeConditions(Outcome.retry("disk full"), NOON)).containsExactly("STEP_FAILED WAIT UNKNOWN");
+        assertThat(describeConditions(Outcome.giveUp("disk full"), NOON))
+                .containsExactly("STEP_FAILED NEED_PERSON UNKNOWN");
+        assertThat(describeConditions(new Outcome.PollFailed("timeout"), NOON))
+                .containsExactly("POLL_FAILED WAIT UNKNOWN");
+        assertThat(describeConditions(Outcome.retry(CassandraCode.ROWS_DIFFER, "2 rows"), NOON))
+                .containsExactly("ROWS_DIFFER WAIT DATA");
+    }
+
+    @Test
+    void workHasNoConditionUntilItIsOverdue() {
+        Outcome work = Outcome.waiting("3 of 9", Duration.ZERO);
+
+        assertThat(describeConditions(work, NOON)).isEmpty();
+        assertThat(describeConditions(work, NOON.plusSeconds(61))).containsExactly("STEP_OVERDUE NEED_PERSON UNKNOWN");
+    }
+
+    @Test
+    void aRequestHasTheTitleOfItsCodeAndEndsWithAHoldOrAFailedPoll() {
+        Settlement blocked =
+                settle(0, new Outcome.Blocked(CassandraCode.SEEDS_LEAVING, "no seed", Duration.ZERO), NOON);
+        Settlement failed = settle(blocked.attempt(), new Outcome.PollFailed("timeout"));
+
+        assertThat(blocked.attempt().findRequest(blocked.state()).flatMap(OperatorRequest::title))
+                .contains(CassandraCode.SEEDS_LEAVING.definition().title());
+        assertThat(blocked.attempt().markInterrupted().findRequest(blocked.state()))
+                .isEmpty();
+        assertThat(failed.attempt().findRequest(failed.state())).isEmpty();
+    }
+
+    @Test
     void aProgressingStepMayExceedItsLimitAndReportsItsEstimatedDuration() {
         Outcome half = new Outcome.Waiting(Progress.of("half of it", 0.5, List.of()), Duration.ofSeconds(2));
 
@@ -175,6 +209,12 @@ class SettlementTest {
         StepId id = new StepId(step == 0 ? "010-first" : "020-second");
         Attempt open = Attempt.begin(id, Direction.FORWARD, 1, 7, NOON);
         return Settlement.of(work(open, Optional.empty()), outcome, TWICE, now);
+    }
+
+    private static List<String> describeConditions(Outcome outcome, Instant now) {
+        return settle(0, outcome, now).listConditions(outcome).stream()
+                .map(condition -> condition.code() + " " + condition.effect() + " " + condition.concern())
+                .toList();
     }
 
     private static Settlement settle(Attempt open, Outcome outcome) {
