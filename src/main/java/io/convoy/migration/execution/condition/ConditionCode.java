@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 /**
  * The stable name of a kind of {@link Condition}. Add a code to its family in alphabetical order. A released code keeps
- * its name, because alerts and scripts select by it.
+ * its name, because alerts and scripts select by it. {@code ConditionsPageTest} writes the manual's list.
  */
 public sealed interface ConditionCode
         permits RunCode, ScheduleCode, MonitorCode, CassandraCode, K8ssandraCode, KafkaCode {
