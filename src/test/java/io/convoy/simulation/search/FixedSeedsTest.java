@@ -22,6 +22,9 @@ class FixedSeedsTest {
     /** A regression that wasted time without breaking an invariant names a text that its trace must not have. */
     private static final Pattern FORBIDDEN_TEXT = Pattern.compile("(?m)^# never shows (.+)$");
 
+    /** A run may end in several valid ways, so a regression can name a text that its trace must have. */
+    private static final Pattern REQUIRED_TEXT = Pattern.compile("(?m)^# shows (.+)$");
+
     /** The number of seeds for each strategy. */
     private static final int SEEDS = 34;
 
@@ -46,6 +49,8 @@ class FixedSeedsTest {
                 Scenario scenario = Scenario.parse(Files.readString(file));
                 Simulation.Result result = Simulation.run(scenario);
                 assertThat(result.violation()).isEmpty();
+                REQUIRED_TEXT.matcher(Files.readString(file)).results().forEach(required -> assertThat(result.trace())
+                        .anyMatch(line -> line.text().contains(required.group(1))));
                 FORBIDDEN_TEXT.matcher(Files.readString(file)).results().forEach(forbidden -> assertThat(result.trace())
                         .noneMatch(line -> line.text().contains(forbidden.group(1))));
                 assertThat(result.trace())
