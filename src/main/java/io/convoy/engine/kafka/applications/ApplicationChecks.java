@@ -91,7 +91,8 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
                 listActiveGroups(from()).stream()
                         .map(group -> GroupWaivers.toObjection(
                                 group.name(),
-                                "still has " + Plurals.format(group.members(), "member") + " in " + from()))
+                                "still has " + Plurals.format(group.members(), "member") + " in " + from()
+                                        + ": stop it there"))
                         .toList(),
                 poll.context());
     }

@@ -89,7 +89,7 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
         }
         if (objection.detail().contains("stop it there")) {
             client.readsFrom.remove(
-                    estate.getCluster(objection.detail().replaceFirst(".*has started in (\\w+) .*", "$1")));
+                    estate.getCluster(objection.detail().replaceFirst(".*(?:has started|members?) in (\\w+).*", "$1")));
             workload.read(client);
             return true;
         }
