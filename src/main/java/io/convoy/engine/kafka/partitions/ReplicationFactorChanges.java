@@ -28,7 +28,7 @@ final class ReplicationFactorChanges {
     List<PartitionId> findUnconfirmed(RunId run, ReassignmentRequest request, Instant now) {
         Map<Change, Instant> earlier = firstSeenByRun.getOrDefault(run, Map.of());
         Map<Change, Instant> firstSeen = request.partitions().stream()
-                .filter(request.decision()::hasChangedReplicationFactor)
+                .filter(request::hasChangedReplicationFactor)
                 // The planner refuses another tool's running reassignment, which must be reported at once.
                 .filter(partition -> !partition.replicas().isBeingReassigned()
                         || request.decision().explainsReassignment(partition))

@@ -100,7 +100,7 @@ final class TrackedReassignment {
         }
         return request.withPartitions(current).partitions().stream()
                 .filter(partition -> Optional.ofNullable(requested.get(partition.id()))
-                        .filter(replicas -> request.decision().isOutdatedFor(partition)
+                        .filter(replicas -> request.hasOutdatedDecision(partition)
                                 || !replicas.containsAll(partition.replicas().existing()))
                         .isPresent())
                 .map(PartitionState::id)
@@ -185,7 +185,7 @@ final class TrackedReassignment {
                         || partition.replicas().isBeingReassigned())
                 .toList());
         if (!new PartitionHealthChecks(movingRequest).areAllHealthy()
-                || movingRequest.partitions().stream().anyMatch(request.decision()::isOutdatedFor)) {
+                || movingRequest.partitions().stream().anyMatch(request::hasOutdatedDecision)) {
             return false;
         }
         scheduler.updateStates(movingRequest.partitions());

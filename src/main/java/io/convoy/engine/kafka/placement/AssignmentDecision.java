@@ -57,9 +57,9 @@ public record AssignmentDecision(
     }
 
     /** Returns a copy without those of the partitions for which this decision is outdated. */
-    public AssignmentDecision withoutOutdated(List<PartitionState> partitions) {
+    public AssignmentDecision withoutOutdated(List<PartitionState> partitions, Set<BrokerId> lostBrokers) {
         List<PartitionId> outdated = partitions.stream()
-                .filter(this::isOutdatedFor)
+                .filter(partition -> isOutdatedFor(partition, lostBrokers))
                 .map(PartitionState::id)
                 .toList();
         return outdated.isEmpty()
@@ -78,8 +78,8 @@ public record AssignmentDecision(
         return new Assignment(remaining);
     }
 
-    public boolean isOutdatedFor(PartitionState partition) {
-        return isRecreated(partition) || hasChangedReplicationFactor(partition);
+    public boolean isOutdatedFor(PartitionState partition, Set<BrokerId> lostBrokers) {
+        return isRecreated(partition) || hasChangedReplicationFactor(partition, lostBrokers);
     }
 
     private boolean isRecreated(PartitionState partition) {
@@ -92,15 +92,15 @@ public record AssignmentDecision(
      * Returns whether an operator or a tool has changed the number of replicas of a partition whose topic is not known
      * to have been recreated. The extra replicas that a partition has while Convoy moves it do not count.
      */
-    public boolean hasChangedReplicationFactor(PartitionState partition) {
+    public boolean hasChangedReplicationFactor(PartitionState partition, Set<BrokerId> lostBrokers) {
         List<BrokerId> existing = partition.reportedReplicas().existing();
         return !isRecreated(partition)
                 && findReplicationFactor(partition.id())
                         .filter(factor -> factor != existing.size())
                         .isPresent()
                 && !Set.copyOf(partition.reportedReplicas().assigned()).equals(brokersOf(observed, partition))
-                && !isOnTheWay(partition, to)
-                && !(isReversed && isOnTheWay(partition, from));
+                && !isOnTheWay(partition, from, to, lostBrokers)
+                && !(isReversed && isOnTheWay(partition, to, from, lostBrokers));
     }
 
     /**
@@ -116,9 +116,10 @@ public record AssignmentDecision(
 
     /**
      * Returns whether Convoy's own reassignments towards {@code end} can have produced the partition's replicas since
-     * they were observed. Each of them puts the future leader first and adds only brokers of {@code end}.
+     * they were observed. Each of them puts the future leader first and adds only brokers of {@code end}. The
+     * replicas of {@code start} stay until those of {@code end} are complete, unless their brokers are lost.
      */
-    private boolean isOnTheWay(PartitionState partition, Assignment end) {
+    private boolean isOnTheWay(PartitionState partition, Assignment start, Assignment end, Set<BrokerId> lostBrokers) {
         List<BrokerId> endReplicas = end.findReplicas(partition.id()).orElse(List.of());
         Optional<List<BrokerId>> observedReplicas = observed.findReplicas(partition.id());
         if (endReplicas.isEmpty() || observedReplicas.equals(Optional.of(endReplicas))) {
@@ -129,8 +130,14 @@ public record AssignmentDecision(
             possibleBrokers.addAll(brokersOf(from, partition));
             possibleBrokers.addAll(brokersOf(to, partition));
         });
+        Set<BrokerId> startReplicas = new HashSet<>(brokersOf(start, partition));
+        observedReplicas.ifPresent(startReplicas::retainAll);
+        Set<BrokerId> existingOrLost =
+                new HashSet<>(partition.reportedReplicas().existing());
+        existingOrLost.addAll(lostBrokers);
         return partition.reportedReplicas().assigned().get(0).equals(endReplicas.get(0))
-                && possibleBrokers.containsAll(partition.reportedReplicas().existing());
+                && possibleBrokers.containsAll(partition.reportedReplicas().existing())
+                && (existingOrLost.containsAll(startReplicas) || existingOrLost.containsAll(endReplicas));
     }
 
     /**

@@ -53,9 +53,18 @@ public record ReassignmentRequest(
                 options);
     }
 
+    public boolean hasOutdatedDecision(PartitionState partition) {
+        return decision.isOutdatedFor(partition, sides.lostBrokers());
+    }
+
+    public boolean hasChangedReplicationFactor(PartitionState partition) {
+        return decision.hasChangedReplicationFactor(partition, sides.lostBrokers());
+    }
+
     /** Returns the same request without the decisions for recreated topics and changed replication factors. */
     public ReassignmentRequest withoutOutdatedDecisions() {
-        return new ReassignmentRequest(partitions, sides, decision.withoutOutdated(partitions), options, traffic);
+        return new ReassignmentRequest(
+                partitions, sides, decision.withoutOutdated(partitions, sides.lostBrokers()), options, traffic);
     }
 
     /**

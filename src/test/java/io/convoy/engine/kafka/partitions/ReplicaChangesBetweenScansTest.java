@@ -105,7 +105,7 @@ class ReplicaChangesBetweenScansTest {
                 new PartitionState(ORDERS, replicas, before.size(), before.minInSync(), replicas, before.topicId());
         ReassignmentRequest contested =
                 new ReassignmentRequest(List.of(moving), request.sides(), plan.decision(), request.options());
-        assertThat(plan.decision().hasChangedReplicationFactor(moving)).isTrue();
+        assertThat(contested.hasChangedReplicationFactor(moving)).isTrue();
 
         assertThat(new ReplicationFactorChanges().findUnconfirmed(RunId.random(), contested, Instant.EPOCH))
                 .isEmpty();

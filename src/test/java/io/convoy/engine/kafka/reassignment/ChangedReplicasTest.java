@@ -75,6 +75,17 @@ class ChangedReplicasTest {
     }
 
     @Test
+    void aMovingPartitionWithNeitherSideCompleteWasChangedUnlessTheBrokersAreLost() {
+        AssignmentDecision decision =
+                plan(orders(1, 2, 3), FORWARD, AssignmentDecision.NONE).decision();
+        int leader = decision.to().findReplicas(ORDERS).orElseThrow().get(0).value();
+
+        assertThat(move(orders(leader, 3), FORWARD, decision)).hasSize(2);
+        assertThat(decision.isOutdatedFor(orders(leader, 3), Set.copyOf(brokerIds(1, 2))))
+                .isFalse();
+    }
+
+    @Test
     void aDecisionWithoutTopicIdsAndObservedReplicasIsFollowedOnlyIfItFits() {
         AssignmentDecision decision = new AssignmentDecision(
                 new Assignment(Map.of(ORDERS, brokerIds(1))),
