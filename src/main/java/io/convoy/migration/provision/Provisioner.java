@@ -33,6 +33,11 @@ public interface Provisioner {
     /** Carries out {@link #retire} once the proof is checked. Only provisioners may call it. */
     ProvisionState retireUnchecked(NodeOrder order);
 
+    /** Returns whether a node is reported as stopped whenever its ports are not open, as during a reboot. */
+    default boolean probesOnlyPorts() {
+        return false;
+    }
+
     /** Returns the part that tests connections, if this provisioner has one. */
     default Optional<LinkProber> findLinkProber() {
         return Optional.empty();

@@ -97,6 +97,11 @@ record EnsembleFork(List<ForkServer> members, Set<Integer> restartedIds) {
         return anchor().hasState(ForkState.OBSERVES);
     }
 
+    /** Lists the servers that are reported as stopped, and would start as observers of the old ensemble. */
+    List<PlannedServer> listStoppedObservers() {
+        return selectServers(member -> member.hasState(ForkState.STOPPED) && !isRestarted(member));
+    }
+
     ForkAction nextAction() {
         List<PlannedServer> misconfigured = selectServers(member -> member.hasState(ForkState.MISCONFIGURED)
                 || (member.hasState(ForkState.OBSERVES) && isRestarted(member)));

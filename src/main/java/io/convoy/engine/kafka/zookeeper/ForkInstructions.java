@@ -46,7 +46,7 @@ record ForkInstructions(ForkMetadata step, StepContext context) {
     Outcome askToRestartAnchor(PlannedServer server) {
         return askOperator(
                 "Restart " + server.node() + " with its new zoo.cfg",
-                "First make sure that no stopped new server can start by itself. A machine that reboots looks stopped to Convoy, and with its old file it would give brokers other metadata than the rest.",
+                "First make sure that no stopped new server can start by itself. With its old file it would give brokers other metadata than the rest.",
                 describeConfigReplacement(server),
                 "Then stop " + server.node() + " (" + server.endpoint()
                         + ") and start it again at once. The brokers have"

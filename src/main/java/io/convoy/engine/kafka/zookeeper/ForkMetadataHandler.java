@@ -14,6 +14,7 @@ import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.run.StepMemory;
 import io.convoy.migration.plan.model.KafkaStep.ForkMetadata;
 import io.convoy.migration.plan.model.PlannedServer;
+import io.convoy.migration.provision.PortProbe;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
 import io.convoy.migration.provision.ProvisionerSelector;
@@ -75,15 +76,17 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
 
     private final Function<Cluster, Provisioner> provisioners;
     private final KafkaConnections connections;
+    private final PortProbe ports;
 
     @Inject
-    ForkMetadataHandler(ProvisionerSelector provisioners, KafkaConnections connections) {
-        this(provisioners::provisionerFor, connections);
+    ForkMetadataHandler(ProvisionerSelector provisioners, KafkaConnections connections, PortProbe ports) {
+        this(provisioners::provisionerFor, connections, ports);
     }
 
-    ForkMetadataHandler(Function<Cluster, Provisioner> provisioners, KafkaConnections connections) {
+    ForkMetadataHandler(Function<Cluster, Provisioner> provisioners, KafkaConnections connections, PortProbe ports) {
         this.provisioners = provisioners;
         this.connections = connections;
+        this.ports = ports;
     }
 
     @Override
@@ -116,6 +119,16 @@ class ForkMetadataHandler implements StepHandler<ForkMetadata, ForkMetadataHandl
                 nextAction instanceof ForkAction.AwaitLeader
                         ? progress.electingSince().or(() -> Optional.of(context.now()))
                         : Optional.empty()));
+        // Once the anchor has stopped, waiting would leave the brokers without ZooKeeper.
+        if (provisioner.probesOnlyPorts() && fork.isAnchorObserving()) {
+            StoppedServerCheck stops = new StoppedServerCheck(ports, context);
+            Optional<Outcome> doubt = stops.check(fork.listStoppedObservers());
+            if (nextAction instanceof ForkAction.Stop stop) {
+                stops.recordStopRequest(stop.server());
+            } else if (doubt.isPresent()) {
+                return doubt.get();
+            }
+        }
         try {
             return executeAction(nextAction, step, context, provisioner, memory);
         } catch (UnreachableKafkaException e) {

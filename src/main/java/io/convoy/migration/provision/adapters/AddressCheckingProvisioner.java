@@ -39,6 +39,11 @@ record AddressCheckingProvisioner(Provisioner provisioner, Cluster cluster, Addr
     }
 
     @Override
+    public boolean probesOnlyPorts() {
+        return provisioner.probesOnlyPorts();
+    }
+
+    @Override
     public Optional<LinkProber> findLinkProber() {
         return provisioner.findLinkProber();
     }

@@ -82,6 +82,11 @@ final class ManualProvisioner implements Provisioner {
                 true);
     }
 
+    @Override
+    public boolean probesOnlyPorts() {
+        return true;
+    }
+
     private ProvisionState awaitStart(NodeOrder order, String instruction) {
         Set<Integer> ports = NodePorts.listProbedPorts(order, false);
         ProvisionState state = probePorts(order, ports);

@@ -44,6 +44,11 @@ final class VirtualMachines implements Provisioner {
                 : state;
     }
 
+    @Override
+    public boolean probesOnlyPorts() {
+        return probesOnlyPorts;
+    }
+
     private ProvisionState inspect(NodeOrder order) {
         String address = order.address().orElse("");
         Machine machine = kafka.network.machines.get(address);

@@ -8,6 +8,10 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.UnusedConnections;
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
 import io.convoy.engine.kafka.zookeeper.ForkMetadataHandler.ForkProgress;
+import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.notes.Waiver;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
@@ -18,6 +22,7 @@ import io.convoy.migration.execution.store.JsonStepMemory;
 import io.convoy.migration.plan.model.KafkaStep.ForkMetadata;
 import io.convoy.migration.plan.model.PlannedServer;
 import io.convoy.migration.provision.NodeOrder;
+import io.convoy.migration.provision.PortProbe;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
 import io.convoy.migration.provision.files.NodeFiles;
@@ -51,6 +56,7 @@ class ManualForkTest {
             server.endpoint(),
             List.of(3));
 
+    private final RunNotes notes = JsonNotes.empty();
     private volatile Map<String, String> answers = Map.of();
     private ProvisionState state = new ProvisionState.Present("127.0.0.1");
     private StepMemory<ForkProgress> memory = new StepMemory<>(Optional.empty());
@@ -120,6 +126,28 @@ class ManualForkTest {
     }
 
     @Test
+    void aRefusalCountsAtOnceAfterTheRequestToStopButNotAfterSilence() {
+        createStopCheck(0, PortProbe.PortState.OPEN).recordStopRequest(server);
+        assertThat(checkStop(1, PortProbe.PortState.REFUSED)).isEmpty();
+
+        assertThat(checkStop(2, PortProbe.PortState.NO_ANSWER)).isPresent();
+        assertThat(checkStop(600, PortProbe.PortState.REFUSED)).isPresent();
+        assertThat(checkStop(719, PortProbe.PortState.REFUSED)).isPresent();
+        assertThat(checkStop(720, PortProbe.PortState.REFUSED)).isEmpty();
+    }
+
+    @Test
+    void aSilentMachineCountsAsStoppedOnlyIfItIsWaived() {
+        List<StepObjection> objections = StepObjections.listIn(
+                checkStop(0, PortProbe.PortState.NO_ANSWER).orElseThrow());
+        assertThat(objections).extracting(StepObjection::name).containsExactly("machine:zookeeper-4");
+        assertThat(checkStop(3600, PortProbe.PortState.NO_ANSWER)).isPresent();
+
+        Waiver.save(notes, new Waiver(objections.get(0), "its container is stopped", "ann", START));
+        assertThat(checkStop(3601, PortProbe.PortState.NO_ANSWER)).isEmpty();
+    }
+
+    @Test
     void continuesWithTheMemoryOfAnEarlierRelease() {
         memory = new JsonStepMemory(Optional.of("{\"servers\":[4]}"))
                 .deserialize(ForkProgress.class)
@@ -135,8 +163,16 @@ class ManualForkTest {
         return waiting.progress().detail() + waiting.request().instructions();
     }
 
-    private Outcome advance(int second) {
-        StepContext context = new StepContext(
+    private Optional<Outcome> checkStop(int second, PortProbe.PortState port) {
+        return createStopCheck(second, port).check(List.of(server));
+    }
+
+    private StoppedServerCheck createStopCheck(int second, PortProbe.PortState portState) {
+        return new StoppedServerCheck((address, port) -> portState, createContext(second));
+    }
+
+    private StepContext createContext(int second) {
+        return new StepContext(
                 StepDriver.RUN,
                 new StepId("130-fork-zookeeper"),
                 RunState.Direction.FORWARD,
@@ -145,8 +181,13 @@ class ManualForkTest {
                 START.plusSeconds(second),
                 START,
                 Optional.empty(),
-                JsonNotes.empty());
-        return new ForkMetadataHandler(cluster -> new ByHand(), connections).advance(step, context, memory);
+                notes);
+    }
+
+    private Outcome advance(int second) {
+        return new ForkMetadataHandler(
+                        cluster -> new ByHand(), connections, (address, port) -> PortProbe.PortState.REFUSED)
+                .advance(step, createContext(second), memory);
     }
 
     private final class ByHand implements Provisioner {

@@ -50,6 +50,7 @@ import io.convoy.migration.plan.model.KafkaStep.LeaveBrokers;
 import io.convoy.migration.plan.model.KafkaStep.LeaveClients;
 import io.convoy.migration.plan.model.KafkaStep.MovePartitions;
 import io.convoy.migration.plan.model.KafkaStep.NameClients;
+import io.convoy.migration.provision.PortProbe;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -372,7 +373,8 @@ class ZooKeeperMoveIT {
     /** Of a Convoy that has just been started. */
     private static ForkMetadataHandler fork() {
         LabProvisioner provisioner = TestLab.provisioner();
-        return new ForkMetadataHandler(any -> provisioner, rig.connections());
+        return new ForkMetadataHandler(
+                any -> provisioner, rig.connections(), PortProbe.withTimeout(Duration.ofSeconds(30)));
     }
 
     private static long stopped() {
