@@ -7,7 +7,6 @@ import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.KubernetesStep;
-import io.convoy.migration.plan.model.PlannedStep;
 import jakarta.inject.Singleton;
 import java.util.List;
 
@@ -22,13 +21,10 @@ final class CopyRestoreProbe implements RestoreProbe {
 
     @Override
     public List<Difference> findLaterProgress(Position position, StepContext context) {
-        return position.plan().steps().stream()
-                .skip(position.step() + 1L)
-                .map(PlannedStep::apply)
-                .filter(KubernetesStep.CopySecrets.class::isInstance)
+        return position.laterSteps(KubernetesStep.CopySecrets.class)
                 .flatMap(step -> {
                     KubernetesSides sides = KubernetesSides.of(context.cluster(), kubernetesClients);
-                    return CopySecretsHandler.toCopies(((KubernetesStep.CopySecrets) step).all(), sides)
+                    return CopySecretsHandler.toCopies(step.all(), sides)
                             .filter(new ResourceCopier(sides)::isUsedByCluster);
                 })
                 .map(copy -> new Difference(copy.toString(), "copied to the new side", "no copy"))

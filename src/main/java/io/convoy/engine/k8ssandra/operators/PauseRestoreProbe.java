@@ -7,7 +7,6 @@ import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.KubernetesStep;
-import io.convoy.migration.plan.model.PlannedStep;
 import jakarta.inject.Singleton;
 import java.util.List;
 
@@ -24,11 +23,8 @@ final class PauseRestoreProbe implements RestoreProbe {
 
     @Override
     public List<Difference> findLaterProgress(Position position, StepContext context) {
-        return position.plan().steps().stream()
-                .skip(position.step())
-                .map(PlannedStep::apply)
-                .filter(KubernetesStep.PauseOperators.class::isInstance)
-                .flatMap(step -> ((KubernetesStep.PauseOperators) step).operators().stream())
+        return position.remainingSteps(KubernetesStep.PauseOperators.class)
+                .flatMap(step -> step.operators().stream())
                 .filter(operator -> pauseManager.isPausedWithoutRecord(
                         KubernetesSides.of(context.cluster(), kubernetesClients)
                                 .source()

@@ -17,8 +17,6 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.migration.plan.model.PlannedNode;
-import io.convoy.migration.plan.model.PlannedStep;
-import io.convoy.migration.plan.model.Step;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
@@ -27,7 +25,6 @@ import jakarta.inject.Singleton;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Detects the effects of steps that a restored run of a shared cluster has no record of. Its rollback would leave them
@@ -50,26 +47,24 @@ final class SharedClusterRestoreProbe implements RestoreProbe {
     @Override
     public List<Difference> findLaterProgress(Position position, StepContext context) {
         Optional<KafkaStep.MovePartitions> move =
-                listStepsFrom(0, position, KafkaStep.MovePartitions.class).findFirst();
+                position.allSteps(KafkaStep.MovePartitions.class).findFirst();
         if (move.isEmpty()) {
             return List.of();
         }
         LiveCluster cluster = connections.getCluster(context.cluster());
         KafkaView view = cluster.readState();
-        int next = position.step() + 1;
+
         List<Difference> differences = new ArrayList<>(findUnrecordedMoves(move.get(), view, context));
         if (position.completedSteps(GeneralStep.PointOfNoReturn.class).findAny().isEmpty()) {
             differences.addAll(findRetiredBrokers(move.get(), view, context));
         }
-        listStepsFrom(next, position, GeneralStep.ProvisionNodes.class)
+        position.laterSteps(GeneralStep.ProvisionNodes.class)
                 .forEach(step -> differences.addAll(findStartedNodes(step, context.cluster())));
-        if (listStepsFrom(next, position, KafkaStep.ProveReplication.class)
-                        .findAny()
-                        .isPresent()
+        if (position.laterSteps(KafkaStep.ProveReplication.class).findAny().isPresent()
                 && view.hasTopic(ProbeTopic.nameFor(context.run()))) {
             differences.add(new Difference("topic " + ProbeTopic.nameFor(context.run()), "present", "no probe topic"));
         }
-        if (listStepsFrom(next, position, KafkaStep.NameClients.class).anyMatch(KafkaStep.NameClients::named)
+        if (position.laterSteps(KafkaStep.NameClients.class).anyMatch(KafkaStep.NameClients::named)
                 && cluster.withAdmin(ClientMetricsQuota::new).isSetByConvoy()) {
             differences.add(new Difference(
                     "the quota of the client id " + KafkaConnections.CLIENT_ID, "set", "none before the cutover"));
@@ -82,19 +77,9 @@ final class SharedClusterRestoreProbe implements RestoreProbe {
 
     /** A plan without JMX sets no quota, so its cutover leaves no trace. It may have followed once the old brokers are empty. */
     private static boolean mayHaveMovedClientsUnseen(Position position, KafkaStep.MovePartitions move, KafkaView view) {
-        return listStepsFrom(0, position, KafkaStep.NameClients.class).findAny().isEmpty()
-                && listStepsFrom(position.step() + 1, position, KafkaStep.LeaveClients.class)
-                        .findAny()
-                        .isPresent()
+        return position.allSteps(KafkaStep.NameClients.class).findAny().isEmpty()
+                && position.laterSteps(KafkaStep.LeaveClients.class).findAny().isPresent()
                 && move.source().stream().allMatch(id -> view.countReplicasOn(new BrokerId(id)) == 0);
-    }
-
-    private static <S extends Step> Stream<S> listStepsFrom(int first, Position position, Class<S> type) {
-        return position.plan().steps().stream()
-                .skip(first)
-                .map(PlannedStep::apply)
-                .filter(type::isInstance)
-                .map(type::cast);
     }
 
     /**

@@ -85,6 +85,25 @@ public record Position(ChangePlan plan, int step, Direction direction) {
         return filterByType(type, undoneSteps());
     }
 
+    /** Returns the steps of one type that follow the current step in the plan. */
+    public <S extends Step> Stream<S> laterSteps(Class<S> type) {
+        return stepsFrom(step + 1, type);
+    }
+
+    /** Returns the steps of one type among the current step and those that follow it in the plan. */
+    public <S extends Step> Stream<S> remainingSteps(Class<S> type) {
+        return stepsFrom(step, type);
+    }
+
+    public <S extends Step> Stream<S> allSteps(Class<S> type) {
+        return stepsFrom(0, type);
+    }
+
+    private <S extends Step> Stream<S> stepsFrom(int first, Class<S> type) {
+        return filterByType(
+                type, plan.steps().stream().skip(first).map(PlannedStep::apply).toList());
+    }
+
     private static <S extends Step> Stream<S> filterByType(Class<S> type, List<Step> steps) {
         return steps.stream().filter(type::isInstance).map(type::cast);
     }
