@@ -193,6 +193,10 @@ public final class SimulatedConvoy {
                 // idle.
                 tables.writeState(tables.current(), state(), tables.current().changedAt());
             }
+            Object reporter = get(beans.findType("ForgottenLeaseReporter"));
+            for (Object run : (List<?>) StandIns.call(reporter, "listUncomparedRuns")) {
+                monitor(() -> StandIns.call(reporter, "report", run));
+            }
             for (LeaseKind<?> kind : beans.list(LeaseKind.class)) {
                 if (!kind.listClusters().isEmpty()) {
                     monitor(() -> get(LeaseReconciler.class).reconcile(kind, entry()));

@@ -61,14 +61,20 @@ final class OnCallOperator {
         boolean hasActed = returnClientsIfAsked(message) || world.followRemedy(message, convoy);
         RunService runs = convoy.get(RunService.class);
         if (message.contains("restored from a backup") && retriesAtStep++ >= RETRIES_BEFORE_ABANDONING) {
-            command("abandons the run", () -> convoy.get(RunAbandonment.class)
-                    .abandon(convoy.id(), "as advised", OPERATOR));
+            command("abandons the run", this::abandon);
         } else if (convoy.state() instanceof RunState.NeedsAttention) {
             command("retries", () -> runs.retry(convoy.id(), OPERATOR));
         } else {
             return hasActed;
         }
         return true;
+    }
+
+    private void abandon() {
+        RunAbandonment abandonment = convoy.get(RunAbandonment.class);
+        abandonment.listLeftovers(abandonment.abandon(convoy.id(), "as advised", OPERATOR)).stream()
+                .filter(leftover -> leftover.step().isEmpty())
+                .forEach(leftover -> world.followRemedy(leftover.text(), convoy));
     }
 
     private boolean returnClientsIfAsked(String message) {

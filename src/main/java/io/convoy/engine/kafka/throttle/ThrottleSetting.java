@@ -48,6 +48,10 @@ record ThrottleSetting(Scope scope, String name, String key) implements Comparab
 
     @Override
     public String toString() {
-        return key + " of " + scope.name().toLowerCase(Locale.ROOT) + " " + name;
+        return key + " of " + describeResource();
+    }
+
+    String describeResource() {
+        return scope.name().toLowerCase(Locale.ROOT) + " " + name;
     }
 }

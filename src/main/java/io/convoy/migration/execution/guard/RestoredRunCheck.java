@@ -15,6 +15,7 @@ import io.convoy.migration.plan.model.PlannedStep;
 import io.quarkus.arc.All;
 import jakarta.inject.Singleton;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -31,10 +32,12 @@ final class RestoredRunCheck implements StepPrecondition {
 
     private final DriftChecker drift;
     private final List<RestoreProbe> probes;
+    private final List<ForgottenLeaseProbe> leaseProbes;
 
-    RestoredRunCheck(DriftChecker drift, @All List<RestoreProbe> probes) {
+    RestoredRunCheck(DriftChecker drift, @All List<RestoreProbe> probes, @All List<ForgottenLeaseProbe> leaseProbes) {
         this.drift = drift;
         this.probes = probes;
+        this.leaseProbes = leaseProbes;
     }
 
     @Override
@@ -104,9 +107,14 @@ final class RestoredRunCheck implements StepPrecondition {
                             probes.stream().flatMap(probe -> probe.findLaterProgress(position, context).stream()))
                     .map(Difference::toString)
                     .toList();
-            return differences.isEmpty()
+            List<String> findings = new ArrayList<>();
+            if (!differences.isEmpty()) {
+                findings.add(Texts.abbreviateList(differences, 5));
+            }
+            leaseProbes.forEach(probe -> findings.addAll(probe.describeForgottenLeases(context.cluster(), position)));
+            return findings.isEmpty()
                     ? Optional.empty()
-                    : Optional.of("its cluster is not at this step: " + Texts.abbreviateList(differences, 5));
+                    : Optional.of("its cluster is not at this step: " + String.join(". ", findings));
         } catch (RuntimeException e) {
             if (DatabaseFailure.findIn(e).isPresent()) {
                 throw e;

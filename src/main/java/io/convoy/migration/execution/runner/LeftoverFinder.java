@@ -34,6 +34,12 @@ final class LeftoverFinder {
             "",
             "Convoy restores what the run has leased, as soon as it can reach the cluster: schema freeze, throttles, paused repairs and paused operators");
 
+    /** What a restored run leaves if it has not passed the comparison with its cluster. */
+    static final Leftover FORGOTTEN_LEASES = new Leftover(
+            Kind.IN_EFFECT,
+            "",
+            "Convoy cannot restore settings that the run changed after the backup. Check all nodes and topics for its guardrails, stream limits and replication throttles, and reset them");
+
     private LeftoverFinder() {}
 
     /**

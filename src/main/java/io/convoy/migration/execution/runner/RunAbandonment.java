@@ -5,6 +5,7 @@ import io.convoy.common.base.Refusal;
 import io.convoy.common.base.RunId;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.notes.Leftover;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Run;
@@ -16,6 +17,7 @@ import io.convoy.migration.execution.store.RunStore;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -60,11 +62,14 @@ public class RunAbandonment {
         }
         List<Attempt> attempts = store.listAttempts(id);
         JsonNotes notes = noteStore.open(id);
-        List<Leftover> leftovers = plans.findReadablePlan(run)
+        List<Leftover> leftovers = new ArrayList<>(plans.findReadablePlan(run)
                 .map(plan -> Position.of(run, plan))
                 .map(position ->
                         LeftoverFinder.listLeftovers(position, attempts, guards.listUnprovenLosses(position, notes)))
-                .orElseGet(() -> LeftoverFinder.listWithoutPlan(attempts));
+                .orElseGet(() -> LeftoverFinder.listWithoutPlan(attempts)));
+        if (RestoredRecord.awaitsComparison(notes)) {
+            leftovers.add(LeftoverFinder.FORGOTTEN_LEASES);
+        }
         Leftover.saveAll(notes, leftovers);
         noteStore.save(id, notes);
         attempts.stream()

@@ -8,6 +8,7 @@ import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Invariant;
+import io.convoy.simulation.search.ResetRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -38,11 +39,26 @@ final class CassandraOperator {
     }
 
     boolean followRemedy(String message) {
-        return stopStrayClient(message)
+        return resetSettings(new ResetRequest(message))
+                || stopStrayClient(message)
                 || moveClientsBack(message)
                 || repair(message)
                 || truncateAgain(message)
                 || waiveClients(message);
+    }
+
+    private boolean resetSettings(ResetRequest request) {
+        boolean hasReset = false;
+        for (Server server : ring.members) {
+            if (server.attributes
+                    .values()
+                    .removeIf(value ->
+                            request.covers(value instanceof Number ? "stream limits" : "guardrails", server.address))) {
+                record("resets settings of " + server);
+                hasReset = true;
+            }
+        }
+        return hasReset;
     }
 
     private boolean stopStrayClient(String message) {

@@ -11,13 +11,17 @@ import io.convoy.migration.plan.model.KafkaStep;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
+import io.convoy.simulation.search.ResetRequest;
 import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** What people do on a shared cluster: the remedies that Convoy names, and their response to lost machines and failing clients. */
 record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owners, SimulatedConvoy convoy) {
@@ -90,9 +94,23 @@ record KafkaOperator(VirtualKafka kafka, RandomClients clients, TopicOwners owne
             convoy.submit(
                     () -> convoy.get(RunOverrides.class).waiveObjections(convoy.id(), names, "checked", OPERATOR));
         } else {
-            return false;
+            return resetThrottles(new ResetRequest(message));
         }
         return true;
+    }
+
+    private boolean resetThrottles(ResetRequest request) {
+        boolean hasReset = false;
+        for (Map.Entry<ConfigResource, Map<String, String>> settings : kafka.dynamicSettings.entrySet()) {
+            String place = settings.getKey().type().name().toLowerCase(Locale.ROOT) + " "
+                    + settings.getKey().name();
+            hasReset |= request.covers("replication throttles", place)
+                    && settings.getValue().keySet().removeIf(key -> key.contains(".replication.throttled."));
+        }
+        if (hasReset) {
+            record("resets throttles");
+        }
+        return hasReset;
     }
 
     /** Marks the join of the brokers or the move of the partitions as done, although it is not. No loss is accepted. */

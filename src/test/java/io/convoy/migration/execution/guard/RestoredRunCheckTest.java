@@ -86,6 +86,6 @@ class RestoredRunCheckTest {
                 TestClusters.orders(),
                 notes,
                 Instant.EPOCH);
-        return new RestoredRunCheck(checker, List.of()).check(at.position(), at.context());
+        return new RestoredRunCheck(checker, List.of(), List.of()).check(at.position(), at.context());
     }
 }
