@@ -77,13 +77,17 @@ final class TwoClusterFindings {
     /** Returns the warnings about topics that MirrorMaker cannot move safely, or that Convoy cannot watch. */
     static List<Finding> forMirrorMaker(TwoClusterMigration migration) {
         TwoClusterFindings collector = new TwoClusterFindings(migration);
+        boolean hasPrefix = migration
+                .nodes()
+                .cluster()
+                .target()
+                .flatMap(target -> target.clients().prefixedTopics())
+                .orElse(false);
+        if (!hasPrefix) {
+            collector.checkRenamedTopics();
+        }
         collector.checkStreamsTopics(
-                migration
-                                .nodes()
-                                .cluster()
-                                .target()
-                                .flatMap(target -> target.clients().prefixedTopics())
-                                .orElse(false)
+                hasPrefix
                         ? "Kafka Streams applications start without their state, because target.prefixedTopics renames the copies of these topics"
                         : "A Kafka Streams application writes to " + migration.destination()
                                 + " as soon as it starts there, and cannot go back from then on. In a cluster without applications, that is before the point of no return",
@@ -98,6 +102,22 @@ final class TwoClusterFindings {
                     "Do not recreate topics during the move.");
         }
         return collector.findings;
+    }
+
+    /** IdentityReplicationPolicy takes these topics for MirrorMaker's heartbeats, and prefixes them with the source's alias. */
+    private void checkRenamedTopics() {
+        List<String> renamed = migration.topics().stream()
+                .map(TopicDefinition::name)
+                .filter(name -> name.endsWith("heartbeats"))
+                .toList();
+        if (!renamed.isEmpty()) {
+            addFinding(
+                    Severity.BLOCKER,
+                    "topic names",
+                    "MirrorMaker renames each topic whose name ends in 'heartbeats', so the planned copies would stay empty: "
+                            + MigrationBlocker.abbreviateList(renamed) + ".",
+                    "Replace them with topics of other names, set target.prefixedTopics, or choose another strategy.");
+        }
     }
 
     private void reportUnobservedSource() {

@@ -242,6 +242,24 @@ public class TwoClustersTest {
     }
 
     @Test
+    void aTopicThatMirrorMakerWouldRenameBlocksOnlyItsPlan() {
+        SourceState seen = move().sourceState().orElseThrow();
+        List<TopicDefinition> topics = List.of(
+                new TopicDefinition("device-heartbeats", 1, 3, Map.of()),
+                new TopicDefinition("heartbeats-v2", 1, 3, Map.of()));
+        TwoClusterMigration migration = new TwoClusterMigration(
+                move().nodes(), Optional.of(new SourceState(seen.view(), topics, seen.consumption())));
+
+        assertThat(MirrorMakerPlanBuilder.build("fleet", migration).findings())
+                .filteredOn(finding -> finding.severity() == Finding.Severity.BLOCKER)
+                .extracting(Finding::message)
+                .anyMatch(message -> message.endsWith(": device-heartbeats."));
+        assertThat(DrainOutPlanBuilder.build("fleet", migration).findings())
+                .extracting(Finding::subject)
+                .doesNotContain("topic names");
+    }
+
+    @Test
     void mirrorMakerWarnsOfStreamsStateAndOfASourceWithoutTopicIds() {
         SourceState seen = move().sourceState().orElseThrow();
         Cluster old = PaymentsClusterFixture.clusterOfVersion("2.7.2");
