@@ -25,7 +25,8 @@ import java.util.stream.Collectors;
  *
  * <ol>
  * <li>A position waits until every record before it has been copied.
- * <li>A {@link TimestampSearch} finds most positions with one short read from each cluster.
+ * <li>A {@link TimestampSearch} finds most positions with one short read from each cluster. A {@link TwinCheck} confirms
+ *     those that lag.
  * <li>The others get a {@link BackwardScan} from MirrorMaker's next offset sync. If a killed worker has lost the last
  *     sync, the scan starts at the ends of the completely copied logs.
  * </ol>
@@ -98,10 +99,16 @@ final class OffsetTranslator implements AutoCloseable {
         }
         runAll(searches);
         List<SyncBracket> brackets = new ArrayList<>();
+        List<TwinCheck> checks = new ArrayList<>();
         searches.forEach(search -> search.result()
                 .ifPresentOrElse(
-                        offset -> results.put(search.position(), offset),
+                        offset -> checks.add(new TwinCheck(search.position(), offset)),
                         () -> brackets.add(new SyncBracket(search.position()))));
+        runAll(checks);
+        checks.forEach(check -> check.result()
+                .ifPresentOrElse(
+                        offset -> results.put(check.position(), offset),
+                        () -> brackets.add(new SyncBracket(check.position()))));
         if (!brackets.isEmpty()) {
             List<BackwardScan> scans = planScans(brackets);
             runAll(scans);

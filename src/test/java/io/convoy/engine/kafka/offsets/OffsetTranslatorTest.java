@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,27 @@ class OffsetTranslatorTest {
     }
 
     @Test
+    void aRetriedBatchIsNotTakenForItsTwin() {
+        for (int seed = 0; seed < 2 * SEEDS; seed++) {
+            Random random = new Random(new Random(seed).nextLong());
+            MirroredLogs retried = new MirroredLogs();
+            int batchEnd = 200 + random.nextInt(2, 300);
+            int retryAt = batchEnd + random.nextInt(50, 450);
+            Stream.of(
+                            IntStream.range(0, retryAt),
+                            IntStream.range(200, batchEnd),
+                            IntStream.range(retryAt, retryAt + random.nextInt(500)))
+                    .flatMapToInt(records -> records)
+                    .forEach(index -> retried.append(index, index, index));
+            retried.copy.end += retryAt - 200;
+            retried.copy.isCompacted = random.nextBoolean();
+
+            checkTranslation(retried, batchEnd, true, true, seed);
+            checkTranslation(retried, random.nextInt(200, batchEnd), true, true, seed);
+        }
+    }
+
+    @Test
     void aGroupThatIsAheadOfMirrorMakerWaits() {
         logs.append(1, 1, 1);
         logs.source.end += 5;
@@ -87,7 +109,7 @@ class OffsetTranslatorTest {
         }
 
         assertThat(logs.translate(45_000, true)).contains(TranslatedOffset.exact(30_000));
-        assertThat(logs.source.recordsRead + logs.copy.recordsRead).isLessThan(3_000);
+        assertThat(logs.source.recordsRead + logs.copy.recordsRead).isLessThan(4_000);
         assertThat(logs.translate(15_000, true)).contains(TranslatedOffset.exact(10_000));
     }
 
