@@ -244,6 +244,18 @@ class ArchitectureTest {
     }
 
     @Test
+    void onlyTheClassesBehindTheStreamGateStartStreams() {
+        assertThat(CONVOY.stream()
+                        .filter(type -> type.getPackageName().startsWith(ROOT + "engine")
+                                && !type.getPackageName().endsWith(".connection"))
+                        .filter(type -> type.getMethodCallsFromSelf().stream()
+                                .anyMatch(call ->
+                                        Set.of("startRepair", "startRebuild").contains(call.getName())))
+                        .map(type -> type.getSimpleName()))
+                .containsOnly("RepairCommandRunner", "NodeRebuildRunner", "RebuildPodsHandler");
+    }
+
+    @Test
     void purePackagesUseNoClockFileOrFramework() {
         String[] pure = PURE_PACKAGES.stream().map(ROOT::concat).toArray(String[]::new);
         assertThat(pure).allMatch(CONVOY::containPackage);

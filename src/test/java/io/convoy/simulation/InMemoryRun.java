@@ -6,6 +6,7 @@ import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
 import io.convoy.common.base.Texts;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.Position;
@@ -181,6 +182,11 @@ final class InMemoryRun implements RunTriggers {
 
     Map<String, String> readByPrefix(RunId id, String prefix) {
         return notes.subMap(prefix, prefix + Character.MAX_VALUE);
+    }
+
+    <N extends Record> List<N> listByCluster(ClusterName cluster, List<NoteKey<N>> keys) {
+        JsonNotes stored = new JsonNotes(prefix -> readByPrefix(current().id(), prefix));
+        return keys.stream().flatMap(key -> stored.find(key).stream()).toList();
     }
 
     void save(RunId id, JsonNotes changed) {

@@ -13,6 +13,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
+import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
@@ -103,7 +104,8 @@ public final class RetirementScenario implements Provisioner {
                 Optional.empty(),
                 notes,
                 TestProofs.EVERYTHING,
-                WindDown.notRequested());
+                WindDown.notRequested(),
+                StreamGate.CLOSED);
         try {
             return RetireHandlerFactory.create(this, check, run -> List.of(), resolver(), portProbe())
                     .advance(step, context);

@@ -165,6 +165,10 @@ final class LostNodeRemoval implements StepPrecondition {
             return Optional.of(Outcome.waiting(
                     "The lost node " + member.address() + " is about to be removed from the ring", Duration.ZERO));
         }
+        if (context.streams().requestStart().isEmpty()) {
+            return Optional.of(Outcome.waiting(
+                    "The removal of the lost node " + member.address() + " waits for schema changes", POLL_INTERVAL));
+        }
         Deletable.RingMember subject = new Deletable.RingMember(member.address(), member.datacenter());
         NodeDeparture.DepartureState state = DeletionProof.issue(
                 subject::equals, proof -> departure.pollRemoval(cluster, subject, others.get(0), proof));

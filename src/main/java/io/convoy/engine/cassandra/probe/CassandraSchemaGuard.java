@@ -2,11 +2,14 @@ package io.convoy.engine.cassandra.probe;
 
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
+import io.convoy.engine.cassandra.connection.NodeCapabilities;
 import io.convoy.engine.cassandra.connection.NodeResponses;
+import io.convoy.engine.cassandra.connection.UnreachableClusterException;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.model.CassandraVersion;
 import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.ring.DropPermissions;
+import io.convoy.engine.cassandra.ring.GossipView;
 import io.convoy.engine.cassandra.ring.Guardrails;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
@@ -17,9 +20,11 @@ import io.convoy.inventory.model.Datacenter;
 import io.convoy.migration.schema.freeze.DropGrant;
 import io.convoy.migration.schema.freeze.NodeGuardrails;
 import io.convoy.migration.schema.freeze.SchemaGuard;
+import io.convoy.migration.schema.freeze.StreamActivity;
 import io.convoy.migration.schema.permits.FreezeProtection;
 import jakarta.inject.Singleton;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -63,6 +68,35 @@ public final class CassandraSchemaGuard implements SchemaGuard {
     @Override
     public List<NodeGuardrails> readGuardrails(Cluster cluster) {
         return applyToEveryNode(cluster, Guardrails::readState, false);
+    }
+
+    @Override
+    public StreamActivity readStreamActivity(Cluster cluster) {
+        ClusterConnections nodes = connections.forCluster(cluster);
+        try {
+            List<String> members = Ring.of(nodes).addresses();
+            GossipView gossip = GossipView.readFromFirstReachable(members, nodes);
+            NodeResponses<StreamActivity> responses = NodeResponses.queryAll(
+                    members.stream().filter(gossip.liveNodes()::contains).toList(),
+                    address -> readNodeActivity(nodes.capabilities(address)),
+                    connections.executor());
+            Collection<StreamActivity> activities = responses.results().values();
+            return activities.isEmpty() || !responses.failures().isEmpty()
+                    ? StreamActivity.UNKNOWN
+                    : new StreamActivity(
+                            activities.size() == members.size(),
+                            activities.stream().anyMatch(StreamActivity::mayStream),
+                            activities.stream().anyMatch(StreamActivity::mayRepair));
+        } catch (UnreachableException | UnreachableClusterException e) {
+            return StreamActivity.UNKNOWN;
+        }
+    }
+
+    private static StreamActivity readNodeActivity(NodeCapabilities node) {
+        return new StreamActivity(
+                true,
+                node.readRunningStreams().stream().anyMatch(stream -> !stream.mayBePreview()),
+                !node.listRepairingKeyspaces().isEmpty());
     }
 
     @Override

@@ -67,6 +67,9 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(3);
 
+    /** A call is visible as a stream within this time. */
+    private static final Duration STREAM_START_TIME = Duration.ofSeconds(30);
+
     private final CassandraConnections connections;
     private final WithdrawnReplicas withdrawnReplicas;
     private final GateHistory gates;
@@ -128,7 +131,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
     @Override
     public boolean prepareGap(Step current, StepContext context) {
         if (!(current instanceof RebuildDatacenter step)) {
-            return false;
+            return true;
         }
         ClusterConnections clusterConnections = connections.forCluster(context.cluster());
         RebuildClusterCache cache = cacheOf(clusterConnections);
@@ -191,9 +194,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
         RebuildState state =
                 new RebuildState(snapshot.keyspaces(), memory.get().orElse(RebuildMemory.EMPTY), snapshot.hostIds());
         RebuildPlan plan = planRemainingWork(snapshot, state);
-        Optional<FreezeCycle> cycle = FreezeCycle.find(context.notes(), context.step());
-        Optional<Duration> callTime =
-                step.longestFreeze().flatMap(longest -> cycle.map(current -> current.findCallTime(longest, now)));
+        Duration callTime = context.streams().requestStart().orElse(Duration.ZERO);
         Set<String> activeNodes = plan.isComplete() && state.openCallsByNode().isEmpty()
                 ? Set.of()
                 : state.selectActiveNodes(
@@ -226,19 +227,19 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                         cache.backlogMonitor().findBackloggedNodes(activeNodes))
                 .toOutcome(step, settings, now);
         memory.set(outcome instanceof Outcome.Failed ? state.toMemory().withoutFailures() : state.toMemory());
-        if (callTime.filter(Duration::isZero).isPresent()
-                && state.openCallsByNode().isEmpty()
-                && outcome instanceof Outcome.Waiting waiting
-                && prepareGap(step, context)) {
-            cycle.orElseThrow()
-                    .beginGap(
-                            step.longestFreeze().orElseThrow(),
-                            waiting.progress().fraction(),
-                            now)
-                    .saveTo(context.notes(), context.step());
-            return waiting.withDelay(Duration.ZERO);
-        }
+        context.streams().reportRunning(isStreaming(state, reports, now));
         return outcome;
+    }
+
+    /** The call of a node that has stopped answering does not count, so that the other nodes need not wait for it. */
+    private static boolean isStreaming(
+            RebuildState state, NodeResponses<NodeRebuildRunner.NodeRebuildReport> reports, Instant now) {
+        return reports.results().values().stream()
+                        .anyMatch(report -> report.openCall().isPresent()
+                                || !report.runningStreams().isEmpty())
+                || state.openCallsByNode().values().stream()
+                        .anyMatch(call ->
+                                call.lastProgressAt().plus(STREAM_START_TIME).isAfter(now));
     }
 
     /**
@@ -268,7 +269,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             RebuildClusterCache cache,
             RebuildState state,
             CallSchedule schedule,
-            Optional<Duration> callTime,
+            Duration callTime,
             Instant now) {
         RebuildCallTracker callTracker = cache.callTracker();
         return target -> new NodeRebuildRunner(
@@ -280,9 +281,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
                         Optional.ofNullable(state.openCallsByNode().get(target)),
                         () -> state.canStartCall(target, now)
                                         && cache.backlogMonitor().canStartCall(clusterConnections.jmxNode(target), now)
-                                ? callTime.map(time ->
-                                                createTimedCall(step, target, time, schedule, cache.callSizer(), now))
-                                        .orElseGet(() -> schedule.nextCall(target))
+                                ? createTimedCall(step, target, callTime, schedule, cache.callSizer(), now)
                                 : Optional.empty(),
                         now,
                         settings.pollBudget());

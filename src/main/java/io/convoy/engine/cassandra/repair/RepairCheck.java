@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.repair;
 
-import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.RunId;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
@@ -9,10 +8,10 @@ import io.convoy.engine.cassandra.reaper.ReaperRepair;
 import io.convoy.engine.cassandra.verify.FullRepair;
 import io.convoy.engine.cassandra.verify.FullRepairProgress;
 import io.convoy.engine.cassandra.verify.OldInconsistencies;
-import io.convoy.engine.cassandra.verify.RepairGaps;
 import io.convoy.inventory.model.Access;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterKind;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.migration.aftercare.AftercareCheck;
 import io.convoy.migration.aftercare.AftercareSettings;
 import io.convoy.migration.aftercare.CheckResult;
@@ -20,9 +19,9 @@ import io.convoy.migration.aftercare.ItemContext;
 import io.convoy.migration.aftercare.ItemDefinition;
 import io.convoy.migration.aftercare.MovedCluster;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.run.StreamGate;
+import io.convoy.migration.execution.steps.AftercareStreams;
 import io.convoy.migration.execution.store.NoteStore;
-import io.convoy.migration.schema.permits.SchemaPermits;
-import io.convoy.migration.schema.permits.WaitingJobs;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -30,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The aftercare item that repairs all keyspaces of a moved Cassandra cluster. If the inventory names a Reaper, Reaper
@@ -42,7 +40,7 @@ class RepairCheck implements AftercareCheck {
 
     private final CassandraConnections connections;
     private final AftercareSettings settings;
-    private final Predicate<ClusterName> hasSchemaJobs;
+    private final AftercareStreams streams;
     private final Function<RunId, RunNotes> notes;
 
     /** Keeps each Reaper's login between polls. */
@@ -50,21 +48,17 @@ class RepairCheck implements AftercareCheck {
 
     @Inject
     RepairCheck(
-            CassandraConnections connections,
-            AftercareSettings settings,
-            WaitingJobs waitingJobs,
-            SchemaPermits permits,
-            NoteStore notes) {
-        this(connections, settings, RepairGaps.detectJobs(waitingJobs, permits), notes::open);
+            CassandraConnections connections, AftercareSettings settings, AftercareStreams streams, NoteStore notes) {
+        this(connections, settings, streams, notes::open);
     }
 
     RepairCheck(
             CassandraConnections connections,
             AftercareSettings settings,
-            Predicate<ClusterName> hasSchemaJobs,
+            AftercareStreams streams,
             Function<RunId, RunNotes> notes) {
         this.notes = notes;
-        this.hasSchemaJobs = hasSchemaJobs;
+        this.streams = streams;
         this.connections = connections;
         this.settings = settings;
     }
@@ -93,10 +87,23 @@ class RepairCheck implements AftercareCheck {
 
     @Override
     public CheckResult poll(ItemContext context) {
+        MovedCluster moved = context.cluster();
+        return streams.supervise(
+                new AftercareStreams.Poll(
+                        moved.after(),
+                        moved.run().id(),
+                        MigrationTarget.longestFreezeOf(moved.before()),
+                        context.now(),
+                        context.findWithholdReason().isEmpty()),
+                gate -> pollRepair(context, gate),
+                result -> result instanceof CheckResult.Done);
+    }
+
+    private CheckResult pollRepair(ItemContext context, StreamGate gate) {
         Cluster cluster = context.cluster().after();
         try {
-            Optional<CheckResult> wait = RepairGaps.findWithholdReason(context, hasSchemaJobs)
-                    .flatMap(reason -> waitIfIdle(context, reason));
+            Optional<CheckResult> wait =
+                    RepairPoll.findWithholdReason(context, gate).flatMap(reason -> waitIfIdle(context, reason));
             if (wait.isPresent()) {
                 return wait.get();
             }
@@ -108,7 +115,7 @@ class RepairCheck implements AftercareCheck {
                             findReaper(cluster),
                             () -> nodes.updateConcurrencyLimit(repair.ring().addresses(), connections.executor()),
                             settings,
-                            hasSchemaJobs)
+                            gate)
                     .run();
         } catch (UnreachableException e) {
             forgetReaperLogin(cluster);

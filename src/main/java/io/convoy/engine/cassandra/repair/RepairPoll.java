@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.repair;
 
-import io.convoy.common.base.ClusterName;
 import io.convoy.engine.cassandra.model.AdaptiveConcurrencyLimit;
 import io.convoy.engine.cassandra.model.RepairStatus;
 import io.convoy.engine.cassandra.model.RepairStatus.State;
@@ -9,17 +8,16 @@ import io.convoy.engine.cassandra.reaper.ReaperRepairProgress;
 import io.convoy.engine.cassandra.repair.RepairProgress.KeyspaceRepair;
 import io.convoy.engine.cassandra.verify.FullRepair;
 import io.convoy.engine.cassandra.verify.FullRepairProgress;
-import io.convoy.engine.cassandra.verify.RepairGaps;
 import io.convoy.migration.aftercare.AftercareSettings;
 import io.convoy.migration.aftercare.CheckResult;
 import io.convoy.migration.aftercare.ItemContext;
+import io.convoy.migration.execution.run.StreamGate;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -42,7 +40,7 @@ final class RepairPoll {
     private final Optional<ReaperRepair> reaper;
     private final Supplier<AdaptiveConcurrencyLimit> latencySampler;
     private final AftercareSettings settings;
-    private final Predicate<ClusterName> hasSchemaJobs;
+    private final StreamGate streams;
     private RepairProgress progress;
 
     RepairPoll(
@@ -51,8 +49,8 @@ final class RepairPoll {
             Optional<ReaperRepair> reaper,
             Supplier<AdaptiveConcurrencyLimit> latencySampler,
             AftercareSettings settings,
-            Predicate<ClusterName> hasSchemaJobs) {
-        this.hasSchemaJobs = hasSchemaJobs;
+            StreamGate streams) {
+        this.streams = streams;
         this.context = context;
         this.fullRepair = fullRepair;
         this.reaper = reaper;
@@ -76,7 +74,7 @@ final class RepairPoll {
         while (progress.findCurrent().isPresent()) {
             KeyspaceRepair keyspace = progress.findCurrent().orElseThrow();
             double fractionBefore = progress.fractionOfCluster();
-            Optional<String> withholdReason = RepairGaps.findWithholdReason(context, hasSchemaJobs);
+            Optional<String> withholdReason = findWithholdReason(context, streams);
             RepairStatus status = advance(keyspace, withholdReason.isPresent() ? 0 : limitCommands());
             save(
                     status.state() == State.DONE
@@ -106,6 +104,14 @@ final class RepairPoll {
                                 Stream.of(
                                         "Not covered: keyspaces and tables that were created, and writes that were missed, after their turn"))
                         .toList());
+    }
+
+    /** Returns why no command may start now, if that is so. */
+    static Optional<String> findWithholdReason(ItemContext context, StreamGate streams) {
+        return context.findWithholdReason()
+                .or(() -> streams.requestStart().isPresent()
+                        ? Optional.empty()
+                        : Optional.of("The repair pauses for schema changes"));
     }
 
     private int limitCommands() {
@@ -138,7 +144,8 @@ final class RepairPoll {
                         .orElseGet(() -> FullRepairProgress.start(
                                 keyspace.bytesPerNode(),
                                 settings.repairBatchSize().asLongValue())),
-                maxRunning);
+                maxRunning,
+                streams);
         // The progress of a finished keyspace is not saved, because it has no batch left to advance.
         if (result.status().state() != State.DONE) {
             save(progress.withOwn(result.progress()));

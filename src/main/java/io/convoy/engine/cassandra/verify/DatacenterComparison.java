@@ -11,6 +11,7 @@ import io.convoy.engine.cassandra.rows.RowComparison;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.engine.cassandra.rows.TokenSubrange;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -204,8 +205,8 @@ final class DatacenterComparison {
     }
 
     /** Advances the repair of the partitions whose rows differ, with at most this many commands at once. */
-    void reconcilePartitions(int maxCommands, RunNotes notes) {
-        PartitionReconciler reconciler = new PartitionReconciler(step, snapshot, notes, executor);
+    void reconcilePartitions(int maxCommands, RunNotes notes, StreamGate streams) {
+        PartitionReconciler reconciler = new PartitionReconciler(step, snapshot, notes, streams, executor);
         if (reconciliation.isPresent()) {
             Reconciliation current = reconciliation.get();
             reconciliation = reconciler.advance(current, maxCommands);
@@ -250,7 +251,11 @@ final class DatacenterComparison {
                         RepairCommand.Kind.PREVIEW,
                         Set.copyOf(datacenters()),
                         List.of())
-                .advance(List.copyOf(ledgers.values()), snapshot.liveNodes(), canStartCommands ? maxCommands : 0)
+                .advance(
+                        List.copyOf(ledgers.values()),
+                        snapshot.liveNodes(),
+                        canStartCommands ? maxCommands : 0,
+                        StreamGate.CLOSED)
                 .forEach(this::openDifferingParts);
         ledgers.forEach((keyspace, ledger) -> {
             ledger.findFinalFailure().ifPresent(reason -> {

@@ -12,6 +12,7 @@ import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.run.StepMemory;
+import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.CassandraStep.FinishTransactions;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -106,7 +107,11 @@ public final class FinishTransactionsHandler
                                 RepairCommand.Kind.TRANSACTIONS,
                                 Set.copyOf(step.datacenters()),
                                 tables)
-                        .advance(List.of(ledger), snapshot.liveNodes(), MAX_RUNNING_COMMANDS - running);
+                        .advance(
+                                List.of(ledger),
+                                snapshot.liveNodes(),
+                                MAX_RUNNING_COMMANDS - running,
+                                StreamGate.CLOSED);
                 running += ledger.running().size();
                 ledgers.put(name, ledger);
             }

@@ -9,6 +9,7 @@ import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.model.RepairStatus;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.Replication;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -91,12 +92,12 @@ public final class FullRepair {
      *
      * @param maxRunning how many commands may run at once; with 0, the running ones end and none starts
      */
-    public Result advance(String name, FullRepairProgress progress, int maxRunning) {
+    public Result advance(String name, FullRepairProgress progress, int maxRunning, StreamGate streams) {
         Batch batch = batches.computeIfAbsent(
                 name + " " + progress.batchesDone(),
                 key -> planBatch(snapshot.findKeyspace(name).orElseThrow(), progress));
         RepairLedger ledger = batch.ledger();
-        batch.runner().advance(List.of(ledger), snapshot.liveNodes(), maxRunning);
+        batch.runner().advance(List.of(ledger), snapshot.liveNodes(), maxRunning, streams);
         Optional<String> failure = ledger.findFinalFailure();
         if (failure.isPresent()) {
             ledger.resetExhaustedAttempts();

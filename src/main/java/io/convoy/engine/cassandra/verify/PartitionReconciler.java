@@ -9,6 +9,7 @@ import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.engine.cassandra.verify.Reconciliation.Stage;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,7 +33,8 @@ import java.util.stream.Collectors;
  * <p>The replacement of an old node removes the disagreement about rows that only that node had. Its partitions are
  * therefore also repaired across both datacenters if the new replicas disagree.
  */
-record PartitionReconciler(VerifyDatacenter step, RepairClusterSnapshot snapshot, RunNotes notes, Executor executor) {
+record PartitionReconciler(
+        VerifyDatacenter step, RepairClusterSnapshot snapshot, RunNotes notes, StreamGate streams, Executor executor) {
     private static final int MAX_TOKENS = 500;
 
     /** A preview repair names at most thirty differing ranges. */
@@ -105,7 +107,7 @@ record PartitionReconciler(VerifyDatacenter step, RepairClusterSnapshot snapshot
                         isPreview ? RepairCommand.Kind.PREVIEW : RepairCommand.Kind.REPAIR,
                         datacenters,
                         List.of(state.table()))
-                .advance(List.of(ledger), snapshot.liveNodes(), maxCommands).stream()
+                .advance(List.of(ledger), snapshot.liveNodes(), maxCommands, streams).stream()
                         .filter(completed -> isPreview)
                         .flatMap(completed -> listDifferingRanges(completed, state.table()).stream())
                         .forEach(range -> inconsistent.add(Long.valueOf(range.right())));

@@ -6,6 +6,7 @@ import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.ring.SchemaReader;
+import io.convoy.migration.execution.run.StreamGate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -106,18 +107,27 @@ final class RepairCommandRunner {
      * @param liveNodes the nodes that are up; a command starts only if all of its nodes are up
      * @param maxRunning the maximum number of commands that run at once; callers pass 1 to keep the load on the cluster
      *     low
+     * @param streams must allow each start of a real repair; the other kinds stream nothing, and do not ask
      */
-    List<CompletedCommand> advance(List<RepairLedger> ledgers, Set<String> liveNodes, int maxRunning) {
+    List<CompletedCommand> advance(
+            List<RepairLedger> ledgers, Set<String> liveNodes, int maxRunning, StreamGate streams) {
         List<CompletedCommand> completed = new ArrayList<>();
         List<LedgerCommand> running = listRunning(ledgers);
         applyStatuses(running, queryInParallel(running, this::pollStatus), completed);
         tablesFingerprints.clear();
         List<LedgerCommand> nextCommands = selectNextCommands(ledgers, liveNodes, maxRunning);
+        boolean mayStream = kind == RepairCommand.Kind.REPAIR;
+        if (mayStream && !nextCommands.isEmpty() && streams.requestStart().isEmpty()) {
+            nextCommands = List.of();
+        }
         nextCommands.forEach(entry -> entry.ledger()
                 .setAttempts(
                         entry.index(),
                         entry.ledger().attemptsOf(entry.index()).withTablesFingerprint(readTablesFingerprint(entry))));
         applyStatuses(nextCommands, queryInParallel(nextCommands, this::startCommand), completed);
+        if (mayStream) {
+            streams.reportRunning(!listRunning(ledgers).isEmpty());
+        }
         return completed;
     }
 

@@ -40,16 +40,13 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
 
     @Override
     public Outcome advance(RepairKeyspace step, StepContext context, StepMemory<KeyspaceRepairProgress> memory) {
-        return advance(step, List.of(), Integer.MAX_VALUE, context, memory);
+        return advance(step, List.of(), context, memory);
     }
 
     /** Advances the repair of the given tables only; an empty list means all tables. */
     Outcome advance(
-            RepairKeyspace step,
-            List<String> tables,
-            int maxRunning,
-            StepContext context,
-            StepMemory<KeyspaceRepairProgress> memory) {
+            RepairKeyspace step, List<String> tables, StepContext context, StepMemory<KeyspaceRepairProgress> memory) {
+
         RepairClusterSnapshot snapshot =
                 RepairClusterSnapshot.read(connections.forCluster(context.cluster()), commandCache);
         Optional<Keyspace> keyspace = snapshot.findKeyspace(step.keyspace());
@@ -87,7 +84,7 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
                         RepairCommand.Kind.REPAIR,
                         Set.copyOf(datacenters),
                         tables)
-                .advance(List.of(ledger), snapshot.liveNodes(), maxRunning);
+                .advance(List.of(ledger), snapshot.liveNodes(), Integer.MAX_VALUE, context.streams());
         memory.set(ledger.toMemory());
         if (recordsBaseline && ledger.isComplete()) {
             RepairBaseline.recordCompletion(context.notes(), step.keyspace());

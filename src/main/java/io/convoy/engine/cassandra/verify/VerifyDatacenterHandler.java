@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.verify;
 
-import io.convoy.common.base.ClusterName;
 import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
@@ -16,15 +15,11 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.run.StepMemory;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
-import io.convoy.migration.schema.permits.SchemaPermits;
-import io.convoy.migration.schema.permits.WaitingJobs;
-import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -52,26 +47,10 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
 
     private final CassandraConnections connections;
     private final ComparisonBaselines baselines;
-    private final Predicate<ClusterName> hasSchemaJobs;
+
     private final RepairCommandCache commandCache = new RepairCommandCache();
 
-    @Inject
-    VerifyDatacenterHandler(
-            CassandraConnections connections,
-            ComparisonBaselines baselines,
-            WaitingJobs waitingJobs,
-            SchemaPermits permits) {
-        this(connections, baselines, RepairGaps.detectJobs(waitingJobs, permits));
-    }
-
-    /** Creates a handler for clusters whose jobs ask for no permits. */
     public VerifyDatacenterHandler(CassandraConnections connections, ComparisonBaselines baselines) {
-        this(connections, baselines, cluster -> false);
-    }
-
-    VerifyDatacenterHandler(
-            CassandraConnections connections, ComparisonBaselines baselines, Predicate<ClusterName> hasSchemaJobs) {
-        this.hasSchemaJobs = hasSchemaJobs;
         this.connections = connections;
         this.baselines = baselines;
     }
@@ -105,11 +84,10 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         comparison.compareRows(concurrencyLimit, deadline);
         memory.set(comparison.toMemory());
         OldInconsistencies.add(comparison.reconciledRows(), context);
-        // Only these repairs stream, so nothing else in a comparison makes a job wait. Stopped clients come first.
-        boolean yieldsToJobs = stored.reconciliation().isPresent()
-                && !step.standstill().orElse(false)
-                && RepairGaps.isOpen(context.cluster(), context.now(), hasSchemaJobs);
-        comparison.reconcilePartitions(yieldsToJobs ? 0 : concurrencyLimit.concurrency(), context.notes());
+        if (step.standstill().orElse(false)) {
+            context.streams().skipGaps();
+        }
+        comparison.reconcilePartitions(concurrencyLimit.concurrency(), context.notes(), context.streams());
         memory.set(comparison.toMemory());
         ComparisonReport report = new ComparisonReport(
                 step,

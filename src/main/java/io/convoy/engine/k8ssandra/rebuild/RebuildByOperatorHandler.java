@@ -3,12 +3,16 @@ package io.convoy.engine.k8ssandra.rebuild;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
+import io.convoy.engine.k8ssandra.client.KubernetesException;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.run.StepMemory;
+import io.convoy.migration.execution.run.StreamGate;
+import io.convoy.migration.execution.steps.GapCheck;
 import io.convoy.migration.plan.model.KubernetesStep.RebuildByOperator;
+import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.Optional;
@@ -18,7 +22,8 @@ import java.util.Optional;
  * until the next attempt replaces it.
  */
 @Singleton
-final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, RebuildByOperatorHandler.FailedTask> {
+final class RebuildByOperatorHandler
+        implements StepHandler<RebuildByOperator, RebuildByOperatorHandler.FailedTask>, GapCheck {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
@@ -33,14 +38,34 @@ final class RebuildByOperatorHandler implements StepHandler<RebuildByOperator, R
         return ApiErrorPolicy.runPoll(() -> {
             OperatorRebuildRequest request = OperatorRebuildRequest.of(
                     KubernetesSides.of(context.cluster(), kubernetesClients), step.datacenter());
-            return request.findTask()
-                    .map(task -> followTask(step, request, task, memory))
-                    .orElseGet(() -> requestRebuild(step, request));
+            Optional<RebuildTask> found = request.findTask();
+            context.streams().reportRunning(isRunning(request, found));
+            return found.map(task -> followTask(step, request, task, memory))
+                    .orElseGet(() -> requestRebuild(step, request, context.streams()));
         });
     }
 
-    private static Outcome requestRebuild(RebuildByOperator step, OperatorRebuildRequest request) {
-        if (!request.isActive()) {
+    @Override
+    public boolean prepareGap(Step current, StepContext context) {
+        if (!(current instanceof RebuildByOperator step)) {
+            return true;
+        }
+        try {
+            OperatorRebuildRequest request = OperatorRebuildRequest.of(
+                    KubernetesSides.of(context.cluster(), kubernetesClients), step.datacenter());
+            return !isRunning(request, request.findTask());
+        } catch (KubernetesException e) {
+            return false;
+        }
+    }
+
+    /** The operator starts each pod's rebuild by itself, so its whole task counts as one stream. */
+    private static boolean isRunning(OperatorRebuildRequest request, Optional<RebuildTask> task) {
+        return task.map(found -> !found.hasEnded()).orElseGet(request::isActive);
+    }
+
+    private static Outcome requestRebuild(RebuildByOperator step, OperatorRebuildRequest request, StreamGate streams) {
+        if (!request.isActive() && streams.requestStart().isPresent()) {
             request.submit(step.source(), step.replicas());
         }
         String error = request.side()

@@ -2,16 +2,21 @@ package io.convoy.engine.k8ssandra.rebuild;
 
 import io.convoy.engine.k8ssandra.client.ApiErrorPolicy;
 import io.convoy.engine.k8ssandra.client.KubernetesClients;
+import io.convoy.engine.k8ssandra.client.KubernetesException;
 import io.convoy.engine.k8ssandra.client.KubernetesSide;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
 import io.convoy.engine.k8ssandra.model.CassandraDatacenter.PodNode;
 import io.convoy.engine.k8ssandra.model.K8ssandraDatacenter;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.run.StepMemory;
+import io.convoy.migration.execution.run.StreamGate;
+import io.convoy.migration.execution.steps.GapCheck;
 import io.convoy.migration.plan.model.KubernetesStep.RebuildPods;
+import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
@@ -21,13 +26,17 @@ import java.util.TreeMap;
 
 /**
  * Rebuilds the pods of a datacenter one rack at a time, with asynchronous jobs of the Management API. A pod's rebuild
- * is started again if it failed or if the pod no longer knows the job, as happens after a restart.
+ * is started again if it failed or if the pod no longer knows the job, as happens after a restart. A job
+ * cannot be divided, so the gaps for schema changes lie between racks.
  */
 @Singleton
-final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHandler.PodJobs> {
+final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHandler.PodJobs>, GapCheck {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final String COMPLETED = "COMPLETED";
+
+    /** A copy of the step's memory, for the gaps of a run that is not being polled. */
+    private static final NoteKey<PodJobs> JOBS = new NoteKey<>("rebuild-jobs", PodJobs.class);
 
     private final KubernetesClients kubernetesClients;
 
@@ -49,15 +58,44 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
             Map<String, String> jobs =
                     new TreeMap<>(memory.get().map(PodJobs::byPod).orElse(Map.of()));
             try {
-                return rebuildNextRack(step, ManagementApiJobs.of(side, datacenter), pods, jobs);
+                return rebuildNextRack(step, ManagementApiJobs.of(side, datacenter), pods, jobs, context.streams());
             } finally {
                 memory.set(new PodJobs(jobs));
+                context.notes().put(JOBS.child(context.step()), new PodJobs(jobs));
+                context.streams().reportRunning(!jobs.values().stream().allMatch(COMPLETED::equals));
             }
         });
     }
 
+    /** A job can wait in its pod's queue before it streams. */
+    @Override
+    public boolean prepareGap(Step current, StepContext context) {
+        if (!(current instanceof RebuildPods step)) {
+            return true;
+        }
+        Map<String, String> jobs = context.notes()
+                .find(JOBS.child(context.step()))
+                .map(PodJobs::byPod)
+                .orElse(Map.of());
+        try {
+            KubernetesSide side =
+                    KubernetesSides.of(context.cluster(), kubernetesClients).target();
+            K8ssandraDatacenter datacenter = side.requireDatacenter(step.datacenter());
+            ManagementApiJobs api = ManagementApiJobs.of(side, datacenter);
+            return side.listPods(datacenter).stream()
+                    .flatMap(pod -> Optional.ofNullable(jobs.get(pod.pod()))
+                            .filter(id -> !id.equals(COMPLETED))
+                            .flatMap(id -> api.findJob(pod, id))
+                            .stream())
+                    .allMatch(job ->
+                            job.status().equals(COMPLETED) || job.status().equals("ERROR"));
+        } catch (KubernetesException e) {
+            return false;
+        }
+    }
+
     private static Outcome rebuildNextRack(
-            RebuildPods step, ManagementApiJobs api, List<PodNode> pods, Map<String, String> jobs) {
+            RebuildPods step, ManagementApiJobs api, List<PodNode> pods, Map<String, String> jobs, StreamGate streams) {
         List<PodNode> unfinishedPods = pods.stream()
                 .filter(pod -> !COMPLETED.equals(jobs.get(pod.pod())))
                 .toList();
@@ -72,7 +110,10 @@ final class RebuildPodsHandler implements StepHandler<RebuildPods, RebuildPodsHa
             Optional<ManagementApiJobs.JobStatus> job =
                     Optional.ofNullable(jobs.get(pod.pod())).flatMap(id -> api.findJob(pod, id));
             if (job.isEmpty()) {
-                jobs.put(pod.pod(), api.startRebuild(pod, step.source()));
+                jobs.remove(pod.pod());
+                if (streams.requestStart().isPresent()) {
+                    jobs.put(pod.pod(), api.startRebuild(pod, step.source()));
+                }
             } else if (job.get().status().equals(COMPLETED)) {
                 jobs.put(pod.pod(), COMPLETED);
             } else if (job.get().status().equals("ERROR")) {

@@ -11,6 +11,8 @@ public interface OrderedCheck {
     enum Stage {
         /** Decides whether the run's record can be trusted, on which all other checks rely. */
         RECORD,
+        /** Lifts or sets the schema freeze, on which a later check that streams relies. */
+        FREEZE,
         /** Reads the cluster's present state, such as its clients or its pending hints. */
         STATE,
         /** Compares data, which takes long and is in vain while the state is wrong. */

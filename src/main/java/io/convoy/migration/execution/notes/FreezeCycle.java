@@ -7,13 +7,26 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 
 /**
- * The alternation of schema freezes and gaps during one rebuild step. In a gap nothing streams, and jobs get permits.
+ * The alternation of streams and schema changes. In a gap nothing streams, and jobs get permits. Each step under a run's
+ * schema freeze has its own cycle. Repairs outside that freeze set no guardrails, and refuse permits only while they renew a
+ * lease.
  *
  * @param since when the freeze or the gap began
  * @param until for a freeze, when the next gap is due; for a gap, its earliest end
  * @param fraction the share of the data that had been copied when the gap began, if it is known
+ * @param leasedUntil for repairs outside a schema freeze, when their lease ends or has ended
  */
-public record FreezeCycle(Phase phase, Instant since, Instant until, OptionalDouble fraction) {
+public record FreezeCycle(
+        Phase phase, Instant since, Instant until, OptionalDouble fraction, Optional<Instant> leasedUntil) {
+
+    /** The name of the cycle that all repairs of a run share outside its schema freeze. */
+    public static final StepId REPAIRS = new StepId("repairs");
+
+    /** The name of the cycle of the repair after a run. */
+    public static final StepId AFTERCARE = new StepId("aftercare");
+
+    /** The time in which a repair command normally ends, with its streams. */
+    public static final Duration LEASE_TIME = Duration.ofMinutes(15);
 
     private static final NoteKey<FreezeCycle> KEY = new NoteKey<>("freeze-cycle", FreezeCycle.class);
 
@@ -26,13 +39,17 @@ public record FreezeCycle(Phase phase, Instant since, Instant until, OptionalDou
     /** The wind-down and the gap each take the longest freeze divided by this number. */
     private static final int IDLE_DIVISOR = 40;
 
-    /** What the rebuild may do. */
+    /** Whether data may be streamed. */
     public enum Phase {
         /** The schema is frozen, and data may be streamed. */
         FROZEN,
         GAP,
         /** The gap is over, but the freeze is not in effect again yet. */
         FREEZING
+    }
+
+    public FreezeCycle(Phase phase, Instant since, Instant until, OptionalDouble fraction) {
+        this(phase, since, until, fraction, Optional.empty());
     }
 
     public static Optional<FreezeCycle> find(RunNotes notes, StepId step) {
@@ -73,11 +90,34 @@ public record FreezeCycle(Phase phase, Instant since, Instant until, OptionalDou
         return new FreezeCycle(Phase.GAP, now, max(now, until).plus(gapOf(longestFreeze)), copied);
     }
 
-    public FreezeCycle endGap() {
-        return new FreezeCycle(Phase.FREEZING, since, until, fraction);
+    /** Stops the granting of permits. The freeze begins when the open ones have ended. */
+    public static FreezeCycle requestFreeze(OptionalDouble copied, Instant now) {
+        return new FreezeCycle(Phase.FREEZING, now, now, copied);
     }
 
-    /** Returns how long a rebuild call that starts now should take at most. It is zero when no call may start. */
+    /** Lets the streams continue for about a tenth of the longest freeze, because the gap cannot begin. */
+    public FreezeCycle postponeGap(Duration longestFreeze, Instant now) {
+        return withUntil(now.plus(windDownOf(longestFreeze).multipliedBy(5)));
+    }
+
+    public FreezeCycle withUntil(Instant end) {
+        return new FreezeCycle(phase, since, end, fraction, leasedUntil);
+    }
+
+    public FreezeCycle withLeaseUntil(Instant end) {
+        return new FreezeCycle(phase, since, until, fraction, Optional.of(end));
+    }
+
+    public boolean isLeasedAt(Instant time) {
+        return leasedUntil.filter(time::isBefore).isPresent();
+    }
+
+    /** Returns whether the repairs have rested for so long that the next one begins a new cycle. */
+    public boolean isOver(Duration longestFreeze, Instant now) {
+        return !now.isBefore(until) && !isLeasedAt(now.minus(gapOf(longestFreeze)));
+    }
+
+    /** Returns how long a call that starts now should take at most. It is zero when no call may start. */
     public Duration findCallTime(Duration longestFreeze, Instant now) {
         Duration remaining = Duration.between(now, until);
         if (phase != Phase.FROZEN || remaining.compareTo(windDownOf(longestFreeze)) <= 0) {
@@ -111,7 +151,7 @@ public record FreezeCycle(Phase phase, Instant since, Instant until, OptionalDou
         return first.compareTo(second) <= 0 ? first : second;
     }
 
-    private static NoteKey<FreezeCycle> keyOf(StepId step) {
+    public static NoteKey<FreezeCycle> keyOf(StepId step) {
         return KEY.child(step);
     }
 }

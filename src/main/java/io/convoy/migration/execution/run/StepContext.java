@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param notes the data that the run stores across its steps
  * @param proof what the deletion guards have proven in this poll
  * @param windDown whether the handler must start nothing new
+ * @param streams decides whether this poll may start streams
  */
 public record StepContext(
         RunId run,
@@ -32,9 +33,10 @@ public record StepContext(
         Optional<String> confirmation,
         RunNotes notes,
         DeletionProof proof,
-        WindDown windDown) {
+        WindDown windDown,
+        StreamGate streams) {
 
-    /** Creates a context in which nothing may be deleted. */
+    /** Creates a context in which nothing may be deleted or streamed. */
     public StepContext(
             RunId run,
             StepId step,
@@ -56,23 +58,73 @@ public record StepContext(
                 confirmation,
                 notes,
                 DeletionProof.NONE,
-                WindDown.notRequested());
+                WindDown.notRequested(),
+                StreamGate.CLOSED);
     }
 
     public StepContext withProof(DeletionProof newProof) {
         return new StepContext(
-                run, step, direction, cluster, attempt, now, attemptStarted, confirmation, notes, newProof, windDown);
+                run,
+                step,
+                direction,
+                cluster,
+                attempt,
+                now,
+                attemptStarted,
+                confirmation,
+                notes,
+                newProof,
+                windDown,
+                streams);
+    }
+
+    public StepContext withStreams(StreamGate gate) {
+        return new StepContext(
+                run,
+                step,
+                direction,
+                cluster,
+                attempt,
+                now,
+                attemptStarted,
+                confirmation,
+                notes,
+                proof,
+                windDown,
+                gate);
     }
 
     public StepContext withWindDown(WindDown newWindDown) {
         return new StepContext(
-                run, step, direction, cluster, attempt, now, attemptStarted, confirmation, notes, proof, newWindDown);
+                run,
+                step,
+                direction,
+                cluster,
+                attempt,
+                now,
+                attemptStarted,
+                confirmation,
+                notes,
+                proof,
+                newWindDown,
+                streams);
     }
 
     /** Returns the context for work within a step to which the operator's confirmation does not refer. */
     public StepContext withoutConfirmation() {
         return new StepContext(
-                run, step, direction, cluster, attempt, now, attemptStarted, Optional.empty(), notes, proof, windDown);
+                run,
+                step,
+                direction,
+                cluster,
+                attempt,
+                now,
+                attemptStarted,
+                Optional.empty(),
+                notes,
+                proof,
+                windDown,
+                streams);
     }
 
     /** Reports what the step has left to copy, for the plot of the copy rate. */

@@ -11,6 +11,7 @@ import io.convoy.migration.execution.guard.HandlerDecorator;
 import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.guard.StepPrecondition;
+import io.convoy.migration.execution.guard.StreamSupervisor;
 import io.convoy.migration.execution.guard.WatcherFindings;
 import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.StepOverride;
@@ -61,6 +62,7 @@ public class Runner {
     private final HandlerDecorator decorator;
     private final DeletionGuards guards;
     private final RunWatchers watchers;
+    private final StreamSupervisor streams;
     private final InventoryStore inventory;
     private final StepLog stepLog = new StepLog();
     private final Clock clock;
@@ -76,6 +78,7 @@ public class Runner {
             HandlerDecorator decorator,
             DeletionGuards guards,
             RunWatchers watchers,
+            StreamSupervisor streams,
             InventoryStore inventory,
             Clock clock) {
         this.ledger = ledger;
@@ -85,6 +88,7 @@ public class Runner {
         this.decorator = decorator;
         this.guards = guards;
         this.watchers = watchers;
+        this.streams = streams;
         this.inventory = inventory;
         this.clock = clock;
     }
@@ -134,15 +138,8 @@ public class Runner {
         try {
             StepContext context = createContext(claimedStep);
             Position position = Position.of(claimedStep.run(), claimedStep.plan());
-            Outcome outcome = preconditions.stream()
-                    .filter(precondition -> claimedStep.override().isEmpty() || precondition.isMandatory(position))
-                    .flatMap(precondition -> precondition.check(position, context).stream())
-                    .findFirst()
-                    .orElseGet(() -> guards.runIfSafe(
-                            claimedStep.step(),
-                            position,
-                            context,
-                            provenContext -> advanceStep(claimedStep, position, provenContext)));
+            Outcome outcome = streams.supervise(
+                    position, context, gatedContext -> checkAndAdvance(claimedStep, position, gatedContext));
             return new PollResult(outcome, watchers.watch(position, context));
         } catch (RuntimeException e) {
             if (DatabaseFailure.findIn(e).isPresent()) {
@@ -166,6 +163,18 @@ public class Runner {
         return NetworkStatus.listConfirmed(claimedStep.notes()).isEmpty()
                 ? new Outcome.PollFailed(describeException(e))
                 : new Outcome.Blocked(RunCode.NODES_UNREADABLE, String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
+    }
+
+    private Outcome checkAndAdvance(ClaimedStep claimedStep, Position position, StepContext context) {
+        return preconditions.stream()
+                .filter(precondition -> claimedStep.override().isEmpty() || precondition.isMandatory(position))
+                .flatMap(precondition -> precondition.check(position, context).stream())
+                .findFirst()
+                .orElseGet(() -> guards.runIfSafe(
+                        claimedStep.step(),
+                        position,
+                        context,
+                        provenContext -> advanceStep(claimedStep, position, provenContext)));
     }
 
     private Outcome advanceStep(ClaimedStep claimedStep, Position position, StepContext context) {

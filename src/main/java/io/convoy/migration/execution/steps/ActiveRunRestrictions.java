@@ -12,13 +12,15 @@ import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.migration.schema.permits.RunRestrictions;
 import jakarta.enterprise.context.ApplicationScoped;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Denies client jobs permission to change a cluster's schema while its run streams data or removes a datacenter. {@link
- * SchemaWindows} defines these periods.
+ * SchemaWindows} defines these periods. A repair at any other time, also after the run, holds the lease of a {@link FreezeCycle}.
  */
 @ApplicationScoped
 class ActiveRunRestrictions implements RunRestrictions {
@@ -26,8 +28,10 @@ class ActiveRunRestrictions implements RunRestrictions {
     private final RunStore store;
     private final RunPlanSource plans;
     private final NoteStore notes;
+    private final Clock clock;
 
-    ActiveRunRestrictions(RunStore store, RunPlanSource plans, NoteStore notes) {
+    ActiveRunRestrictions(RunStore store, RunPlanSource plans, NoteStore notes, Clock clock) {
+        this.clock = clock;
         this.notes = notes;
         this.store = store;
         this.plans = plans;
@@ -36,11 +40,26 @@ class ActiveRunRestrictions implements RunRestrictions {
     @Override
     public Optional<Restriction> findRestriction(ClusterName cluster) {
         try {
-            return store.findActiveRun(cluster).flatMap(this::findRestriction);
+            return store.findActiveRun(cluster).flatMap(this::findRestriction).or(() -> findRepair(cluster));
         } catch (Refusal | IllegalArgumentException e) {
             return restrictWithoutGap(
                     "Convoy cannot read the cluster's run or its plan, so it does not know whether schema changes are safe");
         }
+    }
+
+    private Optional<Restriction> findRepair(ClusterName cluster) {
+        return notes
+                .listByCluster(
+                        cluster,
+                        List.of(FreezeCycle.keyOf(FreezeCycle.REPAIRS), FreezeCycle.keyOf(FreezeCycle.AFTERCARE)))
+                .stream()
+                .filter(cycle -> cycle.isLeasedAt(clock.instant()))
+                .findFirst()
+                .map(cycle -> new Restriction(
+                        "Convoy is repairing data",
+                        cycle.phase() == FreezeCycle.Phase.FROZEN
+                                ? Optional.of(new NextGap(cycle.until(), false))
+                                : Optional.empty()));
     }
 
     /** Returns why the run's current step rules out schema changes, if it does. */
@@ -80,10 +99,9 @@ class ActiveRunRestrictions implements RunRestrictions {
     }
 
     private Optional<FreezeCycle> findCycle(Run run, Position position) {
-        return SchemaWindows.findLongestFreeze(position)
-                .flatMap(longest -> FreezeCycle.find(
-                        notes.open(run.id()),
-                        position.plan().steps().get(position.step()).id()));
+        return FreezeCycle.find(
+                notes.open(run.id()),
+                position.plan().steps().get(position.step()).id());
     }
 
     private boolean hasBegun(Run run, Position position) {
@@ -93,6 +111,9 @@ class ActiveRunRestrictions implements RunRestrictions {
 
     @Override
     public List<ClusterName> listClustersWithRuns() {
-        return store.listClustersWithActiveRun();
+        return Stream.concat(
+                        store.listClustersWithActiveRun().stream(),
+                        notes.listClustersWith(FreezeCycle.keyOf(FreezeCycle.AFTERCARE)).stream())
+                .toList();
     }
 }

@@ -1,14 +1,21 @@
 package io.convoy.migration.execution.steps;
 
+import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.Step;
+import java.util.List;
 
-/** The part of a gap in the schema freeze that needs the cluster's nodes. */
+/** What a kind of step must check or record before a gap, beyond the nodes' own reports of their streams. */
 public interface GapCheck {
 
     /**
-     * Returns whether the step is of this check's kind, and streams nothing until its handler is called again. If so, it
+     * Returns false if the step is of this check's kind, and may stream before its handler is called again. Otherwise it
      * has recorded in the context's notes whatever the handler must then know about the gap.
      */
     boolean prepareGap(Step step, StepContext context);
+
+    static boolean prepareAll(List<GapCheck> checks, Position position, StepContext context) {
+        return position.findCurrentStep().stream()
+                .allMatch(step -> checks.stream().allMatch(check -> check.prepareGap(step, context)));
+    }
 }

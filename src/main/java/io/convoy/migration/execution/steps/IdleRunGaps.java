@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Lifts the schema freeze of a rebuild that is not being polled, because its run is paused, stopped or outside its
+ * Lifts the schema freeze of a run that is not being polled, because it is paused, stopped or outside its
  * maintenance window. The calls that it has started end first.
  */
 @Singleton
@@ -52,10 +52,10 @@ class IdleRunGaps {
         this.clock = clock;
     }
 
-    /** Begins a gap and releases the run's freeze, if the run is idle at a rebuild whose streams have ended. */
+    /** Begins a gap and releases the run's freeze, if the run is idle and its streams have ended. */
     void releaseIfIdle(Cluster cluster, RunId id, Position position) {
-        SchemaWindows.findLongestFreeze(position)
-                .flatMap(longest -> readRun(id))
+        readRun(id)
+                .filter(run -> position.direction() == RunState.Direction.FORWARD)
                 .filter(run -> Position.of(run, position.plan()).isSameAs(position) && isIdle(run))
                 .filter(run -> beginGap(cluster, run, position))
                 .ifPresent(run -> freezes.releaseIf(
@@ -90,9 +90,7 @@ class IdleRunGaps {
                 .isEmpty()) {
             StepContext context = new StepContext(
                     run.id(), stepId, position.direction(), cluster, 1, now, now, Optional.empty(), notes);
-            if (gapChecks.stream()
-                    .noneMatch(
-                            check -> check.prepareGap(position.findCurrentStep().orElseThrow(), context))) {
+            if (!freezes.readStreamActivity(cluster).isQuiet() || !GapCheck.prepareAll(gapChecks, position, context)) {
                 return false;
             }
             FreezeCycle.beginIdleGap(now).saveTo(notes, stepId);

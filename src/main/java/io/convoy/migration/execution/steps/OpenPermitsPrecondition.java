@@ -1,18 +1,11 @@
 package io.convoy.migration.execution.steps;
 
-import io.convoy.common.base.ClusterName;
-import io.convoy.migration.execution.condition.RunCode;
+import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
-import io.convoy.migration.schema.freeze.FreezeProgress;
-import io.convoy.migration.schema.freeze.SchemaFreezes;
-import io.convoy.migration.schema.permits.Permit;
-import io.convoy.migration.schema.permits.SchemaPermits;
 import jakarta.inject.Singleton;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,14 +16,15 @@ import java.util.Optional;
 @Singleton
 class OpenPermitsPrecondition implements StepPrecondition {
 
-    private final SchemaFreezes freezes;
-    private final SchemaPermits permits;
     private final FreezeGaps gaps;
 
-    OpenPermitsPrecondition(SchemaFreezes freezes, SchemaPermits permits, FreezeGaps gaps) {
-        this.freezes = freezes;
-        this.permits = permits;
+    OpenPermitsPrecondition(FreezeGaps gaps) {
         this.gaps = gaps;
+    }
+
+    @Override
+    public OrderedCheck.Stage stage() {
+        return OrderedCheck.Stage.FREEZE;
     }
 
     /**
@@ -43,27 +37,17 @@ class OpenPermitsPrecondition implements StepPrecondition {
      */
     @Override
     public Optional<Outcome> check(Position position, StepContext context) {
-        ClusterName cluster = context.cluster().name();
+        Optional<Outcome.Waiting> wait = Optional.empty();
         if (SchemaWindows.reliesOnFreeze(position)) {
-            Optional<Outcome> gap = gaps.keepGapOpen(position, context);
-            if (gap.isPresent()) {
-                return gap;
-            }
-            // The freeze exists already, unless a gap has ended or an operator has skipped the step that sets it. In
-            // the latter case, a background job enforces it on the reachable nodes.
-            freezes.requestFreeze(cluster, context.run(), "Run " + context.run() + " streams data to a new datacenter");
-        } else if (!SchemaWindows.isDatacenterLeaving(position, true)) {
-            return Optional.empty();
+            CycleScope scope = CycleScope.of(position, context);
+            // A step that plans no gaps gets its cycle when it first asks to stream.
+            wait = SchemaWindows.findLongestFreeze(position).isPresent()
+                            || scope.findCycle().isPresent()
+                    ? gaps.awaitFreeze(scope)
+                    : gaps.requestFreeze(scope);
+        } else if (SchemaWindows.isDatacenterLeaving(position, true)) {
+            wait = gaps.awaitPermits(context.cluster().name());
         }
-        List<Permit> openPermits = permits.listOpenAfterPendingGrants(cluster);
-        if (openPermits.isEmpty()) {
-            return gaps.beginFreeze(position, context);
-        }
-        // A client's permit to change the schema may last longer than the step's time limit.
-        String detail = new FreezeProgress.WaitingForPermits(openPermits).describe()
-                + ". The run continues by itself. To end a permit whose job has stopped, send DELETE /api/v1/clusters/"
-                + cluster + "/schema-permits/" + openPermits.get(0).id();
-        return Optional.of(new Outcome.Waiting(Progress.unmeasured(detail), FreezeSchemaHandler.POLL_INTERVAL, true)
-                .addCondition(RunCode.SCHEMA_PERMIT_OPEN.toCondition(detail)));
+        return wait.map(Outcome.class::cast);
     }
 }

@@ -42,17 +42,15 @@ final class SchemaWindows {
                         .anyMatch(step -> step.traits().has(Flag.FREEZES_SCHEMA));
     }
 
-    /** Returns the longest freeze, if the current step leaves gaps in the freeze. */
+    /** Returns the longest freeze, if the current step states one. */
     static Optional<Duration> findLongestFreeze(Position position) {
-        return findGaps(position).map(StepTrait.LeavesGaps::longestFreeze);
-    }
 
-    static Optional<StepTrait.LeavesGaps> findGaps(Position position) {
         return position.plan()
                 .outline()
                 .traitsAt(position.step())
                 .find(StepTrait.LeavesGaps.class)
-                .filter(gaps -> position.direction() == Direction.FORWARD);
+                .filter(gaps -> position.direction() == Direction.FORWARD)
+                .map(StepTrait.LeavesGaps::longestFreeze);
     }
 
     /**

@@ -110,7 +110,7 @@ public final class JsonNotes implements RunNotes {
         return current;
     }
 
-    private static <N> N read(String json, Class<N> type) {
+    static <N> N read(String json, Class<N> type) {
         try {
             return JsonStepMemory.read(json, type).orElseThrow();
         } catch (JsonProcessingException e) {

@@ -1,9 +1,12 @@
 package io.convoy.migration.execution.store;
 
+import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.RunId;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.quarkus.hibernate.orm.panache.PanacheRepositoryBase;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -23,6 +26,30 @@ public class NoteStore implements PanacheRepositoryBase<NoteRow, NoteRow.Key> {
     Map<String, String> readByPrefix(RunId run, String prefix) {
         return list("key.run = ?1 and locate(?2, key.name) = 1", run.value(), prefix).stream()
                 .collect(Collectors.toMap(row -> row.key.name(), row -> row.note));
+    }
+
+    /** Lists the notes with these keys of all runs of the cluster, in the caller's transaction. */
+    public <N extends Record> List<N> listByCluster(ClusterName cluster, List<NoteKey<N>> keys) {
+        return list(
+                        "key.name in ?1 and key.run in (select r.id from RunRow r where r.cluster = ?2)",
+                        keys.stream().map(NoteKey::text).toList(),
+                        cluster.value())
+                .stream()
+                .map(row -> JsonNotes.read(row.note, keys.get(0).type()))
+                .toList();
+    }
+
+    /** Lists the clusters of which a run has the note, in the caller's transaction. */
+    public List<ClusterName> listClustersWith(NoteKey<?> key) {
+        return getEntityManager()
+                .createQuery(
+                        "select r.cluster from RunRow r, NoteRow n where n.key.run = r.id and n.key.name = ?1",
+                        String.class)
+                .setParameter(1, key.text())
+                .getResultList()
+                .stream()
+                .map(ClusterName::new)
+                .toList();
     }
 
     /** Writes the changes in the caller's transaction. */

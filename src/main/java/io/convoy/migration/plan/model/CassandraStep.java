@@ -262,7 +262,7 @@ public sealed interface CassandraStep extends Step {
                             Flag.COPIES_DATA,
                             new StepTrait.Rebuilds(datacenter),
                             new StepTrait.Throttled(bytesPerSecond))
-                    .with(longestFreeze.map(longest -> new StepTrait.LeavesGaps(longest, false)));
+                    .with(longestFreeze.map(StepTrait.LeavesGaps::new));
         }
     }
 
@@ -280,7 +280,7 @@ public sealed interface CassandraStep extends Step {
 
         @Override
         public StepTraits traits() {
-            return StepTraits.NONE.with(longestFreeze.map(longest -> new StepTrait.LeavesGaps(longest, true)));
+            return StepTraits.NONE.with(longestFreeze.map(StepTrait.LeavesGaps::new));
         }
     }
 

@@ -64,12 +64,8 @@ public sealed interface StepTrait {
      */
     record Throttled(Optional<Long> planned) implements StepTrait {}
 
-    /**
-     * The step pauses regularly, so that the schema can change.
-     *
-     * @param continuesFreeze whether the time for which earlier steps have frozen the schema counts towards its first pause
-     */
-    record LeavesGaps(Duration longestFreeze, boolean continuesFreeze) implements StepTrait {}
+    /** The step pauses regularly, so that the schema can change. */
+    record LeavesGaps(Duration longestFreeze) implements StepTrait {}
 
     /** The step stops or starts one service instead of the cluster's other clients. */
     record SwitchesService(KafkaService.Kind kind, String name) implements StepTrait {}

@@ -86,7 +86,7 @@ public final class TargetKeys implements PlanCheck {
                             target -> target.clients().longestFreeze().isPresent())
                     .used(ALWAYS, CASSANDRA)
                     .used(IF_CONSISTENT_REBUILD, K8SSANDRA)
-                    .otherwise("Only Convoy's own rebuild can pause for schema changes.", REMOVE),
+                    .otherwise("Only Convoy's own rebuild can pause in time for schema changes.", REMOVE),
             TargetKey.of(
                             "longestDowntime",
                             target -> target.clients().longestDowntime().isPresent())

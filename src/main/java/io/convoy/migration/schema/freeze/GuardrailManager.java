@@ -38,6 +38,10 @@ class GuardrailManager {
         return requireGuard(cluster).readGuardrails(cluster);
     }
 
+    StreamActivity readStreamActivity(Cluster cluster) {
+        return requireGuard(cluster).readStreamActivity(cluster);
+    }
+
     /** Stores the original settings of every reachable node, and only then makes the nodes refuse drops. */
     List<NodeGuardrails> enforceFreeze(Cluster cluster, RunId run) {
         SchemaGuard guard = requireGuard(cluster);

@@ -95,6 +95,10 @@ public class SchemaFreezes {
                 .toList();
     }
 
+    public StreamActivity readStreamActivity(Cluster cluster) {
+        return guardrails.readStreamActivity(cluster);
+    }
+
     /** Returns the freezes of all runs, ordered by cluster. */
     public List<SchemaFreeze> listActive() {
         return ledger.listFreezes();

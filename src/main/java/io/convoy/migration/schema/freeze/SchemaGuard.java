@@ -21,6 +21,11 @@ public interface SchemaGuard {
     /** Returns the current guardrails of every node, without changing them. */
     List<NodeGuardrails> readGuardrails(Cluster cluster);
 
+    /** Asks the nodes whether they stream. A cluster that cannot be read is {@link StreamActivity#UNKNOWN}. */
+    default StreamActivity readStreamActivity(Cluster cluster) {
+        return StreamActivity.UNKNOWN;
+    }
+
     /** Returns the permissions that a freeze must revoke because the cluster has no guardrails; otherwise none. */
     default List<DropGrant> listDropGrants(Cluster cluster) {
         return List.of();

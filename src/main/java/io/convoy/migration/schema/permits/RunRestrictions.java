@@ -9,8 +9,8 @@ import java.util.Optional;
 public interface RunRestrictions {
 
     /**
-     * Returns why the current step of the cluster's run rules out schema changes; empty if there is no such run or
-     * step. Joins the caller's transaction.
+     * Returns why the current step of the cluster's run, or a repair, rules out schema changes.
+     * Joins the caller's transaction.
      */
     Optional<Restriction> findRestriction(ClusterName cluster);
 
@@ -29,8 +29,7 @@ public interface RunRestrictions {
     record NextGap(Instant dueAt, boolean isExpected) {}
 
     /**
-     * Lists the clusters with an active run, even if that run cannot be read. {@link #findRestriction} returns empty for all
-     * other clusters.
+     * Lists the clusters with an active run, even if that run cannot be read, and those with an unfinished repair after one.
      */
     List<ClusterName> listClustersWithRuns();
 }

@@ -43,7 +43,8 @@ public final class FastClock {
                                 realContext.confirmation(),
                                 realContext.notes(),
                                 realContext.proof(),
-                                WindDown.notRequested()),
+                                WindDown.notRequested(),
+                                realContext.streams()),
                         memory);
             }
 

@@ -16,9 +16,10 @@ import io.convoy.engine.cassandra.probe.CassandraSchemaGuard;
 import io.convoy.engine.cassandra.rebuild.RebuildHandler;
 import io.convoy.lab.cassandraclients.TestCql;
 import io.convoy.lab.nodes.TestLab;
-import io.convoy.migration.execution.notes.FreezeCycle;
 import io.convoy.migration.execution.notes.Measurement;
 import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
 import io.convoy.migration.schema.freeze.NodeGuardrails;
@@ -27,7 +28,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -95,25 +95,21 @@ final class SchemaFreezeScenarios {
         String target = move.newAddresses().get(0);
         try (CassandraRig convoy = new CassandraRig(TestLab.CLUSTER, move.oldAddresses())) {
             RebuildHandler handler = move.createRebuildHandler(convoy);
-            freezeFor(Duration.ofHours(1), convoy);
+            Optional<Duration> callTime = step.longestFreeze().map(longest -> longest.dividedBy(4));
+            convoy.streams().callTime = callTime;
             convoy.pollUntil(
                     handler,
                     step,
                     outcome -> isStreamingTo(outcome, target)
                             || !rig.readLocalIds("gap.t", target).isEmpty());
 
-            freezeFor(Duration.ZERO, convoy);
+            convoy.streams().callTime = Optional.empty();
             convoy.continueUntil(
-                    handler,
-                    step,
-                    outcome -> FreezeCycle.find(convoy.notes(), StepDriver.STEP)
-                                    .orElseThrow()
-                                    .phase()
-                            == FreezeCycle.Phase.GAP);
+                    handler, step, outcome -> !convoy.streams().isStreaming && beginGap(handler, step, convoy));
             assertThat(rig.readLocalIds("gap.t", target)).hasSizeBetween(1, RebuildTableFixture.ROWS_IN_FILES - 1);
             assertThat(executeAsApplication("TRUNCATE gap.t")).isEmpty();
 
-            freezeFor(Duration.ofHours(1), convoy);
+            convoy.streams().callTime = callTime;
             assertThat(convoy.continueUntil(handler, step, DatacenterMoveRig::hasStopped))
                     .isInstanceOf(Outcome.Done.class);
             assertThat(convoy.notes().listMeasurements())
@@ -128,10 +124,23 @@ final class SchemaFreezeScenarios {
         move.changeSchema("DROP KEYSPACE gap");
     }
 
-    private static void freezeFor(Duration time, CassandraRig convoy) {
+    private static boolean beginGap(RebuildHandler handler, RebuildDatacenter step, CassandraRig convoy) {
         Instant now = Instant.now();
-        new FreezeCycle(FreezeCycle.Phase.FROZEN, now, now.plus(time), OptionalDouble.empty())
-                .saveTo(convoy.notes(), StepDriver.STEP);
+        return !new CassandraSchemaGuard(convoy.connections())
+                        .readStreamActivity(convoy.cluster())
+                        .mayStream()
+                && handler.prepareGap(
+                        step,
+                        new StepContext(
+                                StepDriver.RUN,
+                                StepDriver.STEP,
+                                RunState.Direction.FORWARD,
+                                convoy.cluster(),
+                                1,
+                                now,
+                                now,
+                                Optional.empty(),
+                                convoy.notes()));
     }
 
     private void rebuildDuringAFreeze(String keyspace, String statement) {

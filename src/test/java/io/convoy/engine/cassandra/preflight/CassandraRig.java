@@ -32,6 +32,7 @@ import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.run.StepHandler;
+import io.convoy.migration.execution.run.TestStreams;
 import io.convoy.migration.plan.model.Step;
 import java.time.Duration;
 import java.util.HashSet;
@@ -93,6 +94,10 @@ public final class CassandraRig implements AutoCloseable {
 
     public RunNotes notes() {
         return driver.notes();
+    }
+
+    public TestStreams streams() {
+        return driver.streams;
     }
 
     public ClusterConnections clusterConnections() {

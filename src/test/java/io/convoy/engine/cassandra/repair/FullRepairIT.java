@@ -27,6 +27,7 @@ import io.convoy.lab.software.LoopbackDaemon;
 import io.convoy.migration.aftercare.AftercareSettings;
 import io.convoy.migration.aftercare.CheckResult;
 import io.convoy.migration.aftercare.PollSupersededException;
+import io.convoy.migration.execution.run.TestStreams;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.program.aftercare.InMemoryItemContext;
 import io.quarkus.runtime.configuration.MemorySize;
@@ -141,7 +142,7 @@ class FullRepairIT {
         plant("second", 1);
         Settings settings = new Settings(8 << 10, Duration.ofHours(1));
         RepairCheck check = new RepairCheck(
-                rig.connections(), new Settings(8 << 10, Duration.ZERO), name -> false, run -> JsonNotes.empty());
+                rig.connections(), new Settings(8 << 10, Duration.ZERO), new TestStreams(), run -> JsonNotes.empty());
         InMemoryItemContext context = new InMemoryItemContext(rig.cluster());
 
         context.withhold("Held");
@@ -155,7 +156,7 @@ class FullRepairIT {
                                 Optional.empty(),
                                 () -> new AdaptiveConcurrencyLimit(2, true),
                                 settings,
-                                name -> false)
+                                new TestStreams())
                         .run()
                         .detail())
                 .contains("rests");
@@ -226,7 +227,10 @@ class FullRepairIT {
             plant("reaped", 0);
             reaper.awaitReady();
             RepairCheck check = new RepairCheck(
-                    rig.connections(), new Settings(1 << 30, Duration.ZERO), name -> false, run -> JsonNotes.empty());
+                    rig.connections(),
+                    new Settings(1 << 30, Duration.ZERO),
+                    new TestStreams(),
+                    run -> JsonNotes.empty());
             InMemoryItemContext context = new InMemoryItemContext(withReaper(reaper.url()));
             assertThat(check.poll(context).detail()).contains("Reaper does not know the cluster");
             reaper.call("POST", "/cluster?seedHost=" + LAYOUT.addresses().get(0));
@@ -285,7 +289,7 @@ class FullRepairIT {
                         new RepairCheck(
                                 rig.connections(),
                                 new Settings(batchBytes, Duration.ZERO),
-                                name -> false,
+                                new TestStreams(),
                                 run -> JsonNotes.empty()),
                         new InMemoryItemContext(rig.cluster()));
                 printDuration("Convoy with batches of " + new ByteSize(batchBytes), start);

@@ -10,6 +10,7 @@ import io.convoy.migration.aftercare.AftercareSettings;
 import io.convoy.migration.aftercare.MovedCluster;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.run.TestStreams;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.program.aftercare.InMemoryItemContext;
 import java.time.Duration;
@@ -24,7 +25,7 @@ class RepairCheckTest {
         MovedCluster cluster = new InMemoryItemContext(TestClusters.orders()).cluster();
         AftercareSettings settings = Stubs.create(AftercareSettings.class, (method, arguments) -> Duration.ofDays(7));
         try (FakeCassandraConnections connections = new FakeCassandraConnections(cluster.after())) {
-            RepairCheck check = new RepairCheck(connections, settings, name -> false, run -> notes);
+            RepairCheck check = new RepairCheck(connections, settings, new TestStreams(), run -> notes);
             assertThat(check.defineItems(cluster).get(0).instructions()).doesNotContain("reconciled");
 
             notes.put(

@@ -19,6 +19,7 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.run.StepMemory;
+import io.convoy.migration.execution.run.TestStreams;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import java.time.Duration;
@@ -41,10 +42,11 @@ class PartitionReconcilerTest {
     @AutoClose
     private final FakeCassandraConnections connections = new FakeCassandraConnections(CLUSTER);
 
+    private final TestStreams streams = new TestStreams();
     private final FakeRing ring = new FakeRing();
     private final RunNotes notes = JsonNotes.empty();
     private final VerifyDatacenterHandler handler =
-            new VerifyDatacenterHandler(connections, new InMemoryComparisonBaselines(), cluster -> true);
+            new VerifyDatacenterHandler(connections, new InMemoryComparisonBaselines());
     private final StepMemory<ComparisonMemory> memory = new StepMemory<>(Optional.of(new ComparisonMemory(
             Map.of(),
             Map.of(new TablePart("shop", "rows", new TokenSubrange(0, 99)), SampleSubrangeProgress.withDifferentRow()),
@@ -96,11 +98,12 @@ class PartitionReconcilerTest {
     }
 
     @Test
-    void noRepairStartsWhileAJobHasItsTurnAtTheEndOfTheLongestFreeze() {
-        assertThat(pollAndListRepairedDatacenters(NOON.plus(Duration.ofMinutes(110))))
-                .isEmpty();
-        assertThat(pollAndListRepairedDatacenters(NOON.plus(Duration.ofMinutes(121))))
-                .isNotEmpty();
+    void noRepairStartsWhileAJobHasItsTurn() {
+        streams.callTime = Optional.empty();
+        assertThat(pollAndListRepairedDatacenters(NOON)).isEmpty();
+
+        streams.callTime = Optional.of(Duration.ofMinutes(1));
+        assertThat(pollAndListRepairedDatacenters(NOON)).isNotEmpty();
     }
 
     private List<String> pollAndListRepairedDatacenters(Instant now) {
@@ -110,7 +113,16 @@ class PartitionReconcilerTest {
                 ring.repairStatus = MISMATCH;
             }
             StepContext context = new StepContext(
-                    StepDriver.RUN, StepDriver.STEP, Direction.FORWARD, CLUSTER, 1, now, now, Optional.empty(), notes);
+                            StepDriver.RUN,
+                            StepDriver.STEP,
+                            Direction.FORWARD,
+                            CLUSTER,
+                            1,
+                            now,
+                            now,
+                            Optional.empty(),
+                            notes)
+                    .withStreams(streams);
             assertThat(handler.advance(new VerifyDatacenter(NEW, OLD, List.of("shop")), context, memory))
                     .isInstanceOf(Outcome.Waiting.class);
         }

@@ -13,6 +13,7 @@ import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.execution.run.TestStreams;
 import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
 import java.io.IOException;
@@ -79,7 +80,8 @@ public final class InMemoryKubernetesClients implements KubernetesClients {
                 Optional.empty(),
                 JsonNotes.empty(),
                 TestProofs.EVERYTHING,
-                WindDown.notRequested());
+                WindDown.notRequested(),
+                new TestStreams());
     }
 
     /** Returns the cluster {@code orders} of {@code inventory/k8ssandra.yaml}. */

@@ -12,6 +12,7 @@ import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.model.KubernetesAccess;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.execution.run.TestStreams;
 import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
 import java.nio.charset.StandardCharsets;
@@ -100,7 +101,8 @@ public final class ReferenceTopology implements KubernetesClients {
                 Optional.empty(),
                 JsonNotes.empty(),
                 TestProofs.EVERYTHING,
-                WindDown.notRequested());
+                WindDown.notRequested(),
+                new TestStreams());
     }
 
     private void addOperators(String context, boolean isControlPlane) {

@@ -10,6 +10,7 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StepDriver;
 import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.run.StepMemory;
+import io.convoy.migration.execution.run.TestStreams;
 import io.convoy.migration.execution.run.WindDown;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -62,7 +63,8 @@ public final class GuardedStep {
                 Optional.empty(),
                 notes,
                 TestProofs.EVERYTHING,
-                WindDown.notRequested());
+                WindDown.notRequested(),
+                new TestStreams());
     }
 
     /** Checks the guards as the engine does, and returns empty if it would call the step's handler. */

@@ -49,7 +49,8 @@ class FreezeCycleTest {
 
         assertThat(gap.until()).isEqualTo(freeze.until().plus(Duration.ofMinutes(3)));
         assertThat(gap.findCallTime(LONGEST, early)).isZero();
-        assertThat(gap.endGap().findCallTime(LONGEST, early)).isZero();
+        assertThat(FreezeCycle.requestFreeze(gap.fraction(), early).findCallTime(LONGEST, early))
+                .isZero();
     }
 
     @Test

@@ -157,6 +157,7 @@ public final class RunRig {
                         HandlerDecorator.NONE,
                         new DeletionGuards(List.of()),
                         new RunWatchers(List.of()),
+                        (position, context, poll) -> poll.apply(context),
                         inventory,
                         clock)
                 .poll(runLease());

@@ -29,6 +29,8 @@ public final class StepDriver {
 
     public static final StepId STEP = new StepId("step");
 
+    public final TestStreams streams = new TestStreams();
+
     private final Cluster cluster;
     private final PollLimits pollLimits;
     private final Predicate<RuntimeException> endsAttempt;
@@ -160,7 +162,8 @@ public final class StepDriver {
                 Optional.empty(),
                 notes,
                 TestProofs.EVERYTHING,
-                WindDown.notRequested());
+                WindDown.notRequested(),
+                streams);
         JsonStepMemory jsonMemory = new JsonStepMemory(memory);
         try {
             lastOutcome = handler.advance(

@@ -139,6 +139,7 @@ class WebhookRunTest {
                         decorator.advance(position, context, asksApplication ? () -> askApplication(context) : handler),
                 new DeletionGuards(List.of()),
                 new RunWatchers(List.of()),
+                (position, context, poll) -> poll.apply(context),
                 inventory,
                 clock);
         runs = new RunService(store, confirmations, plans, new RunCommands(store, triggers, guards, clock), clock);

@@ -17,6 +17,7 @@ import io.convoy.migration.plan.model.SamplePlans;
 import io.convoy.migration.plan.model.Undo;
 import io.convoy.migration.schema.freeze.FakeGuard;
 import io.convoy.migration.schema.freeze.SchemaFreezes;
+import io.convoy.migration.schema.freeze.StreamActivity;
 import io.quarkus.test.common.QuarkusTestResource;
 import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
@@ -61,6 +62,7 @@ class IdleRunGapsTest {
         rig.sendCommand(runs -> runs.pause(rig.run, RunRig.ANN));
         rig.pollOnce();
         guard.addNode(cluster.name(), "node-of-" + cluster.name(), true);
+        guard.setActivity(cluster.name(), StreamActivity.QUIET);
         freezes.requestFreeze(cluster.name(), rig.run, "a rebuild");
         freezes.enforce(cluster, rig.run);
     }
@@ -84,6 +86,13 @@ class IdleRunGapsTest {
     @Test
     void theFreezeStaysWhileANodeStreams() {
         assertFreezeStays(createGaps((step, context) -> false));
+    }
+
+    @Test
+    void theFreezeStaysWhileANodeRepairs() {
+        guard.setActivity(cluster.name(), new StreamActivity(true, false, true));
+
+        assertFreezeStays(createGaps((step, context) -> true));
     }
 
     @Test

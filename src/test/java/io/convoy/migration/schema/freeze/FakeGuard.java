@@ -28,6 +28,17 @@ public class FakeGuard implements SchemaGuard {
     private final Map<ClusterName, FreezeProtection> protections = new ConcurrentHashMap<>();
     private final Set<ClusterName> failingClusters = ConcurrentHashMap.newKeySet();
 
+    private final Map<ClusterName, StreamActivity> activities = new ConcurrentHashMap<>();
+
+    public void setActivity(ClusterName cluster, StreamActivity activity) {
+        activities.put(cluster, activity);
+    }
+
+    @Override
+    public StreamActivity readStreamActivity(Cluster cluster) {
+        return activities.getOrDefault(cluster.name(), StreamActivity.UNKNOWN);
+    }
+
     /** Makes the cluster one without guardrails. */
     public void setProtection(ClusterName cluster, FreezeProtection protection) {
         protections.put(cluster, protection);

@@ -1,0 +1,12 @@
+package io.convoy.migration.execution.guard;
+
+import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.StepContext;
+import java.util.function.Function;
+
+/** Gives a poll its {@link StreamGate}, and begins a gap for schema changes afterwards if one is due. */
+public interface StreamSupervisor {
+
+    Outcome supervise(Position position, StepContext context, Function<StepContext, Outcome> poll);
+}

@@ -1,0 +1,64 @@
+package io.convoy.migration.execution.steps;
+
+import io.convoy.common.base.RunId;
+import io.convoy.common.base.StepId;
+import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.MigrationTarget;
+import io.convoy.migration.execution.notes.FreezeCycle;
+import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.StepContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/**
+ * The {@link FreezeCycle} that applies to one poll.
+ *
+ * @param name the step that owns the cycle, {@link FreezeCycle#REPAIRS} or {@link FreezeCycle#AFTERCARE}
+ * @param continuesFreeze whether earlier steps have used a part of the first freeze
+ */
+record CycleScope(
+        Cluster cluster,
+        RunId run,
+        RunNotes notes,
+        StepId name,
+        Duration longestFreeze,
+        boolean continuesFreeze,
+        Instant now) {
+
+    static CycleScope of(Position position, StepContext context) {
+        boolean isFrozen = SchemaWindows.reliesOnFreeze(position);
+        return new CycleScope(
+                context.cluster(),
+                context.run(),
+                context.notes(),
+                isFrozen ? context.step() : FreezeCycle.REPAIRS,
+                SchemaWindows.findLongestFreeze(position)
+                        .orElseGet(() -> MigrationTarget.longestFreezeOf(context.cluster())),
+                isFrozen && position.plan().outline().isFrozenBefore(position.step() - 1),
+                context.now());
+    }
+
+    /** Returns whether the run's schema freeze protects the streams. Otherwise a lease does. */
+    boolean usesGuardrails() {
+        return !name.equals(FreezeCycle.REPAIRS) && !name.equals(FreezeCycle.AFTERCARE);
+    }
+
+    Optional<FreezeCycle> findCycle() {
+        return FreezeCycle.find(notes, name);
+    }
+
+    /** Saves the cycle, and renews its lease if it needs one. Whole minutes spare most polls a write. */
+    void save(FreezeCycle cycle) {
+        (usesGuardrails() || cycle.phase() == FreezeCycle.Phase.GAP
+                        ? cycle
+                        : cycle.withLeaseUntil(now.plus(FreezeCycle.LEASE_TIME).truncatedTo(ChronoUnit.MINUTES)))
+                .saveTo(notes, name);
+    }
+
+    Duration findCallTime() {
+        return findCycle().map(cycle -> cycle.findCallTime(longestFreeze, now)).orElse(Duration.ZERO);
+    }
+}
