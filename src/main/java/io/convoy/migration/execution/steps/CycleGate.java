@@ -83,7 +83,7 @@ final class CycleGate implements StreamGate {
 
     /** A poll that has not reached the streams leaves the latest of them time to appear on the nodes. */
     private boolean isGapDue(FreezeCycle cycle) {
-        return isReported || isRequested
+        return (isReported || isRequested)
                 ? wait.isEmpty() && scope.findCallTime().isZero()
                 : scope.now().isAfter(cycle.until().plus(IdleRunGaps.IDLE_TIME));
     }
