@@ -116,6 +116,14 @@ final class InMemoryRun implements RunTriggers {
         return current();
     }
 
+    boolean writeConditions(Run observed) {
+        boolean isCurrent = observed.epoch() == current().epoch();
+        if (isCurrent) {
+            insert(observed);
+        }
+        return isCurrent;
+    }
+
     long count(String query, Object... parameters) {
         return 1;
     }

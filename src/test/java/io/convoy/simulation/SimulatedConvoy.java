@@ -209,6 +209,7 @@ public final class SimulatedConvoy {
         Runnable check = () ->
                 execute(() -> monitor(() -> StandIns.call(get(beans.findType("DriftDetector")), "checkRun", id())));
         check.run();
+        execute(() -> get(Runner.class).observe(id()));
         if (tables.hasUnconfirmedDrift()) {
             VirtualTime.after(DRIFT_CONFIRMATION_DELAY, check);
         }

@@ -41,12 +41,11 @@ final class HintHistoryWatcher implements RunWatcher {
 
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        observeBetweenPolls(position, context);
+        readIfDue(position, context);
         return Optional.empty();
     }
 
-    @Override
-    public void observeBetweenPolls(Position position, StepContext context) {
+    private void readIfDue(Position position, StepContext context) {
         List<VerifyDatacenter> ahead = position.plan().steps().stream()
                 .skip(position.step())
                 .map(PlannedStep::apply)

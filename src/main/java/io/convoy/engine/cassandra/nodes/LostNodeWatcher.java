@@ -4,6 +4,7 @@ import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.preflight.DatacenterMigration;
 import io.convoy.engine.cassandra.ring.LostMember;
+import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.notes.LostNode;
@@ -32,7 +33,7 @@ final class LostNodeWatcher implements RunWatcher {
             return Optional.empty();
         }
         ClusterConnections cluster = connections.forCluster(context.cluster());
-        return cluster.listKnownMembers().stream()
+        return Ring.of(cluster, cluster.connectToAnyNode()).addresses().stream()
                 .filter(address -> LostNode.isLostAddress(
                         context.notes(), cluster.directory().toInventoryAddress(address)))
                 .filter(address -> LostMember.listIn(context.notes()).stream()

@@ -1,6 +1,5 @@
 package io.convoy.engine.kafka.guards;
 
-import io.convoy.engine.kafka.connection.ForeignCluster;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.twoclusters.MirrorHistory;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
@@ -13,12 +12,14 @@ import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.migration.plan.model.TwoClusterStep.MirrorTopics;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Updates the {@link MirrorHistory} in every step from the start of MirrorMaker until the source's deletion, so that a
@@ -68,13 +69,23 @@ public final class MirrorWatcher implements RunWatcher {
                 .isEmpty();
     }
 
+    private static Stream<String> listPlannedIds(Position position) {
+        return Stream.concat(
+                position.startedSteps(TwoClusterStep.FoundCluster.class).map(TwoClusterStep.FoundCluster::clusterId),
+                position.startedSteps(TwoClusterStep.CheckExistingCluster.class)
+                        .map(TwoClusterStep.CheckExistingCluster::clusterId));
+    }
+
     private void read(TwoClusterRun run, Position position, StepContext context) {
         context.notes().put(KEY, new NextReading(context.now().plus(INTERVAL_AFTER_FAILURE)));
-        if (ForeignCluster.find(context.notes()).isPresent()) {
+
+        ClusterContents destination = clusters.openSide(context, run.destination());
+        // No precondition checks the destination while the run rests, and another cluster would look like a damaged
+        // copy.
+        if (listPlannedIds(position).noneMatch(destination.readBrokers().clusterId()::equals)) {
             return;
         }
-        MirrorReading reading =
-                run.readMirror(clusters.openSide(context, run.source()), clusters.openSide(context, run.destination()));
+        MirrorReading reading = run.readMirror(clusters.openSide(context, run.source()), destination);
         MirrorHistory.observe(
                 reading, position.completedSteps(MirrorTopics.class).findAny().isEmpty(), context);
         Duration interval = MIN_INTERVAL.plus(

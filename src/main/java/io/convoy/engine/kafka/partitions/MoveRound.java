@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * One pass over the partitions that existed when it was planned. Partitions that are created later wait for the next
- * round, and after the last round for {@link LateReplicaWatcher}. Otherwise the step would never end on a cluster in
+ * round, and after the last round for {@link LateReplicaTask}. Otherwise the step would never end on a cluster in
  * which topics are created all the time.
  */
 record MoveRound(int number, boolean isPlanned) {

@@ -35,7 +35,6 @@ class DriftDetector implements DriftChecker {
     private final DriftCheckSettings settings;
     private final Clock clock;
     private final AmendmentService amendments;
-    private final BetweenPollsObserver observer;
 
     DriftDetector(
             @All List<DriftProbe> probes,
@@ -44,9 +43,7 @@ class DriftDetector implements DriftChecker {
             NoteStore notes,
             DriftCheckSettings settings,
             Clock clock,
-            AmendmentService amendments,
-            BetweenPollsObserver observer) {
-        this.observer = observer;
+            AmendmentService amendments) {
         this.notes = notes;
         this.probes = probes;
         this.ledger = ledger;
@@ -68,9 +65,6 @@ class DriftDetector implements DriftChecker {
                 proposeAmendment(run);
             }
         });
-        watched.ifPresent(found -> inventory
-                .find(found.run().cluster())
-                .ifPresent(cluster -> observer.observe(cluster, found.run(), found.position())));
     }
 
     /**

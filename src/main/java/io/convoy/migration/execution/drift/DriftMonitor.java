@@ -3,6 +3,7 @@ package io.convoy.migration.execution.drift;
 import io.convoy.common.base.RunId;
 import io.convoy.common.database.KeyedTasks;
 import io.convoy.common.database.KeyedTasksFactory;
+import io.convoy.migration.execution.runner.Runner;
 import io.convoy.migration.execution.store.AmendmentStore;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
@@ -11,7 +12,7 @@ import java.time.Clock;
 
 /**
  * Periodically starts the checks for drift that are due. Drift is a change made to a cluster outside its active
- * migration run.
+ * migration run. The same tasks observe the runs that rest, so that these never occupy a worker of those that move.
  */
 @ApplicationScoped
 class DriftMonitor {
@@ -22,6 +23,7 @@ class DriftMonitor {
     private final KeyedTasks<RunId> tasks;
     private final Clock clock;
     private final AmendmentStore amendments;
+    private final Runner runner;
 
     DriftMonitor(
             DriftLedger ledger,
@@ -29,7 +31,9 @@ class DriftMonitor {
             DriftCheckSettings settings,
             KeyedTasksFactory tasksFactory,
             Clock clock,
-            AmendmentStore amendments) {
+            AmendmentStore amendments,
+            Runner runner) {
+        this.runner = runner;
         this.ledger = ledger;
         this.detector = detector;
         this.settings = settings;
@@ -49,8 +53,15 @@ class DriftMonitor {
         });
         int freeSlots = settings.maxConcurrentChecks() - tasks.runningKeys().size();
         if (freeSlots > 0) {
-            ledger.claimDueRuns(freeSlots, clock.instant())
-                    .forEach(run -> tasks.submitIfIdle(run, () -> detector.checkRun(run)));
+            ledger.claimDueRuns(freeSlots, clock.instant()).forEach(run -> tasks.submitIfIdle(run, () -> check(run)));
+        }
+    }
+
+    private void check(RunId run) {
+        try {
+            detector.checkRun(run);
+        } finally {
+            runner.observe(run);
         }
     }
 }

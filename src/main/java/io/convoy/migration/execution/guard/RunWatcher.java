@@ -12,17 +12,12 @@ import java.util.Optional;
 public interface RunWatcher {
 
     /**
-     * Checks the cluster after every poll, including during rollbacks. An implementation must be cheap when it does not
+     * Checks the cluster after every poll, and about once a minute while the run rests. It must only read the cluster;
+     * work that changes it is a {@link BackgroundTask}. An implementation must be cheap when it does not
      * apply and must limit how often it reads the cluster. It keeps its observations in {@code context.notes()}, which
      * last for the whole run.
      *
      * @return a warning for the operator, created by {@link StepObjections#raise}, or empty if there is none. A watcher with work in progress returns {@link Outcome.Waiting}, so that a blocked step is polled in time for it.
      */
     Optional<Outcome> watch(Position position, StepContext context);
-
-    /**
-     * Continues observations that must have no gaps, also while a closed window or a hold keeps the step from being
-     * polled. It is called with each check for drift, and must only read the cluster.
-     */
-    default void observeBetweenPolls(Position position, StepContext context) {}
 }

@@ -7,13 +7,16 @@ import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
 import io.quarkus.arc.All;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jboss.logging.Logger;
 
 /**
- * Calls the {@link RunWatcher}s, whatever the current step is. A watcher observes the
+ * Calls the {@link BackgroundTask}s and the {@link RunWatcher}s, whatever the current step is. A watcher observes the
  * cluster across several steps of a migration, and alerts the operator without stopping the step.
  */
 @Singleton
@@ -23,31 +26,56 @@ public class RunWatchers {
     private static final String WARNING_END = ". The step continues: ";
 
     private final List<RunWatcher> watchers;
+    private final List<BackgroundTask> tasks;
 
-    public RunWatchers(@All List<RunWatcher> watchers) {
+    public RunWatchers(List<RunWatcher> watchers) {
+        this(watchers, List.of());
+    }
+
+    @Inject
+    public RunWatchers(@All List<RunWatcher> watchers, @All List<BackgroundTask> tasks) {
+        this.tasks = List.copyOf(tasks);
         this.watchers = List.copyOf(watchers);
     }
 
-    /** Returns what the watchers find, or empty if they must not be called now. */
+    /** Advances the tasks after a step's poll. Returns what the watchers then find, or empty if they must not be called now. */
     public Optional<WatcherFindings> watch(Position position, StepContext context) {
+        return collect(tasks, position, context);
+    }
+
+    /** Like {@link #watch}, but changes nothing on the cluster. */
+    public Optional<WatcherFindings> observe(Position position, StepContext context) {
+        return collect(List.of(), position, context);
+    }
+
+    private Optional<WatcherFindings> collect(List<BackgroundTask> dueTasks, Position position, StepContext context) {
         if (RestoredRecord.awaitsComparison(context.notes())) {
-            // Some watchers change the cluster according to the position, which may be wrong.
+            // Tasks and watchers rely on the position, which may be wrong.
             return Optional.empty();
         }
-        return Optional.of(new WatcherFindings(watchers.stream()
-                .flatMap(watcher -> watchSafely(watcher, position, context).stream())
-                .toList()));
+        List<Outcome> findings = new ArrayList<>();
+        for (BackgroundTask task : dueTasks) {
+            callSafely(task, context, () -> {
+                        task.advance(position, context);
+                        return Optional.empty();
+                    })
+                    .ifPresent(findings::add);
+        }
+        for (RunWatcher watcher : watchers) {
+            callSafely(watcher, context, () -> watcher.watch(position, context)).ifPresent(findings::add);
+        }
+        return Optional.of(new WatcherFindings(findings));
     }
 
     /**
-     * Calls a watcher, and reports any exception instead of throwing it. The step's handler has already acted on the
+     * Makes a call, and reports any exception instead of throwing it. The step's handler has already acted on the
      * cluster in this poll, and an exception would lose the handler's outcome.
      */
-    private static Optional<Outcome> watchSafely(RunWatcher watcher, Position position, StepContext context) {
+    private static Optional<Outcome> callSafely(Object bean, StepContext context, Supplier<Optional<Outcome>> call) {
         try {
-            return watcher.watch(position, context);
+            return call.get();
         } catch (RuntimeException e) {
-            LOG.warnf(e, "%s failed in run %s", watcher.getClass().getSimpleName(), context.run());
+            LOG.warnf(e, "%s failed in run %s", bean.getClass().getSimpleName(), context.run());
             return Optional.of(
                     Outcome.retry(RunCode.WATCHER_FAILED, "An observation of the cluster failed\n" + e.getMessage()));
         }

@@ -51,6 +51,7 @@ public class RunLedger {
     private final RunStore store;
     private final ConfirmationStore confirmations;
     private final NoteStore noteStore;
+    private final RunPlanSource plans;
     private final ClaimContextReader contextReader;
     private final RunTriggers triggers;
     private final RunPolicies policies;
@@ -65,6 +66,7 @@ public class RunLedger {
         this.store = store;
         this.confirmations = confirmations;
         this.noteStore = noteStore;
+        this.plans = plans;
         this.contextReader = new ClaimContextReader(store, plans, policies, noteStore);
         this.triggers = triggers;
         this.policies = policies;
@@ -249,6 +251,32 @@ public class RunLedger {
         return details;
     }
 
+    @Transactional
+    public Optional<Observation> findDueObservation(RunId id, Instant now) {
+        return store.findRun(id).filter(run -> Observation.isDue(run, now)).flatMap(run -> plans.findReadablePlan(run)
+                .map(plan -> new Observation(run, Position.of(run, plan), noteStore.open(id))));
+    }
+
+    /** Stores what the watchers have found, unless the run has been written meanwhile. Only a new or ended warning raises the epoch, which makes the views reload. */
+    @Transactional
+    public void settleObservation(Observation observation, List<Condition> found, Instant now) {
+        Run run = observation.run();
+        Run observed = run.withConditions(RunConditions.Source.WATCHERS, found, now);
+        if (!store.writeConditions(observed)) {
+            return;
+        }
+        if (observation.hasOtherWarningsThan(found)) {
+            store.writeState(observed, run.state(), run.changedAt());
+        }
+        noteStore.save(run.id(), observation.notes());
+        recordAuditEvents(run, observation.notes());
+    }
+
+    private void recordAuditEvents(Run run, JsonNotes notes) {
+        notes.listAuditEvents()
+                .forEach(event -> policies.recordAudit(Actor.CONVOY, event.action(), run, event.details()));
+    }
+
     /** Stores an outcome together with its line in the run log, so that a crash neither loses the line nor repeats it. */
     @Transactional
     public void settleAndLog(ClaimedStep claimedStep, Outcome outcome, Optional<RunLogLine> line, Instant now) {
@@ -282,11 +310,7 @@ public class RunLedger {
         if (settlement.state() instanceof RunState.Succeeded) {
             policies.announceSuccess(claimedStep.run(), claimedStep.plan());
         }
-        claimedStep
-                .notes()
-                .listAuditEvents()
-                .forEach(event ->
-                        policies.recordAudit(Actor.CONVOY, event.action(), claimedStep.run(), event.details()));
+        recordAuditEvents(claimedStep.run(), claimedStep.notes());
         settlement
                 .auditAction()
                 .ifPresent(action -> policies.recordAudit(

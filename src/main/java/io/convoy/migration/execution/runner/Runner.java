@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.runner;
 
+import io.convoy.common.base.RunId;
 import io.convoy.common.database.DatabaseFailure;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
@@ -100,6 +101,16 @@ public class Runner {
         } catch (StaleEpochException e) {
             LOG.infof("%s", e.getMessage());
         }
+    }
+
+    /** Calls the watchers of a run that rests, so that its warnings stay current. It does nothing if a recent poll has called them. */
+    public void observe(RunId id) {
+        ledger.findDueObservation(id, clock.instant()).ifPresent(observation -> inventory
+                .find(observation.run().cluster())
+                .flatMap(cluster ->
+                        watchers.observe(observation.position(), observation.toContext(cluster, clock.instant())))
+                .ifPresent(
+                        findings -> ledger.settleObservation(observation, findings.listConditions(), clock.instant())));
     }
 
     /** Calls the handler and settles its outcome. Everything that is logged meanwhile carries the ids in JSON logs. */

@@ -26,11 +26,13 @@ public class DriftStore implements PanacheRepositoryBase<WatchRow, UUID> {
 
     // Selects the runs whose cluster is due to be checked for outside changes, and postpones their due times in the
     // same statement. If two instances race, the second sees the new due times and gets none of these runs.
+    // A paused run is only observed. It counts as being at no step, so that a check follows its resumption at once.
     private static final String CLAIM_DUE_RUNS_SQL = """
             insert into run_watch as watch (run, due_at, soonest_at, step)
             select run.id, cast(:due as timestamptz), cast(:soonest as timestamptz), run.step
-            from run left join run_watch known on known.run = run.id
-            where run.state in ('PENDING', 'RUNNING', 'WAITING', 'ROLLING_BACK', 'NEEDS_ATTENTION')
+            from (select id, state, case when state = 'PAUSED' then -1 else step end as step from run) run
+            left join run_watch known on known.run = run.id
+            where run.state in ('PENDING', 'RUNNING', 'WAITING', 'ROLLING_BACK', 'NEEDS_ATTENTION', 'PAUSED')
               and (known.run is null or known.due_at <= :now or (known.step <> run.step and known.soonest_at <= :now))
             order by known.due_at nulls first, run.id
             limit :most

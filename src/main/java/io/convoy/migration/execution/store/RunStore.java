@@ -182,6 +182,16 @@ public class RunStore implements PanacheRepositoryBase<RunRow, UUID>, Unreadable
         return written;
     }
 
+    /** Writes the run's conditions without a new epoch, and locks its row. Returns false if it has been written since it was read. */
+    public boolean writeConditions(Run run) {
+        return sql.execute(
+                        "update run set conditions = ? where id = ? and epoch = ?",
+                        StoredConditions.write(run),
+                        run.id().value(),
+                        run.epoch())
+                > 0;
+    }
+
     /**
      * Stores an operator's request to pause or roll back, for the run's next poll. The run's optimistic-locking version
      * is not changed, so a poll that is in progress can still store its outcome.

@@ -81,7 +81,7 @@ class HintHistoryWatcherTest {
         int cutover =
                 PLAN.steps().stream().map(step -> step.id().word()).toList().indexOf("cutover");
         new HintHistoryWatcher(connections)
-                .observeBetweenPolls(
+                .watch(
                         new Position(PLAN, cutover, Direction.FORWARD),
                         new StepContext(
                                 StepDriver.RUN,

@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.guards.SimulatedKafka.Topic;
 import io.convoy.engine.kafka.model.PaymentsClusterFixture;
 import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
 import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
+import io.convoy.engine.kafka.sharedcluster.PlannedTarget;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.condition.KafkaCode;
@@ -28,6 +29,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +55,7 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
 
     @BeforeEach
     void copyFiveHundredRecords() {
+        destination.clusterId = PlannedTarget.of(plan).orElseThrow().clusterId();
         source.liveBrokers.addAll(BROKERS);
         destination.liveBrokers.addAll(BROKERS);
         orders.endOffset = 500;
@@ -258,6 +261,20 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
         source.accessRules = new AccessRules(Optional.empty(), Map.of(), Set.of("added"));
 
         assertThat(listObjections(guard)).containsExactly("user:added", "topic:orders");
+    }
+
+    @Test
+    void anotherClusterAtTheDestinationsAddressIsNotTakenForADamagedCopy() {
+        String plannedId = destination.clusterId;
+        Topic copy = Objects.requireNonNull(destination.topics.get("orders"));
+        String copyId = copy.id;
+        destination.clusterId = "foreign";
+        copy.id = "foreign";
+        pollAt("stop-consumers");
+
+        destination.clusterId = plannedId;
+        copy.id = copyId;
+        assertObjections();
     }
 
     /** Copies as MirrorMaker does: from its recorded offset, or from the start if that is higher. */

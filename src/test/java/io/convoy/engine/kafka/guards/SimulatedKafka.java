@@ -73,6 +73,7 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
 
     final Map<String, Topic> topics = new TreeMap<>();
     final Set<Integer> liveBrokers = new TreeSet<>();
+    String clusterId = "simulated";
 
     /** The brokers that are down but still have their disks. */
     final Set<Integer> stoppedBrokers = new TreeSet<>();
@@ -163,7 +164,7 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
             throw new UnreachableKafkaException("No broker is up");
         }
         return new LiveBrokers(
-                "simulated",
+                clusterId,
                 liveBrokers.stream()
                         .map(id -> new LiveBroker(new BrokerId(id), "broker-" + id, 9092, Optional.empty()))
                         .toList());

@@ -12,7 +12,7 @@ import io.convoy.engine.kafka.connection.MirrorStateReader;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.guards.PlanPosition;
 import io.convoy.engine.kafka.model.PartitionId;
-import io.convoy.engine.kafka.offsets.LateGroupWatcher;
+import io.convoy.engine.kafka.offsets.LateGroupTask;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -144,7 +144,7 @@ record ExactOffsetScenarios(KafkaRig rig) {
         PlanPosition poll =
                 PlanPosition.at(plan, "read-there", Direction.FORWARD, rig.cluster(), rig.notes(), Instant.now());
 
-        new LateGroupWatcher(rig.connections()).watch(poll.position(), poll.context());
+        new LateGroupTask(rig.connections()).advance(poll.position(), poll.context());
 
         assertThat(readValues(DESTINATION, "nightly").get(LAGGING)).startsWith("100");
         assertThat(DESTINATION.readOffsets("early")).containsEntry(LAGGING, new OffsetAndMetadata(500));

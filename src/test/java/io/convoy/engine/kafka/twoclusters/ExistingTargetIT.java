@@ -18,7 +18,7 @@ import io.convoy.engine.kafka.guards.AccessProof;
 import io.convoy.engine.kafka.guards.DrainedClusterGuard;
 import io.convoy.engine.kafka.guards.GuardProbe;
 import io.convoy.engine.kafka.guards.MirrorRollbackGuard;
-import io.convoy.engine.kafka.guards.NewTopicWatcher;
+import io.convoy.engine.kafka.guards.NewTopicTask;
 import io.convoy.engine.kafka.guards.PlanPosition;
 import io.convoy.engine.kafka.measurements.MeasureOffsetsHandler;
 import io.convoy.engine.kafka.planning.DrainOutPlanBuilder;
@@ -241,7 +241,7 @@ class ExistingTargetIT {
         MirrorMakerReconciler reconciler = new MirrorMakerReconciler(PROVISIONERS, move.connections);
         await().atMost(Duration.ofMinutes(3)).until(() -> {
             PlanPosition at = move.at("point-of-no-return", Direction.FORWARD);
-            new NewTopicWatcher(move.connections, reconciler).watch(at.position(), at.context());
+            new NewTopicTask(move.connections, reconciler).advance(at.position(), at.context());
             return OwnedTopics.load(move.rig.notes()).ids().containsKey("shop.late");
         });
 

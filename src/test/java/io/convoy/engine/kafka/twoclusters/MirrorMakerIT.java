@@ -10,7 +10,7 @@ import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.connection.MirrorFailure;
 import io.convoy.engine.kafka.connection.MirrorOffsets;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
-import io.convoy.engine.kafka.guards.NewTopicWatcher;
+import io.convoy.engine.kafka.guards.NewTopicTask;
 import io.convoy.engine.kafka.guards.PlanPosition;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.MigrationNodes;
@@ -217,10 +217,10 @@ class MirrorMakerIT {
         side(FROM).configureTopics(Map.of(LARGE, Map.of("retention.ms", "86400000")), TestProofs.EVERYTHING);
         PlanPosition at =
                 PlanPosition.at(plan, "still-mirroring", Direction.FORWARD, rig.cluster(), rig.notes(), Instant.now());
-        NewTopicWatcher watcher = new NewTopicWatcher(rig.connections(), reconciler());
+        NewTopicTask task = new NewTopicTask(rig.connections(), reconciler());
         await().atMost(Duration.ofMinutes(2)).until(() -> side(FROM).listTopics().stream()
                 .anyMatch(topic -> "86400000".equals(topic.settings().get("retention.ms"))));
-        watcher.watch(at.position(), at.context());
+        task.advance(at.position(), at.context());
         rig.completeStep(mirror(), step);
 
         assertThat(destinationSettings(LARGE))

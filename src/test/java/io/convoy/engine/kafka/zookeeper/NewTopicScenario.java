@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.cutover.LeaveClientsHandler;
 import io.convoy.engine.kafka.model.TopicChurn;
-import io.convoy.engine.kafka.partitions.LateReplicaWatcher;
+import io.convoy.engine.kafka.partitions.LateReplicaTask;
 import io.convoy.engine.kafka.twoclusters.LabSteps;
 import io.convoy.lab.nodes.KafkaLayout;
 import io.convoy.migration.execution.guard.RunWatchers;
@@ -36,7 +36,7 @@ final class NewTopicScenario {
                 steps.plan().steps().stream().map(PlannedStep::apply).toList().indexOf(cutover),
                 RunState.Direction.FORWARD);
         WatchedCutover watched = new WatchedCutover(
-                handler, new LateReplicaWatcher(rig.connections(), rig.newReassignmentHandler()), position);
+                handler, new LateReplicaTask(rig.connections(), rig.newReassignmentHandler()), position);
         Supplier<Outcome> poll = () -> {
             Outcome outcome = rig.continueUntil(watched, cutover, any -> true);
             assertThat(outcome.toString()).doesNotContain("client " + TopicChurn.CLIENT_ID);
@@ -58,12 +58,12 @@ final class NewTopicScenario {
         }
     }
 
-    private record WatchedCutover(LeaveClientsHandler handler, LateReplicaWatcher watcher, Position position)
+    private record WatchedCutover(LeaveClientsHandler handler, LateReplicaTask task, Position position)
             implements StatelessHandler<LeaveClients> {
         @Override
         public Outcome advance(LeaveClients step, StepContext context) {
             Outcome outcome = handler.advance(step, context);
-            return new RunWatchers(List.of(watcher))
+            return new RunWatchers(List.of(task), List.of(task))
                     .watch(position, context)
                     .orElseThrow()
                     .addTo(outcome);

@@ -13,15 +13,11 @@ import io.convoy.common.base.RunId;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.amendment.AmendmentService;
 import io.convoy.migration.execution.drift.DriftLedger.WatchedRun;
-import io.convoy.migration.execution.guard.RunWatcher;
-import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Difference;
 import io.convoy.migration.execution.run.DriftProbe;
-import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunRig;
 import io.convoy.migration.execution.run.RunState;
-import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.store.DriftStore;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.plan.model.ChangePlan;
@@ -54,20 +50,12 @@ class DriftReportingTest {
     private final FakeChangeProbe probe = new FakeChangeProbe();
     private final AmendmentService amendments;
 
-    private final NoteStore notes;
-
-    private Runnable duringObservation = () -> {};
     private RunRig rig;
     private DriftLedger changes;
     private DriftDetector detector;
 
     DriftReportingTest(
-            RunRig.Factory parts,
-            DriftStore table,
-            DriftCheckSettings settings,
-            AmendmentService amendments,
-            NoteStore notes) {
-        this.notes = notes;
+            RunRig.Factory parts, DriftStore table, DriftCheckSettings settings, AmendmentService amendments) {
         this.parts = parts;
         this.table = table;
         this.settings = settings;
@@ -79,37 +67,13 @@ class DriftReportingTest {
         rig = parts.startRun(DriftReportingTest::plan);
         changes = new ChangesInTransactions();
         detector = new DriftDetector(
-                List.of(probe),
-                changes,
-                rig.inventory,
-                new NoteStore(),
-                settings,
-                rig.clock,
-                amendments,
-                new BetweenPollsObserver(List.of(new NotingWatcher()), rig.store, notes, rig.clock));
+                List.of(probe), changes, rig.inventory, new NoteStore(), settings, rig.clock, amendments);
         taken(rig.clock.instant());
     }
 
     @AfterEach
     void end() {
         rig.endAndCheckHistory();
-    }
-
-    @Test
-    void anObservationBetweenPollsIsStored() {
-        detector.checkRun(rig.run);
-
-        assertThat(notes.open(rig.run).find(new NoteKey<>("seen", Difference.class)))
-                .contains(SUDDEN);
-    }
-
-    @Test
-    void anObservationThatAPollHasOvertakenIsDiscarded() {
-        duringObservation = rig::pollOnce;
-        detector.checkRun(rig.run);
-
-        assertThat(notes.open(rig.run).find(new NoteKey<>("seen", Difference.class)))
-                .isEmpty();
     }
 
     @Test
@@ -332,6 +296,18 @@ class DriftReportingTest {
     }
 
     @Test
+    void aPausedRunIsClaimedForItsObservationAndAgainWhenItResumes() {
+        Instant later = rig.clock.instant().plus(Duration.ofHours(1));
+        rig.sendCommand(runs -> runs.pause(rig.run, ANN));
+        rig.pollOnce();
+
+        assertThat(taken(later)).contains(rig.run);
+        assertThat(taken(later.plus(settings.again()))).doesNotContain(rig.run);
+        rig.sendCommand(runs -> runs.resume(rig.run, ANN));
+        assertThat(taken(later.plus(settings.again()))).contains(rig.run);
+    }
+
+    @Test
     void aRunWhoseClusterDoesNotExistIsNotCheckedAgain() {
         probe.knowsSuchPlans = false;
         detector.checkRun(rig.run);
@@ -412,19 +388,6 @@ class DriftReportingTest {
         @Override
         void recordResult(WatchedRun watched, List<Difference> found, Optional<Difference> amendable, Instant now) {
             QuarkusTransaction.requiringNew().run(() -> super.recordResult(watched, found, amendable, now));
-        }
-    }
-
-    private final class NotingWatcher implements RunWatcher {
-        @Override
-        public Optional<Outcome> watch(Position position, StepContext context) {
-            return Optional.empty();
-        }
-
-        @Override
-        public void observeBetweenPolls(Position position, StepContext context) {
-            context.notes().put(new NoteKey<>("seen", Difference.class), SUDDEN);
-            duringObservation.run();
         }
     }
 }

@@ -17,12 +17,16 @@ import io.convoy.inventory.importer.syntax.ImportFormat;
 import io.convoy.inventory.model.Fleet;
 import io.convoy.inventory.store.InventoryImporter;
 import io.convoy.inventory.store.InventoryStore;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.guard.BackgroundTask;
 import io.convoy.migration.execution.guard.ClientGateProof;
 import io.convoy.migration.execution.guard.ClientGates;
 import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.HandlerDecorator;
+import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.guard.RunWatchers;
 import io.convoy.migration.execution.runner.ClaimedStep;
+import io.convoy.migration.execution.runner.Observation;
 import io.convoy.migration.execution.runner.RunCommands;
 import io.convoy.migration.execution.runner.RunLedger;
 import io.convoy.migration.execution.runner.RunPolicies;
@@ -64,6 +68,8 @@ public final class RunRig {
     public final RecordingRunTriggers triggers = new RecordingRunTriggers();
     public final ScriptedHandlers scripts = new ScriptedHandlers();
     public final List<ClientGateProof> proofs = new ArrayList<>();
+    public final List<RunWatcher> watchers = new ArrayList<>();
+    public final List<BackgroundTask> tasks = new ArrayList<>();
     public final RunStore store;
     public final RunPolicies policies;
     public final InventoryStore inventory;
@@ -149,18 +155,25 @@ public final class RunRig {
     }
 
     public void pollOnce() {
-        new Runner(
-                        ledger,
-                        scripts.registry(),
-                        List.of(),
-                        new ClientGates(proofs),
-                        HandlerDecorator.NONE,
-                        new DeletionGuards(List.of()),
-                        new RunWatchers(List.of()),
-                        (position, context, poll) -> poll.apply(context),
-                        inventory,
-                        clock)
-                .poll(runLease());
+        createRunner().poll(runLease());
+    }
+
+    public void observe() {
+        createRunner().observe(run);
+    }
+
+    private Runner createRunner() {
+        return new Runner(
+                ledger,
+                scripts.registry(),
+                List.of(),
+                new ClientGates(proofs),
+                HandlerDecorator.NONE,
+                new DeletionGuards(List.of()),
+                new RunWatchers(watchers, tasks),
+                (position, context, poll) -> poll.apply(context),
+                inventory,
+                clock);
     }
 
     /**
@@ -245,6 +258,16 @@ public final class RunRig {
         @Override
         public Optional<ClaimedStep> claim(FiredTrigger lease, Instant now) {
             return inTransaction(() -> super.claim(lease, now));
+        }
+
+        @Override
+        public Optional<Observation> findDueObservation(RunId id, Instant now) {
+            return inTransaction(() -> super.findDueObservation(id, now));
+        }
+
+        @Override
+        public void settleObservation(Observation observation, List<Condition> found, Instant now) {
+            QuarkusTransaction.requiringNew().run(() -> super.settleObservation(observation, found, now));
         }
 
         @Override

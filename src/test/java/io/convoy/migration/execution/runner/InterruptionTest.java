@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.PostgresForTests;
 import io.convoy.ProgramCalls;
+import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
 import io.convoy.engine.kafka.planning.MirrorMakerPlanBuilder;
 import io.convoy.engine.kafka.twoclusters.TwoClustersTest;
+import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.PollMode;
+import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunRig;
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.triggers.RunTriggers;
@@ -30,18 +36,22 @@ import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Crosses each cause of an interruption with each kind of work, through the real admission and with scripted handlers. */
 @QuarkusTest
 @QuarkusTestResource(PostgresForTests.class)
 @SuppressWarnings("NullAway.Init") // Each test calls begin first.
 class InterruptionTest {
+
+    private static final NoteKey<Actor> OBSERVER = new NoteKey<>("observer", Actor.class);
 
     enum Cause {
         HOLD,
@@ -152,6 +162,43 @@ class InterruptionTest {
         assertThat(readRun().conditions().list()).isEmpty();
     }
 
+    @ParameterizedTest
+    @EnumSource(names = "CLOSED_GATE", mode = EnumSource.Mode.EXCLUDE)
+    void warningsComeAndGoWhileARunRestsButNoTaskActs(Cause cause) {
+        begin(Work.REBUILD);
+        interrupt(cause);
+        List<Position> actedAt = new ArrayList<>();
+        rig.tasks.add((position, context) -> actedAt.add(position));
+        poll();
+        Run resting = readRun();
+        addWarningWatcher(() -> {});
+
+        assertThat(observeAfter(Duration.ZERO)).as("directly after a poll").isEmpty();
+        assertThat(observeAfter(Duration.ofMinutes(1))).hasSize(1);
+        assertThat(notes.open(rig.run).find(OBSERVER)).isPresent();
+        rig.watchers.clear();
+        assertThat(observeAfter(Duration.ofMinutes(1))).isEmpty();
+        observeAfter(Duration.ofMinutes(1));
+
+        assertThat(actedAt).isEmpty();
+        assertThat(readRun())
+                .returns(resting.state(), Run::state)
+                .returns(resting.changedAt(), Run::changedAt)
+                .returns(resting.epoch() + 2, Run::epoch);
+    }
+
+    @Test
+    void anObservationThatAResumptionHasOvertakenIsDiscarded() {
+        begin(Work.REBUILD);
+        interrupt(Cause.RUN_PAUSE);
+        poll();
+        addWarningWatcher(() -> rig.sendCommand(runs -> runs.resume(rig.run, RunRig.ANN)));
+
+        assertThat(observeAfter(Duration.ofMinutes(1))).isEmpty();
+        assertThat(rig.state()).isInstanceOf(RunState.Running.class);
+        assertThat(notes.open(rig.run).find(OBSERVER)).isEmpty();
+    }
+
     @Test
     void aPauseCanBeWithdrawnWhileTheStepWindsDown() {
         begin(Work.LEADER_TRIAL);
@@ -228,6 +275,21 @@ class InterruptionTest {
             case WAVE_PAUSE -> rig.sendCommand(runs -> runs.pauseWithWave(rig.run, RunRig.ANN));
             case RUN_PAUSE -> rig.sendCommand(runs -> runs.pause(rig.run, RunRig.ANN));
         }
+    }
+
+    private void addWarningWatcher(Runnable meanwhile) {
+        rig.watchers.add((position, context) -> {
+            context.notes().put(OBSERVER, Actor.CONVOY);
+            meanwhile.run();
+            return Optional.of(Outcome.NeedsOperator.of(
+                    CassandraCode.REPAIRS_PAUSED_TOO_LONG, "Too long", List.of(), Duration.ZERO));
+        });
+    }
+
+    private List<Condition> observeAfter(Duration time) {
+        rig.clock.advance(time);
+        rig.observe();
+        return readRun().conditions().listFrom(RunConditions.Source.WATCHERS);
     }
 
     private Run readRun() {

@@ -5,9 +5,8 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.LiveTopicLogs;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.GroupState;
-import io.convoy.migration.execution.guard.RunWatcher;
+import io.convoy.migration.execution.guard.BackgroundTask;
 import io.convoy.migration.execution.notes.NoteKey;
-import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
 import io.convoy.migration.execution.run.StepContext;
@@ -17,7 +16,6 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -26,7 +24,7 @@ import java.util.stream.Collectors;
  * clients write to in the destination, and ends at the point of no return: a higher offset could skip their records.
  */
 @Singleton
-public final class LateGroupWatcher implements RunWatcher {
+public final class LateGroupTask implements BackgroundTask {
     private static final NoteKey<NextGroupCheck> KEY =
             new NoteKey<>("kafka/next-late-group-check", NextGroupCheck.class);
     private static final Duration INTERVAL = Duration.ofSeconds(30);
@@ -35,12 +33,12 @@ public final class LateGroupWatcher implements RunWatcher {
 
     record NextGroupCheck(Instant at) {}
 
-    public LateGroupWatcher(KafkaConnections connections) {
+    public LateGroupTask(KafkaConnections connections) {
         this.connections = connections;
     }
 
     @Override
-    public Optional<Outcome> watch(Position position, StepContext context) {
+    public void advance(Position position, StepContext context) {
         if (position.direction() == Direction.FORWARD
                 && position.completedSteps(GeneralStep.PointOfNoReturn.class)
                         .findAny()
@@ -51,7 +49,6 @@ public final class LateGroupWatcher implements RunWatcher {
                     .ifPresent(step ->
                             moveLateGroups(new MirrorRoute(step.source(), step.destination(), step.prefix()), context));
         }
-        return Optional.empty();
     }
 
     private static boolean isDue(StepContext context) {

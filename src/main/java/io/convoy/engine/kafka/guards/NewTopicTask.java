@@ -5,7 +5,7 @@ import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.engine.kafka.twoclusters.PositionRecorder;
 import io.convoy.engine.kafka.twoclusters.SettingsSync;
 import io.convoy.engine.kafka.twoclusters.TenantTopicAligner;
-import io.convoy.migration.execution.guard.RunWatcher;
+import io.convoy.migration.execution.guard.BackgroundTask;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -19,14 +19,13 @@ import io.convoy.migration.plan.model.TwoClusterStep.MirrorTopics;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 
 /**
  * Follows the source's topic settings in every step until the source stops. For an existing destination, it also has new
  * topics copied, and keeps MirrorMaker running while an objection holds a step back. Steps and gates raise the objections.
  */
 @Singleton
-public final class NewTopicWatcher implements RunWatcher {
+public final class NewTopicTask implements BackgroundTask {
 
     private static final NoteKey<NextCheck> KEY = new NoteKey<>("kafka/next-topic-check", NextCheck.class);
     private static final Duration INTERVAL = Duration.ofMinutes(1);
@@ -37,13 +36,13 @@ public final class NewTopicWatcher implements RunWatcher {
 
     record NextCheck(Instant at) {}
 
-    public NewTopicWatcher(KafkaConnections connections, MirrorMakerReconciler reconciler) {
+    public NewTopicTask(KafkaConnections connections, MirrorMakerReconciler reconciler) {
         this.connections = connections;
         this.reconciler = reconciler;
     }
 
     @Override
-    public Optional<Outcome> watch(Position position, StepContext context) {
+    public void advance(Position position, StepContext context) {
         if (position.direction() == Direction.FORWARD
                 && position.startedSteps(MirrorTopics.class).findAny().isPresent()
                 && position.completedSteps(RetireNodes.class).findAny().isEmpty()
@@ -56,7 +55,6 @@ public final class NewTopicWatcher implements RunWatcher {
                     .filter(step -> !ClusterTeardownCheck.hasProof(step.source(), context.notes()))
                     .ifPresent(step -> follow(step, position, context));
         }
-        return Optional.empty();
     }
 
     private void follow(MakeTopics step, Position position, StepContext context) {

@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.guard.BackgroundTask;
 import io.convoy.migration.execution.guard.RunWatcher;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.StepOverride;
@@ -26,9 +27,9 @@ import org.jboss.logging.Logger;
  * Before version 4.3, Kafka places the replicas of new topics on every registered broker.
  */
 @Singleton
-public final class LateReplicaWatcher implements RunWatcher {
+public final class LateReplicaTask implements BackgroundTask, RunWatcher {
 
-    private static final Logger LOG = Logger.getLogger(LateReplicaWatcher.class);
+    private static final Logger LOG = Logger.getLogger(LateReplicaTask.class);
     private static final NoteKey<Drain> KEY = new NoteKey<>("kafka/late-replicas", Drain.class);
     private static final Duration MIN_INTERVAL = Duration.ofSeconds(3);
     private static final Duration INTERVAL_PER_REPLICA = Duration.ofMillis(1);
@@ -45,21 +46,27 @@ public final class LateReplicaWatcher implements RunWatcher {
      */
     record Drain(Instant nextPoll, boolean isMoving, Optional<String> obstacle) {}
 
-    public LateReplicaWatcher(KafkaConnections connections, MovePartitionsHandler moveHandler) {
+    public LateReplicaTask(KafkaConnections connections, MovePartitionsHandler moveHandler) {
         this.connections = connections;
         this.moveHandler = moveHandler;
     }
 
     @Override
-    public Optional<Outcome> watch(Position position, StepContext context) {
-        return findCompletedMove(position, context).flatMap(step -> {
+    public void advance(Position position, StepContext context) {
+        findCompletedMove(position, context).ifPresent(step -> {
             Drain drain = context.notes().find(KEY).orElseGet(() -> new Drain(context.now(), false, Optional.empty()));
-            if (!context.now().isBefore(drain.nextPoll())) {
-                drain = poll(step, drain.isMoving(), context);
-                context.notes().put(KEY, drain);
+            if (!context.now().isBefore(drain.nextPoll())
+                    && (drain.isMoving() || !context.windDown().isRequested())) {
+                context.notes().put(KEY, poll(step, drain.isMoving(), context));
             }
-            return toOutcome(drain);
         });
+    }
+
+    @Override
+    public Optional<Outcome> watch(Position position, StepContext context) {
+        return findCompletedMove(position, context)
+                .flatMap(step -> context.notes().find(KEY))
+                .flatMap(LateReplicaTask::toOutcome);
     }
 
     /** A move that an operator has overridden is not continued, because it may have been harming the clients. */
