@@ -147,8 +147,10 @@ public sealed interface GeneralStep extends Step {
 
         @Override
         public StepTraits traits() {
-            return StepTraits.of(new StepTrait.AddsNodes(
-                    software, datacenter, nodes, "controller".equals(settings.get("process.roles"))));
+            return StepTraits.NONE.withIf(
+                    !nodes.isEmpty(),
+                    new StepTrait.AddsNodes(
+                            software, datacenter, nodes, "controller".equals(settings.get("process.roles"))));
         }
     }
 
