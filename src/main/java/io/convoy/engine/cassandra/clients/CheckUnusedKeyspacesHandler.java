@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -153,6 +154,8 @@ final class CheckUnusedKeyspacesHandler
         Map<String, Map<String, Long>> counts = new TreeMap<>();
         Map<String, Instant> lastUse =
                 new TreeMap<>(previous.map(Usage::lastUse).orElse(Map.of()));
+        Instant since = previous.map(Usage::since).orElse(context.now());
+        Set<String> undatedNodes = new TreeSet<>();
         for (String keyspace : step.keyspaces()) {
             Map<String, Long> byNode = new TreeMap<>(
                     previous.map(usage -> usage.counts().get(keyspace)).orElse(Map.of()));
@@ -162,14 +165,19 @@ final class CheckUnusedKeyspacesHandler
                         .filter(table -> table.getKey().startsWith(keyspace + "."))
                         .mapToLong(Map.Entry::getValue)
                         .sum();
+                boolean lacksBaseline = node.hasStartedBefore(since)
+                        && byNode.keySet().stream().noneMatch(known -> known.startsWith(address + "/"));
                 long before = Objects.requireNonNullElse(byNode.put(address + "/" + node.startMillis(), count), 0L);
-                if (previous.isPresent() && count > before) {
+                if (lacksBaseline && count > 0) {
+                    undatedNodes.add(address);
+                } else if (previous.isPresent() && count > before) {
                     lastUse.put(keyspace, context.now());
                 }
             });
             counts.put(keyspace, byNode);
         }
-        Usage usage = new Usage(previous.map(Usage::since).orElse(context.now()), context.now(), counts, lastUse);
+        // The requests of a node that is read for the first time may be old, so the watch begins again.
+        Usage usage = new Usage(undatedNodes.isEmpty() ? since : context.now(), context.now(), counts, lastUse);
         context.notes().put(noteKey(step), usage);
         return usage;
     }

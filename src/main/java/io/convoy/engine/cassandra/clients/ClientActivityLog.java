@@ -93,6 +93,32 @@ record ClientActivityLog(
                 .addSample(sample, ClientActivity.NONE, false);
     }
 
+    /**
+     * Gives a baseline to each node that has run since before this log began, but can be read only now. Its counters do not
+     * show when it served its requests, so they neither accuse a client nor prove that there is none.
+     *
+     * @return empty if there is no such node; otherwise the caller must watch for a whole quiet period again
+     */
+    Optional<ClientActivityLog> adoptLateNodes(ClientSample sample) {
+        Map<String, NodeSample> baselines = new TreeMap<>(latest.nodes());
+        Set<String> unobserved = new TreeSet<>(gaps);
+        sample.nodes().forEach((address, node) -> {
+            if (latest.unread().containsKey(address)
+                    && !baselines.containsKey(address)
+                    && node.hasStartedBefore(begun)) {
+                baselines.put(address, node);
+                unobserved.add(address + " was first read at " + DurationText.formatInstant(sample.taken())
+                        + "; the times of its earlier requests are unknown.");
+            }
+        });
+        if (baselines.size() == latest.nodes().size()) {
+            return Optional.empty();
+        }
+        ClientSample completed = new ClientSample(latest.taken(), baselines, latest.unread(), latest.down());
+        return Optional.of(
+                new ClientActivityLog(begun, completed, requests, clients, lastRequest, alert, compared, unobserved));
+    }
+
     /** Returns the client activity between the log's latest sample and the given one. */
     ClientActivity computeActivity(ClientSample sample, ClientActivity.OwnReads ownReads, StepContext context) {
         return ClientActivity.between(

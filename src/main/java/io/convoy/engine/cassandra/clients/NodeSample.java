@@ -63,6 +63,11 @@ record NodeSample(
         return new NodeSample(taken, startMillis, reads, scans, writes, conditionalWrites, prepares, clients, baseline);
     }
 
+    /** Returns whether the counters may include requests from before this time, according to the node's clock. */
+    boolean hasStartedBefore(Instant time) {
+        return startMillis < time.toEpochMilli();
+    }
+
     Optional<ConnectedClient> findClient(String name) {
         return clients.stream().filter(client -> client.name().equals(name)).findFirst();
     }

@@ -70,8 +70,10 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
         }
         Optional<Memory> storedMemory =
                 memory.get().filter(stored -> stored.log().isPresent());
-        ClientActivityLog previousLog =
+        ClientActivityLog storedLog =
                 storedMemory.flatMap(Memory::log).orElseGet(() -> ClientActivityLog.startWith(sample));
+        Optional<ClientActivityLog> withLateNodes = storedLog.adoptLateNodes(sample);
+        ClientActivityLog previousLog = withLateNodes.orElse(storedLog);
         ClientActivity activity = previousLog.computeActivity(sample, ClientActivity.OwnReads.NONE, context);
         ClientActivityLog log = previousLog.addSample(sample, activity, false);
         Optional<Outcome> objectionOutcome = StepObjections.raise(
@@ -83,6 +85,7 @@ final class ProveNoClientsHandler implements StepHandler<ProveNoClients, ProveNo
                 ClientCheckIntervals.POLL_INTERVAL);
 
         boolean restartsQuietPeriod = objectionOutcome.isPresent()
+                || withLateNodes.isPresent()
                 || !activity.isQuiet()
                 || !activity.restartedNodes().isEmpty();
         Instant quietSince = restartsQuietPeriod

@@ -89,11 +89,14 @@ final class ReturnedClientsGuard implements DeletionGuard {
             return Optional.of(ClientMessages.blockOnUnreadNodes(sample.unreadLiveNodes()));
         }
         NoteKey<LateProof> unprovenKey = LATE_PROOF_KEY.child(datacenter, context.direction());
-        if (storedLog.isEmpty() && !sample.nodes().isEmpty()) {
+        Optional<ClientActivityLog> withLateNodes = storedLog.flatMap(stored -> stored.adoptLateNodes(sample));
+        if (withLateNodes.isPresent() || (storedLog.isEmpty() && !sample.nodes().isEmpty())) {
             context.notes().put(unprovenKey, new LateProof(context.now().plus(quietPeriod)));
         }
-        ClientActivityLog previousLog =
-                storedLog.orElseGet(() -> ClientActivityLog.startWith(sample)).clearAlertIfWaived(datacenter, context);
+        ClientActivityLog previousLog = withLateNodes
+                .or(() -> storedLog)
+                .orElseGet(() -> ClientActivityLog.startWith(sample))
+                .clearAlertIfWaived(datacenter, context);
         ClientActivity activity = previousLog.computeActivity(sample, ClientActivity.OwnReads.POSSIBLE, context);
         ClientActivityLog log = previousLog.addSample(sample, activity, true);
         tracker.saveLog(log);
@@ -112,7 +115,7 @@ final class ReturnedClientsGuard implements DeletionGuard {
     /**
      * The end of the period during which this guard itself checks that no client uses the datacenter. Normally the
      * {@code ProveNoClients} step has checked that. The step leaves no stored result, however, if an operator overrode
-     * it or an earlier Convoy release executed it.
+     * it or an earlier Convoy release executed it. Nor does it cover a node that it could not read.
      */
     record LateProof(Instant end) {
 

@@ -46,6 +46,25 @@ class ReturnedClientsGuardTest {
     }
 
     @Test
+    void aNodeThatTheProofCouldNotReadIsWatchedInsteadOfAccusingClients() {
+        proveWhileTheNodeIsUnread();
+
+        assertThat(check("point-of-no-return", 60)).containsInstanceOf(Outcome.Waiting.class);
+        assertThat(check("point-of-no-return", HOUR)).isEmpty();
+        cluster.oldNode.countWrite();
+        assertThat(objectionNames(check("point-of-no-return", 5).orElseThrow())).hasSize(1);
+    }
+
+    @Test
+    void allRequestsOfANodeThatHasStartedSinceTheProofCount() {
+        proveWhileTheNodeIsUnread();
+        cluster.oldNode.startMillis = cluster.contextAfter(30).now().toEpochMilli();
+
+        assertThat(objectionNames(check("point-of-no-return", 60).orElseThrow()))
+                .hasSize(1);
+    }
+
+    @Test
     void aQuietDatacenterPassesAtOnceAlthoughConvoyHasComparedIt() {
         prove(OLD_DATACENTER);
         cluster.oldNode.countScan();
@@ -150,6 +169,15 @@ class ReturnedClientsGuardTest {
         cluster.startRollback();
 
         assertThat(check("replicate-shop", 5)).isPresent();
+    }
+
+    private void proveWhileTheNodeIsUnread() {
+        cluster.oldNode.countWrite();
+        cluster.oldNode.failure = Optional.of("refused");
+        cluster.oldNode.isDown = true;
+        cluster.oldNode.isStopped = true;
+        prove(OLD_DATACENTER);
+        cluster.oldNode.failure = Optional.empty();
     }
 
     private void prove(String datacenter) {

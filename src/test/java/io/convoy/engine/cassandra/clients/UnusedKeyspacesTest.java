@@ -49,6 +49,18 @@ class UnusedKeyspacesTest {
     }
 
     @Test
+    void oldRequestsOfANodeThatWasDownAtFirstOnlyRestartTheWatch() {
+        cluster.newNode.countReads(5);
+        cluster.newNode.failure = Optional.of("no answer");
+        cluster.newNode.isDown = true;
+        poll(0);
+        cluster.newNode.failure = Optional.empty();
+
+        assertThat(poll(10)).isInstanceOf(Outcome.Waiting.class);
+        assertThat(poll(10)).isInstanceOf(Outcome.Done.class);
+    }
+
+    @Test
     void neitherAnUnreadNorARestartedNodeHidesAClient() {
         cluster.newNode.countReads(5);
         poll(0);
