@@ -100,6 +100,14 @@ public sealed interface Cluster permits CassandraCluster, KafkaCluster {
                 .toList();
     }
 
+    /** Returns the present datacenters that the migration does not replace. */
+    default List<Datacenter> stayingDatacenters() {
+        List<Datacenter> replaced = replacedDatacenters();
+        return datacenters().stream()
+                .filter(datacenter -> !replaced.contains(datacenter))
+                .toList();
+    }
+
     /**
      * Returns the existing datacenter from which a new datacenter gets its data: the one that it replaces, or else the
      * cluster's first datacenter.

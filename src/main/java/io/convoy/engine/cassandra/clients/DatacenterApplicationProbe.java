@@ -4,6 +4,7 @@ import io.convoy.common.database.DatabaseFailure;
 import io.convoy.engine.cassandra.guards.ClientCutover;
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ObservedClient;
+import io.convoy.inventory.model.Datacenter;
 import io.convoy.migration.execution.applications.ApplicationProbe;
 import io.convoy.migration.execution.applications.ApplicationProbe.Verdict.Result;
 import io.convoy.migration.execution.guard.StepObjections;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
@@ -31,12 +33,16 @@ final class DatacenterApplicationProbe implements ApplicationProbe {
     private static final NoteKey<IdleClients> IDLE_CLIENTS_KEY = new NoteKey<>("clients/idle", IdleClients.class);
     private static final NoteKey<LastSighting> LAST_SIGHTING_KEY =
             new NoteKey<>("clients/last-sighting", LastSighting.class);
+    private static final NoteKey<Staying> STAYING_KEY = new NoteKey<>("clients/staying", Staying.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
 
     private final ClientSampler sampler;
 
     /** The run note with the datacenter that an application was last seen to use; empty once it has stopped. */
     record LastSighting(Optional<String> datacenter) {}
+
+    /** The run note with the datacenters that do not move in which an application has been seen, while it used no other. */
+    record Staying(List<String> datacenters) {}
 
     /** The run note with an earlier sample of a datacenter, and the clients that had sent only heartbeats before it. */
     record IdleClients(ClientSample sample, Set<String> names) {}
@@ -72,6 +78,7 @@ final class DatacenterApplicationProbe implements ApplicationProbe {
         Side origin =
                 toSide(cutover.origin(), ofOrigin, isStop ? ClientSample.empty(context.now()) : ofDestination, context);
         Side destination = toSide(cutover.destination(), ofDestination, ofOrigin, context);
+        Map<String, List<ObservedClient>> staying = readStayingDatacenters(cutover, context);
         return new Reading(
                 origin.name(),
                 destination.name(),
@@ -79,7 +86,45 @@ final class DatacenterApplicationProbe implements ApplicationProbe {
                 POLL_INTERVAL,
                 (application, isGoingBack) -> isGoingBack
                         ? judge(application, destination, origin, isStop, context.notes())
-                        : judge(application, origin, destination, isStop, context.notes()));
+                        : judge(application, origin, destination, isStop, context.notes()),
+                application -> findStayingPlace(application, List.of(origin, destination), staying, context.notes()));
+    }
+
+    private Map<String, List<ObservedClient>> readStayingDatacenters(ClientCutover cutover, StepContext context) {
+        Map<String, List<ObservedClient>> clients = new TreeMap<>();
+        context.cluster().stayingDatacenters().stream()
+                .map(Datacenter::name)
+                .filter(name -> !name.equals(cutover.origin()) && !name.equals(cutover.destination()))
+                .forEach(name -> {
+                    ClientSample sample = sample(name, context);
+                    clients.put(
+                            name,
+                            sample.claimableClients().stream()
+                                    .map(sample::toObservedClient)
+                                    .toList());
+                });
+        return clients;
+    }
+
+    /**
+     * An application stays once a complete reading has shown it only in datacenters that stay, and until it is seen on a
+     * side of the move. That is remembered for jobs that disconnect, and for a rollback from nodes that cannot be read.
+     */
+    private static Optional<String> findStayingPlace(
+            Application application, List<Side> sides, Map<String, List<ObservedClient>> staying, RunNotes notes) {
+        if (notes.find(LAST_SIGHTING_KEY.child(application.name())).isPresent()
+                || sides.stream().flatMap(side -> side.connected().stream()).anyMatch(application.clients()::claims)) {
+            return Optional.empty();
+        }
+        NoteKey<Staying> key = STAYING_KEY.child(application.name());
+        List<String> used = staying.entrySet().stream()
+                .filter(datacenter -> datacenter.getValue().stream().anyMatch(application.clients()::claims))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!used.isEmpty() && sides.stream().allMatch(side -> side.unread().isEmpty() && side.listsClients())) {
+            notes.put(key, new Staying(used));
+        }
+        return notes.find(key).map(found -> String.join(", ", found.datacenters()));
     }
 
     /** A failed read prevents the proof but not the question, which a rollback from a broken datacenter needs. */

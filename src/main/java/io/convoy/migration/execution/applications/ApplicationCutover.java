@@ -124,6 +124,12 @@ public final class ApplicationCutover {
         finish(State.PROVEN, "application.proven", evidence);
     }
 
+    /** Ends the part of an application that has nothing to do in this step, and withdraws any question. */
+    void markUnaffected(String evidence) {
+        status().withQuestion(Optional.empty()).saveTo(context.notes());
+        markProven(evidence);
+    }
+
     /** Ends the application's part without a proof. The reason says why there is none. */
     public void markAccepted(String reason) {
         finish(State.ACCEPTED, "application.accepted", reason);

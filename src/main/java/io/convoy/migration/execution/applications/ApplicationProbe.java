@@ -7,6 +7,8 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** Shows where each application's clients are at a client gate. An engine that implements it has its gates split by application. */
 public interface ApplicationProbe {
@@ -30,9 +32,22 @@ public interface ApplicationProbe {
      * @param origin the side that the gate asks clients to leave
      * @param remaining the clients that may still use the origin
      * @param pollInterval the longest time until the next reading
+     * @param stayingPlace finds where an application stays, if it uses only a part of the cluster that does not move
      */
     record Reading(
-            String origin, String destination, List<ObservedClient> remaining, Duration pollInterval, Judge judge) {}
+            String origin,
+            String destination,
+            List<ObservedClient> remaining,
+            Duration pollInterval,
+            Judge judge,
+            Function<Application, Optional<String>> stayingPlace) {
+
+        /** Creates the reading of a cluster that moves as a whole. */
+        public Reading(
+                String origin, String destination, List<ObservedClient> remaining, Duration pollInterval, Judge judge) {
+            this(origin, destination, remaining, pollInterval, judge, application -> Optional.empty());
+        }
+    }
 
     /** Whether the cluster shows that an application has done what it was asked. */
     record Verdict(Result result, String detail) {

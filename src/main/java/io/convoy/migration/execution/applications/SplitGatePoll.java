@@ -117,6 +117,11 @@ record SplitGatePoll(
 
     private Optional<StepObjection> advance(Application application) {
         ApplicationCutover cutover = ApplicationCutover.of(context, application.name());
+        Optional<String> stayingPlace = reading.stayingPlace().apply(application);
+        if (stayingPlace.isPresent()) {
+            advanceStaying(application, stayingPlace.get(), cutover);
+            return Optional.empty();
+        }
         boolean isWaived = StepObjections.isWaived(context, ApplicationCutover.WAIVER_TYPE + ":" + application.name());
         Optional<String> obstacle = ApplicationAnswer.find(
                         context.notes(), cutover.status(), ApplicationAnswer.Kind.GO_BACK)
@@ -152,6 +157,25 @@ record SplitGatePoll(
                 : Optional.empty();
     }
 
+    /** An application that stays is never asked to move. It takes part in a common stop, because its writes reach both sides. */
+    private void advanceStaying(Application application, String place, ApplicationCutover cutover) {
+        String stays = "It stays in " + place;
+        cutover.takeGoBackRequest();
+        cutover.refuseGoBack(stays);
+        if (gate.action() == ClientGate.Action.MOVE) {
+            cutover.markUnaffected(
+                    stays + ", and has not been seen on " + reading.origin() + " or " + reading.destination());
+        } else if (ask(
+                cutover,
+                FIRST,
+                describeTask(FIRST, place),
+                application.webhook().isPresent())) {
+            cutover.markAccepted(stays + ", where Convoy does not check stops and starts");
+        } else {
+            cutover.observe(stays);
+        }
+    }
+
     /**
      * Returns whether the question is answered. The confirmation of the whole step may have been given in advance, so it
      * neither replaces a webhook's call nor overrules an owner who has gone back.
@@ -167,15 +191,19 @@ record SplitGatePoll(
     }
 
     /** The texts are the purposes that a cluster's cutover webhook gets, so that the same automation can serve both. */
-    private String describeTask(String key) {
+    private String describeTask(String key, String destination) {
         return switch (gate.action()) {
             case STOP -> "stop clients";
-            case START -> "start clients on " + reading.destination();
+            case START -> "start clients on " + destination;
             case MOVE ->
                 key.equals(BACK)
-                        ? "move clients from " + reading.destination() + " to " + reading.origin()
-                        : "move clients from " + reading.origin() + " to " + reading.destination();
+                        ? "move clients from " + destination + " to " + reading.origin()
+                        : "move clients from " + reading.origin() + " to " + destination;
         };
+    }
+
+    private String describeTask(String key) {
+        return describeTask(key, reading.destination());
     }
 
     private Optional<String> findGoBackRefusal(String key) {

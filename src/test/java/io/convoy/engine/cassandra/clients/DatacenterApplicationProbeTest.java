@@ -14,6 +14,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -115,6 +116,54 @@ class DatacenterApplicationProbeTest {
         poll();
 
         assertThat(gate.openQuestionOf("billing")).isEqualTo("move clients from dc_old to dc_new");
+    }
+
+    @Test
+    void anApplicationOfADatacenterThatStaysIsAskedNeitherToMoveNorToReturn() {
+        connectBillingToAStayingDatacenter();
+        poll();
+        assertThat(gate.statusOf("billing").detail()).contains("stays in dc_old2");
+        cluster.stayingNode.clients.clear();
+        gate.answer("search", Application.UNCLAIMED);
+        assertThat(poll()).isInstanceOf(Outcome.Done.class);
+
+        cluster.startRollback();
+        position = cluster.positionOf("cutover");
+        cluster.newNode.failure = Optional.of("timed out");
+        assertThat(pollBilling()).isEqualTo(State.PROVEN);
+        assertThat(gate.statusOf("billing").questionCount()).isZero();
+    }
+
+    @Test
+    void anApplicationStaysOnlyWhileTheOldDatacenterIsKnownToBeWithoutIt() {
+        connectBillingToAStayingDatacenter();
+        cluster.oldNode.failure = Optional.of("timed out");
+        assertThat(pollBilling()).isEqualTo(State.ASKED);
+        cluster.oldNode.failure = Optional.empty();
+        assertThat(pollBilling()).isEqualTo(State.PROVEN);
+
+        cluster.oldNode.serveReads("billing-export", JAVA_DRIVER, 1);
+        assertThat(pollBilling()).isEqualTo(State.ASKED);
+        cluster.oldNode.clients.clear();
+        assertThat(pollBilling()).isEqualTo(State.ASKED);
+    }
+
+    @Test
+    void afterACommonStopAnApplicationThatStaysStartsWhereItWas() {
+        connectBillingToAStayingDatacenter();
+        position = SplitGate.positionAt("stop-clients", new GeneralStep.Gate("Stopped?"), "dc_old", "dc_new");
+        poll();
+        assertThat(gate.openQuestionOf("billing")).isEqualTo("stop clients");
+
+        cluster.stayingNode.clients.clear();
+        position = SplitGate.positionAt("start-clients", new GeneralStep.Gate("Started?"), "dc_old", "dc_new");
+        poll();
+        assertThat(gate.openQuestionOf("billing")).isEqualTo("start clients on dc_old2");
+    }
+
+    private void connectBillingToAStayingDatacenter() {
+        cluster.inventory = TestClusters.inTwoDatacenters(List.of(TestClusters.target(3, Optional.of("dc_old"))));
+        cluster.stayingNode.serveReads("billing", JAVA_DRIVER, 1);
     }
 
     private State pollBilling() {

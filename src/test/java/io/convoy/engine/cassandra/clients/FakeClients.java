@@ -46,9 +46,11 @@ final class FakeClients implements ClientSampler {
 
     final FakeNode oldNode = new FakeNode();
     final FakeNode newNode = new FakeNode();
+    final FakeNode stayingNode = new FakeNode();
     final RunNotes notes = JsonNotes.empty();
     Replication replication = TestClusters.perDatacenter(OLD_DATACENTER, 3, NEW_DATACENTER, 3);
     Optional<String> memory = Optional.empty();
+    Cluster inventory = TestClusters.orders();
 
     private RunState.Direction direction = RunState.Direction.FORWARD;
     private Instant now = Instant.parse("2026-11-20T12:00:00Z");
@@ -99,7 +101,7 @@ final class FakeClients implements ClientSampler {
 
     @Override
     public ClientSample sampleDatacenter(Cluster cluster, String datacenter, Instant sampledAt) {
-        FakeNode node = datacenter.equals(OLD_DATACENTER) ? oldNode : newNode;
+        FakeNode node = Map.of(OLD_DATACENTER, oldNode, NEW_DATACENTER, newNode).getOrDefault(datacenter, stayingNode);
         if (node.failure.isPresent()) {
             return new ClientSample(
                     sampledAt, Map.of(), Map.of("n1", node.failure.get()), node.isDown ? Set.of("n1") : Set.of());
@@ -140,15 +142,7 @@ final class FakeClients implements ClientSampler {
     StepContext contextAfter(long seconds) {
         now = now.plusSeconds(seconds);
         return new StepContext(
-                StepDriver.RUN,
-                new StepId("step"),
-                direction,
-                TestClusters.orders(),
-                1,
-                now,
-                now,
-                Optional.empty(),
-                notes);
+                StepDriver.RUN, new StepId("step"), direction, inventory, 1, now, now, Optional.empty(), notes);
     }
 
     /** Returns the position of the step whose id has the given suffix. */
