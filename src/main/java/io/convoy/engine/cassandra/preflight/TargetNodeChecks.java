@@ -4,7 +4,6 @@ import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.Plurals;
 import io.convoy.engine.cassandra.model.RingMember;
 import io.convoy.engine.cassandra.ring.Topology;
-import io.convoy.engine.cassandra.settings.TokenLayout;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.PlannedNode;
 import java.util.List;
@@ -13,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks the new datacenter: its addresses and racks must be usable, and nodes that have already joined must have no
+ * Checks the new datacenter: its addresses must be usable, and nodes that have already joined must have no
  * rebuild history and enough disk space.
  */
 final class TargetNodeChecks {
@@ -21,8 +20,7 @@ final class TargetNodeChecks {
     static final List<PreflightCheck> ALL = List.of(
             TargetNodeChecks::checkAddressesFree,
             TargetNodeChecks::checkUnplannedNodes,
-            TargetNodeChecks::checkRackCount,
-            TargetNodeChecks::checkRackBalance,
+            TargetLayoutChecks::check,
             TargetNodeChecks::checkRebuildHistoryEmpty,
             TargetNodeChecks::checkDiskSpace);
 
@@ -66,48 +64,6 @@ final class TargetNodeChecks {
                         + plannedNodeCount + ".",
                 "List every node in the target, or decommission those that do not belong there: ranges that they own"
                         + " would not be copied."));
-    }
-
-    private static Stream<Finding> checkRackCount(DatacenterMigration migration, Topology topology) {
-        long sourceRacks = countRacks(migration.sourceNodes());
-        long targetRacks = countRacks(migration.targetNodes());
-        return migration.keyspaces().stream()
-                .mapToInt(keyspace -> keyspace.expandedReplication().replicasIn(migration.targetName()))
-                .max()
-                .stream()
-                .filter(replicas -> targetRacks < replicas && targetRacks < sourceRacks)
-                .mapToObj(replicas -> PreflightCheck.warning(
-                        "datacenter " + migration.targetName(),
-                        "It has " + Plurals.format(targetRacks, "rack") + " for up to " + replicas + " replicas, "
-                                + migration.source() + " has " + sourceRacks
-                                + ": if one rack fails, a quorum may be lost.",
-                        "Spread the new nodes over " + replicas
-                                + " racks in the inventory, or accept this by approving the" + " plan."));
-    }
-
-    /**
-     * Warns if racks of unequal size make the fullest new node store more than the tolerated multiple of the average
-     * node's share of the data.
-     */
-    private static Stream<Finding> checkRackBalance(DatacenterMigration migration, Topology topology) {
-        TargetSettings target = new TargetSettings(migration);
-        double meanShare = Math.min(
-                1, (double) target.replicationFactor() / migration.target().nodeCount());
-        double largestShare = target.tokenLayout().largestShare();
-        if (largestShare <= meanShare * TokenLayout.TOLERANCE) {
-            return Stream.empty();
-        }
-        return Stream.of(PreflightCheck.warning(
-                "datacenter " + migration.targetName(),
-                "Its racks differ in size: with " + Plurals.format(target.replicationFactor(), "replica")
-                        + " the fullest node stores " + Math.round(100 * largestShare)
-                        + " % of the data, the average node "
-                        + Math.round(100 * meanShare) + " %.",
-                "Give every rack the same number of nodes, or size the nodes of the small racks for it."));
-    }
-
-    private static long countRacks(List<PlannedNode> nodes) {
-        return nodes.stream().map(PlannedNode::rack).distinct().count();
     }
 
     /**

@@ -36,6 +36,7 @@ public final class TokenLayout {
     private final Map<String, BigInteger> slotByNode;
 
     private final BigInteger slotsPerSegment;
+    private final Map<String, String> rackByNode;
     private final double largestShare;
 
     private TokenLayout(
@@ -45,10 +46,16 @@ public final class TokenLayout {
             int replicas) {
         this.slotByNode = slotByNode;
         this.slotsPerSegment = slotsPerSegment;
+        this.rackByNode = rackByNode;
+        this.largestShare = computeLargestShare(replicas);
+    }
+
+    /** Like {@link #largestShare()}, for a keyspace with another replication factor than the layout was made for. */
+    public double computeLargestShare(int replicas) {
         NavigableMap<Long, String> nodeByToken = new TreeMap<>();
         slotByNode.forEach((node, slot) ->
                 nodeByToken.put(RING_SIZE.multiply(slot).divide(slotsPerSegment).longValue(), node));
-        this.largestShare = Collections.max(
+        return Collections.max(
                 TokenOwnership.computeShares(nodeByToken, rackByNode, replicas).values());
     }
 

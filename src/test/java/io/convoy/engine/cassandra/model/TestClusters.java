@@ -92,7 +92,13 @@ public final class TestClusters {
     }
 
     public static TargetDatacenter targetInOneRack(int nodes) {
-        CountedNodes layout = new CountedNodes(List.of(new CountedNodes.Group("r1", nodes, Optional.empty())));
+        return targetInRacks(nodes);
+    }
+
+    public static TargetDatacenter targetInRacks(int... nodesPerRack) {
+        CountedNodes layout = new CountedNodes(IntStream.range(0, nodesPerRack.length)
+                .mapToObj(rack -> new CountedNodes.Group("r" + (rack + 1), nodesPerRack[rack], Optional.empty()))
+                .toList());
         return new TargetDatacenter(new Datacenter("dc_new", "lab", "local", layout), Optional.of("dc_old"));
     }
 

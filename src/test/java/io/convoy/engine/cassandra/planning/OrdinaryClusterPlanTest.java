@@ -337,6 +337,17 @@ class OrdinaryClusterPlanTest {
                 .anyMatch(blocker -> blocker.contains("rackdc.properties/dc"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, false", "5, true"})
+    void tokenAllocationNeedsAsManyRacksAsReplicas(String replicas, boolean warns) {
+        String key = "allocate_tokens_for_local_replication_factor";
+        ChangePlan plan = plan(ring(withAuthentication(key + "=" + replicas)), choosing(Map.of()));
+
+        assertThat(plan.findingsOf(Finding.Severity.WARNING).stream()
+                        .anyMatch(finding -> finding.message().contains(key)))
+                .isEqualTo(warns);
+    }
+
     private static SampleTopologyBuilder oldRing(String version) {
         SampleTopologyBuilder ring = ring(EffectiveSettings.of(Map.of(
                 "authenticator", Optional.of("PasswordAuthenticator"),

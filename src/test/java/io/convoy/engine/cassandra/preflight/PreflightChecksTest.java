@@ -432,6 +432,33 @@ class PreflightChecksTest {
     }
 
     @Test
+    void unevenRacksAreJudgedForEveryReplicationFactor() {
+        SampleTopologyBuilder ring = SampleTopologyBuilder.healthy()
+                .withKeyspaces(
+                        TestClusters.keyspace("shop", TestClusters.perDatacenter("dc_old", 3)),
+                        TestClusters.keyspace("feed", TestClusters.perDatacenter("dc_old", 2)));
+
+        assertThat(found(ring, TestClusters.orders(TestClusters.targetInRacks(2, 1))))
+                .extracting(Finding::message)
+                .filteredOn(message -> message.contains("differ in size"))
+                .singleElement()
+                .asString()
+                .contains("2 replicas", "100 %", "67 %");
+        assertThat(found(ring, TestClusters.orders(TestClusters.targetInRacks(2, 2, 2))))
+                .noneMatch(finding -> finding.message().contains("differ in size"));
+    }
+
+    @Test
+    void twoNodesLoseTheirQuorumWithOneFailure() {
+        assertThat(found(
+                        withShop(TestClusters.perDatacenter("dc_old", 3)),
+                        TestClusters.orders(TestClusters.targetInRacks(1, 1))))
+                .filteredOn(finding -> finding.severity() == Severity.WARNING)
+                .extracting(Finding::message)
+                .anySatisfy(message -> assertThat(message).contains("shop", "LOCAL_QUORUM", "logins"));
+    }
+
+    @Test
     void findingsAreSortedBySeverity() {
         SampleTopologyBuilder ring =
                 withShop(TestClusters.simpleReplication(3)).changeMember("127.0.1.2", member -> member.markDown());
