@@ -140,7 +140,9 @@ class FaultCampaignIT {
                     .isEqualTo("CONVOY_CUT_OFF");
         }
         if (fault.kind() == Kind.CUT_LINK && route.positionOf(first) == route.copyPosition()) {
-            assertThat(diagnosis).as("the diagnosis of a cut during the copy").isIn("SITES_CUT_OFF", "PORT_CLOSED");
+            assertThat(diagnosis)
+                    .as("the diagnosis of a cut during the copy")
+                    .isIn("SITES_CUT_OFF", "PORT_CLOSED", "MIRROR_STALLED");
         }
     }
 

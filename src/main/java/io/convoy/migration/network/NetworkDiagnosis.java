@@ -36,7 +36,7 @@ record NetworkDiagnosis(ClusterName cluster, Connectivity connectivity) {
         if (isSiteIsolated(crossing)) {
             faults.add(new NetworkFault(
                     Kind.SITES_CUT_OFF,
-                    "The sites are cut off from each other, but their nodes run: " + describeLinks(crossing),
+                    describeLinks("The sites are cut off from each other, but their nodes run: ", crossing),
                     adviseOpening("the link between the sites"),
                     joinProgress(crossing)));
         } else {
@@ -47,10 +47,11 @@ record NetworkDiagnosis(ClusterName cluster, Connectivity connectivity) {
                     .limit(MAX_LISTED)
                     .forEach(links -> faults.add(new NetworkFault(
                             Kind.PORT_CLOSED,
-                            "A port is closed between running nodes: " + describeLinks(links),
+                            describeLinks("A port is closed between running nodes: ", links),
                             adviseOpening("that port"),
                             joinProgress(links))));
         }
+        faults.addAll(connectivity.symptoms());
         return faults;
     }
 
@@ -119,15 +120,20 @@ record NetworkDiagnosis(ClusterName cluster, Connectivity connectivity) {
                 .toList();
     }
 
-    private static String describeLinks(List<BrokenLink> links) {
-        return links.stream()
-                .collect(Collectors.groupingBy(link -> link.to().datacenter(), TreeMap::new, Collectors.toList()))
-                .values()
-                .stream()
-                .map(group -> listHosts(group.stream().map(BrokenLink::from)) + " cannot reach "
-                        + listHosts(group.stream().map(BrokenLink::to)) + " on port "
-                        + group.get(0).port())
-                .collect(Collectors.joining("; "));
+    /** A copy can stop for other reasons than the network, so it is described as what was seen, without the diagnosis. */
+    private static String describeLinks(String diagnosis, List<BrokenLink> links) {
+        boolean isInferred = links.stream().noneMatch(link -> link.progress().isEmpty());
+        return (isInferred ? "Replicas are behind and do not grow: " : diagnosis)
+                + links.stream()
+                        .collect(Collectors.groupingBy(
+                                link -> link.to().datacenter(), TreeMap::new, Collectors.toList()))
+                        .values()
+                        .stream()
+                        .map(group -> listHosts(group.stream().map(BrokenLink::from))
+                                + (isInferred ? " copied nothing from " : " cannot reach ")
+                                + listHosts(group.stream().map(BrokenLink::to)) + " on port "
+                                + group.get(0).port())
+                        .collect(Collectors.joining("; "));
     }
 
     private static String listHosts(Stream<Host> hosts) {
@@ -136,8 +142,8 @@ record NetworkDiagnosis(ClusterName cluster, Connectivity connectivity) {
     }
 
     private static String joinProgress(List<BrokenLink> links) {
-        return Digest.of(links.stream().map(BrokenLink::progress).distinct().collect(Collectors.joining(" ")))
-                .brief();
+        String joined = links.stream().map(BrokenLink::progress).distinct().collect(Collectors.joining(" "));
+        return joined.isEmpty() ? "" : Digest.of(joined).brief();
     }
 
     private String adviseOpening(String subject) {

@@ -110,8 +110,14 @@ class NetworkMonitor {
                         .filter(server ->
                                 !LostNode.isLostAddress(notes, server.host().address()))
                         .toList(),
-                observed.brokenLinks());
-        NetworkStatus.recordCheck(notes, new NetworkDiagnosis(cluster, connectivity).findFaults(), clock.instant());
+                observed.brokenLinks(),
+                observed.symptoms(),
+                observed.isComplete());
+        NetworkStatus.recordCheck(
+                notes,
+                new NetworkDiagnosis(cluster, connectivity).findFaults(),
+                connectivity.isComplete(),
+                clock.instant());
         noteStore.save(run, notes);
     }
 }

@@ -70,13 +70,13 @@ class NetworkDiagnosisTest {
     @Test
     void aFaultCountsOnceItHasLastedAndStaysInTheEvidence() {
         RunNotes notes = JsonNotes.empty();
-        NetworkStatus.recordCheck(notes, List.of(diagnoseClosedPort("")), Instant.ofEpochSecond(0));
+        NetworkStatus.recordCheck(notes, List.of(diagnoseClosedPort("")), true, Instant.ofEpochSecond(0));
         assertThat(NetworkStatus.listConfirmed(notes)).isEmpty();
 
-        NetworkStatus.recordCheck(notes, List.of(diagnoseClosedPort("")), Instant.ofEpochSecond(20));
+        NetworkStatus.recordCheck(notes, List.of(diagnoseClosedPort("")), true, Instant.ofEpochSecond(20));
         assertThat(NetworkStatus.listConfirmed(notes)).hasSize(1);
 
-        NetworkStatus.recordCheck(notes, List.of(), Instant.ofEpochSecond(50));
+        NetworkStatus.recordCheck(notes, List.of(), true, Instant.ofEpochSecond(50));
         assertThat(NetworkStatus.listConfirmed(notes)).isEmpty();
         assertThat(Incident.listIn(notes))
                 .containsExactly(new Incident(
@@ -92,10 +92,18 @@ class NetworkDiagnosisTest {
                 notes,
                 List.of(diagnoseOne(
                         List.of(), Optional.empty(), List.of(new BrokenLink(OLD.get(0), NEW.get(1), 7000, "")))),
+                true,
                 Instant.EPOCH);
-        NetworkStatus.recordCheck(notes, List.of(diagnoseClosedPort("")), Instant.ofEpochSecond(20));
+        NetworkStatus.recordCheck(notes, List.of(diagnoseClosedPort("")), true, Instant.ofEpochSecond(20));
 
         assertThat(NetworkStatus.listConfirmed(notes)).hasSize(1);
+    }
+
+    @Test
+    void replicasThatDoNotGrowAreNotRecordedAsAClosedPort() {
+        assertThat(diagnoseClosedPort("7 bytes").description())
+                .contains("copied nothing from new-2")
+                .doesNotContain("closed", "cannot reach");
     }
 
     @Test
@@ -103,7 +111,7 @@ class NetworkDiagnosisTest {
         RunNotes notes = JsonNotes.empty();
         for (int second = 0; second < 100; second += 10) {
             NetworkStatus.recordCheck(
-                    notes, List.of(diagnoseClosedPort(second + " bytes")), Instant.ofEpochSecond(second));
+                    notes, List.of(diagnoseClosedPort(second + " bytes")), true, Instant.ofEpochSecond(second));
         }
 
         assertThat(Incident.listIn(notes)).isEmpty();

@@ -9,13 +9,20 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterKind;
 import io.convoy.migration.execution.run.ClientLatency;
 import io.convoy.migration.execution.run.LatencyProbe;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.migration.plan.model.PlannedStep;
 import jakarta.inject.Singleton;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import javax.management.JMException;
 import javax.management.MBeanServerConnection;
 import javax.management.ObjectName;
@@ -39,10 +46,36 @@ final class CassandraLatencyProbe implements LatencyProbe {
 
     @Override
     public Optional<ClientLatency> readLatency(Cluster cluster) {
+        return readNodes(cluster, datacenter -> true);
+    }
+
+    /** Logins fail on new nodes until they have the roles, and Cassandra counts those reads as clients' requests. */
+    @Override
+    public Optional<ClientLatency> readLatency(Cluster cluster, Position position) {
+        Set<String> unverified = listUnverifiedDatacenters(position);
+        return readNodes(cluster, datacenter -> !unverified.contains(datacenter));
+    }
+
+    static Set<String> listUnverifiedDatacenters(Position position) {
+        Set<String> datacenters = position.plan().steps().stream()
+                .map(PlannedStep::apply)
+                .filter(CassandraStep.VerifyDatacenter.class::isInstance)
+                .map(step -> ((CassandraStep.VerifyDatacenter) step).datacenter())
+                .collect(Collectors.toCollection(HashSet::new));
+        position.completedSteps(CassandraStep.VerifyDatacenter.class)
+                .forEach(step -> datacenters.remove(step.datacenter()));
+        return datacenters;
+    }
+
+    private Optional<ClientLatency> readNodes(Cluster cluster, Predicate<String> datacenters) {
         ClusterConnections clusterConnections = connections.forCluster(cluster);
         return ClientLatency.aggregate(NodeResponses.queryAll(
                         Ring.of(clusterConnections).addresses(),
-                        address -> clusterConnections.jmxNode(address).call(CassandraLatencyProbe::readLatencies),
+                        address -> datacenters.test(clusterConnections
+                                        .storageService(address)
+                                        .datacenter())
+                                ? clusterConnections.jmxNode(address).call(CassandraLatencyProbe::readLatencies)
+                                : List.<ClientLatency>of(),
                         connections.executor())
                 .results()
                 .values()

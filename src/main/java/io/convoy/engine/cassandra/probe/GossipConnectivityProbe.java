@@ -53,7 +53,7 @@ final class GossipConnectivityProbe implements ConnectivityProbe {
                 && position.completedSteps(CassandraStep.JoinDatacenter.class)
                         .findAny()
                         .isEmpty()) {
-            return Connectivity.HEALTHY;
+            return Connectivity.UNKNOWN;
         }
         ClusterConnections nodes = connections.forCluster(cluster);
         Collection<String> members = nodes.listKnownMembers();
@@ -71,7 +71,7 @@ final class GossipConnectivityProbe implements ConnectivityProbe {
                 connections.executor());
         if (members.isEmpty() && !views.results().isEmpty()) {
             // The views name nodes by addresses that are known only after the ring has been read.
-            return Connectivity.HEALTHY;
+            return Connectivity.UNKNOWN;
         }
         Map<String, Set<String>> seenUp = new TreeMap<>();
         views.results().forEach((address, view) -> {

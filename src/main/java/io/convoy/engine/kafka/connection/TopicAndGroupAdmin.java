@@ -97,6 +97,17 @@ public final class TopicAndGroupAdmin implements LogReader {
         return cluster.readLiveBrokers();
     }
 
+    /** Lists the topics in which a partition has no leader. It works without a controller, unlike {@link #readState}. */
+    public List<String> listTopicsWithoutLeader() {
+        return new ExistingTopics(admin, awaiter)
+                .describe(new TopicNameReader(admin, awaiter).listNames()).values().stream()
+                        .filter(topic -> topic.partitions().stream()
+                                .anyMatch(partition -> partition.leader() == null
+                                        || partition.leader().isEmpty()))
+                        .map(TopicDescription::name)
+                        .toList();
+    }
+
     /** Reads the KRaft quorum; returns empty if the cluster uses ZooKeeper. */
     public Optional<Quorum> readQuorum() {
         return cluster.readQuorum();

@@ -1,20 +1,18 @@
 package io.convoy.engine.kafka.network;
 
 import io.convoy.common.base.DaemonThreads;
+import io.convoy.common.base.Texts;
 import io.convoy.engine.kafka.connection.KafkaConnections;
-import io.convoy.engine.kafka.connection.LiveTopicLogs;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.model.MigrationNodes;
-import io.convoy.engine.kafka.model.PartitionId;
-import io.convoy.engine.kafka.model.PartitionState;
 import io.convoy.engine.kafka.sharedcluster.SharedClusterPlanBuilder;
-import io.convoy.engine.kafka.twoclusters.MirrorBacklog;
-import io.convoy.engine.kafka.twoclusters.MirrorSettings;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.ClusterKind;
 import io.convoy.inventory.model.Datacenter;
+import io.convoy.inventory.model.ExistingTarget;
+import io.convoy.migration.execution.notes.NetworkFault;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.network.Connectivity;
@@ -36,15 +34,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Infers the brokers' connectivity from their registrations, and from replicas and mirrored copies that do not grow. */
+/** Infers the brokers' connectivity from their registrations, and from replicas that do not grow. */
 @Singleton
 final class BrokerConnectivityProbe implements ConnectivityProbe {
 
@@ -52,13 +48,17 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
 
     private static final Host ASKED_BROKER = new Host("the broker that Convoy has asked", "", "");
 
+    private static final int MAX_LISTED = 5;
+
     private final KafkaConnections connections;
     private final PortProbe portProbe;
+    private final StalledMirror stalledMirror;
     private final Executor executor = Executors.newCachedThreadPool(DaemonThreads.named("convoy-port-probe"));
 
     BrokerConnectivityProbe(KafkaConnections connections, PortProbe portProbe) {
         this.connections = connections;
         this.portProbe = portProbe;
+        this.stalledMirror = new StalledMirror(connections);
     }
 
     @Override
@@ -87,29 +87,57 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
                         oldHosts,
                         network),
                 executor);
-        Connectivity target = observeCluster(
-                () -> connections.getTopicAdminForSide(
-                        cluster, nodes.destination().name()),
-                newHosts,
-                network);
+        Supplier<TopicAndGroupAdmin> destination = () ->
+                connections.getTopicAdminForSide(cluster, nodes.destination().name());
+        Connectivity target = ExistingTarget.of(cluster).isPresent()
+                ? observeExistingCluster(destination.get(), nodes.destination().name())
+                : observeCluster(destination, newHosts, network);
         Connectivity source = sourceCheck.join();
-        List<Server> servers = concat(source.servers(), target.servers());
+
         boolean isMirroring = !isRetiring
                 && position.startedSteps(TwoClusterStep.MirrorTopics.class)
                         .findAny()
                         .isPresent()
+                && target.isComplete()
                 && target.servers().stream().allMatch(server -> server.access() == PortState.OPEN)
                 && source.servers().stream()
                         .allMatch(server -> server.access() == PortState.OPEN
                                 || server.isUpForPeers().equals(Optional.of(false)));
-        return new Connectivity(
-                servers,
-                concat(
-                        concat(source.brokenLinks(), target.brokenLinks()),
-                        isMirroring
-                                ? tryRead(() -> findStalledMirroring(nodes, oldHosts))
-                                        .orElse(List.of())
-                                : List.of()));
+        Connectivity mirror = isMirroring
+                ? tryRead(() -> stalledMirror.findFaults(nodes, oldHosts, position))
+                        .map(Connectivity::ofSymptoms)
+                        .orElse(Connectivity.UNKNOWN)
+                : Connectivity.HEALTHY;
+        return source.plus(target).plus(mirror);
+    }
+
+    /** The brokers of an existing destination are not in the inventory, so only the cluster as a whole is observed. */
+    private static Connectivity observeExistingCluster(TopicAndGroupAdmin admin, String name) {
+        return tryRead(admin::readLiveBrokers).isPresent()
+                ? Connectivity.HEALTHY
+                : Connectivity.UNKNOWN.plus(Connectivity.ofSymptoms(List.of(new NetworkFault(
+                        NetworkFault.Kind.CONVOY_CUT_OFF,
+                        "No broker of " + name + " answers Convoy",
+                        "Check that this cluster runs, and the route from Convoy's machine to it",
+                        ""))));
+    }
+
+    private static List<NetworkFault> findMissingLeaders(Optional<KafkaView> view, TopicAndGroupAdmin admin) {
+        List<String> topics = view.map(state -> state.partitions().stream()
+                        .filter(partition -> partition.replicas().leader().isEmpty())
+                        .map(partition -> partition.id().topic())
+                        .toList())
+                .or(() -> tryRead(admin::listTopicsWithoutLeader))
+                .orElse(List.of());
+        return topics.isEmpty()
+                ? List.of()
+                : List.of(new NetworkFault(
+                        NetworkFault.Kind.NO_LEADER,
+                        "A broker lists no leader for partitions of "
+                                + Texts.abbreviateList(
+                                        topics.stream().distinct().sorted().toList(), MAX_LISTED),
+                        "Start or reconnect the brokers that have their replicas",
+                        ""));
     }
 
     private Connectivity observeCluster(
@@ -136,6 +164,7 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
         }
         Optional<List<KafkaView.LiveBroker>> registered = view.map(KafkaView::brokers)
                 .or(() -> tryRead(() -> admin.readLiveBrokers().brokers()));
+        List<NetworkFault> symptoms = registered.isPresent() ? findMissingLeaders(view, admin) : List.of();
         // Without a controller, a broker keeps listing dead brokers.
         boolean isStale = registered.isPresent() && !controllerCheck.join();
         List<Server> servers = new ArrayList<>();
@@ -150,7 +179,9 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
         if (isStale) {
             return new Connectivity(
                     servers,
-                    List.of(new BrokenLink(ASKED_BROKER, CONTROLLERS, network.findPort(Kind.COORDINATION, ""), "")));
+                    List.of(new BrokenLink(ASKED_BROKER, CONTROLLERS, network.findPort(Kind.COORDINATION, ""), "")),
+                    symptoms,
+                    false);
         }
         List<BrokenLink> unregistered = servers.stream()
                 .filter(server -> server.access() == PortState.OPEN
@@ -164,41 +195,9 @@ final class BrokerConnectivityProbe implements ConnectivityProbe {
                         view.map(state -> StalledReplication.findLinks(
                                         state, hosts, network, followers -> admin.withAdmin(ReplicaSizeReader::new)
                                                 .readSizes(followers)))
-                                .orElse(List.of())));
-    }
-
-    /** Suspects the connection to each old broker that has a backlog. It counts as a fault only if no copy from it advances. */
-    private List<BrokenLink> findStalledMirroring(MigrationNodes nodes, List<Host> oldHosts) {
-        TopicAndGroupAdmin source =
-                connections.getTopicAdminForSide(nodes.cluster(), nodes.source().name());
-        Function<PartitionId, Optional<Long>> copied = new LiveTopicLogs(connections.getTopicAdminForSide(
-                        nodes.cluster(), nodes.destination().name()))
-                .readCopiedOffsets(nodes.source().name());
-        Set<PartitionId> behind = MirrorBacklog.findBacklog(source.readLogSpans(), copied, source, 0)
-                .keySet();
-        KafkaView view = source.readState();
-        Host workers = new Host(
-                "MirrorMaker in " + nodes.destination().name() + ", unless it has stopped,",
-                "",
-                MirrorSettings.SOFTWARE);
-        List<BrokenLink> links = new ArrayList<>();
-        for (Host host : oldHosts) {
-            List<PartitionId> led = view.findBrokerAt(host.address()).stream()
-                    .flatMap(broker -> view.partitions().stream()
-                            .filter(partition -> partition.replicas().isLedBy(broker.id())))
-                    .map(PartitionState::id)
-                    .toList();
-            if (led.stream().anyMatch(behind::contains)) {
-                links.add(new BrokenLink(
-                        workers,
-                        host,
-                        nodes.clientPort(),
-                        Long.toString(led.stream()
-                                .mapToLong(partition -> copied.apply(partition).orElse(0L))
-                                .sum())));
-            }
-        }
-        return links;
+                                .orElse(List.of())),
+                symptoms,
+                view.isPresent());
     }
 
     private static <T> Optional<T> tryRead(Supplier<T> read) {

@@ -7,8 +7,11 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.migration.execution.run.ClientLatency;
 import io.convoy.migration.execution.run.LatencyProbe;
+import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.Run;
+import io.convoy.migration.execution.store.RunPlanSource;
 import io.quarkus.arc.All;
+import io.quarkus.narayana.jta.QuarkusTransaction;
 import io.quarkus.scheduler.Scheduled;
 import io.quarkus.scheduler.Scheduled.ConcurrentExecution;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -43,6 +46,7 @@ class LatencyMonitor {
     private final List<LatencyProbe> probes;
     private final LatencyStore latencyStore;
     private final InventoryStore inventory;
+    private final RunPlanSource plans;
     private final KeyedTasks<RunId> tasks;
     private final Clock clock;
 
@@ -50,11 +54,13 @@ class LatencyMonitor {
             @All List<LatencyProbe> probes,
             LatencyStore latencyStore,
             InventoryStore inventory,
+            RunPlanSource plans,
             KeyedTasksFactory tasksFactory,
             Clock clock) {
         this.probes = probes;
         this.latencyStore = latencyStore;
         this.inventory = inventory;
+        this.plans = plans;
         this.tasks = tasksFactory.create("Sampling the client latency of run");
         this.clock = clock;
     }
@@ -75,16 +81,19 @@ class LatencyMonitor {
     private void sampleRun(Run run, Instant minute) {
         inventory
                 .find(run.cluster())
-                .flatMap(this::readLatency)
+                .flatMap(cluster -> readLatency(cluster, run))
                 .ifPresent(latency -> latencyStore.saveSample(run.id(), minute, latency));
     }
 
-    private Optional<ClientLatency> readLatency(Cluster cluster) {
+    private Optional<ClientLatency> readLatency(Cluster cluster, Run run) {
         try {
             return probes.stream()
                     .filter(probe -> probe.supportsCluster(cluster))
                     .findFirst()
-                    .flatMap(probe -> probe.readLatency(cluster));
+                    .flatMap(probe -> QuarkusTransaction.requiringNew()
+                            .call(() -> plans.findReadablePlan(run))
+                            .map(plan -> probe.readLatency(cluster, Position.of(run, plan)))
+                            .orElseGet(() -> probe.readLatency(cluster)));
         } catch (RuntimeException e) {
             LOG.debugf(e, "Convoy cannot read the client latency of cluster %s", cluster.name());
             return Optional.empty();

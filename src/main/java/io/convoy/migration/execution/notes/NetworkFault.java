@@ -1,7 +1,9 @@
 package io.convoy.migration.execution.notes;
 
+import java.time.Duration;
+
 /**
- * A diagnosis of why servers cannot reach each other, or Convoy them.
+ * What the periodic check of a moving cluster finds wrong with its servers or their connections.
  *
  * @param remedy the safe way to end it
  * @param progress a value that changes whenever data still crosses the suspected link; empty if there is none
@@ -13,13 +15,21 @@ public record NetworkFault(Kind kind, String description, String remedy, String 
         NODE_DOWN,
         SITES_CUT_OFF,
         PORT_CLOSED,
-        CONVOY_CUT_OFF
+        CONVOY_CUT_OFF,
+        MIRROR_STALLED,
+        NO_LEADER
     }
 
     /** Returns whether this is still the earlier fault. The list of broken links changes while the servers' connections time out. */
     boolean continues(NetworkFault earlier) {
-        return equals(earlier)
-                || (isBetweenServers() && earlier.isBetweenServers() && progress.equals(earlier.progress));
+        return progress.equals(earlier.progress)
+                && ((isBetweenServers() && earlier.isBetweenServers())
+                        || (kind == earlier.kind && description.equals(earlier.description)));
+    }
+
+    /** Returns how long the fault must last before it counts. A restarted MirrorMaker worker needs a while to copy again. */
+    Duration confirmationTime() {
+        return Duration.ofSeconds(kind == Kind.MIRROR_STALLED ? 60 : 20);
     }
 
     private boolean isBetweenServers() {

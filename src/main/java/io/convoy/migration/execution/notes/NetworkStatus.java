@@ -6,11 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The network faults that the latest check of a run's cluster has found. A fault counts once it has lasted for 20 seconds. */
+/** The network faults that the latest check of a run's cluster has found.  A fault counts once it has lasted for a while.  */
 public record NetworkStatus(List<Sighting> sightings) {
 
     private static final NoteKey<NetworkStatus> KEY = new NoteKey<>("network/status", NetworkStatus.class);
-    private static final Duration CONFIRMATION_TIME = Duration.ofSeconds(20);
+    private static final NoteKey<Check> CHECK = new NoteKey<>("network/check", Check.class);
+    private static final Duration MAX_AGE = Duration.ofMinutes(1);
+
+    /** Replaces the note of 0.3.0, whose instances cannot read the newer kinds of fault. */
+    record Check(List<Sighting> sightings, Optional<Instant> passedAt) {}
 
     /** A fault that every check has found since the given time. */
     public record Sighting(NetworkFault fault, Instant since, boolean confirmed) {
@@ -27,8 +31,20 @@ public record NetworkStatus(List<Sighting> sightings) {
         return listSightings(notes).stream().filter(Sighting::confirmed).toList();
     }
 
-    /** Stores the result of a check, and the incidents that have begun or ended with it. */
-    public static void recordCheck(RunNotes notes, List<NetworkFault> faults, Instant now) {
+    /** Returns whether a check of the last minute has read all servers, and suspects none of them. */
+    public static boolean hasPassedRecently(RunNotes notes, Instant now) {
+        return notes.find(CHECK)
+                .flatMap(Check::passedAt)
+                .filter(at -> now.isBefore(at.plus(MAX_AGE)))
+                .isPresent();
+    }
+
+    /**
+     * Stores the result of a check, and the incidents that have begun or ended with it.
+     *
+     * @param isComplete whether the check could make all of its reads
+     */
+    public static void recordCheck(RunNotes notes, List<NetworkFault> faults, boolean isComplete, Instant now) {
         List<Sighting> previous = listSightings(notes);
         List<Sighting> current = new ArrayList<>();
         for (NetworkFault fault : faults) {
@@ -37,20 +53,28 @@ public record NetworkStatus(List<Sighting> sightings) {
                     .map(Sighting::since)
                     .findFirst()
                     .orElse(now);
-            current.add(new Sighting(fault, since, !now.isBefore(since.plus(CONFIRMATION_TIME))));
+            current.add(new Sighting(fault, since, !now.isBefore(since.plus(fault.confirmationTime()))));
         }
+        // Every busy copy is behind, so that alone is no suspicion.
+        boolean hasPassed = isComplete
+                && current.stream()
+                        .noneMatch(sighting ->
+                                sighting.confirmed || sighting.fault.progress().isEmpty());
+        notes.put(CHECK, new Check(current, Optional.of(now).filter(at -> hasPassed)));
         if (current.equals(previous)) {
             return;
         }
+        // An incident that continues is ended here and then opened again, under the same key.
+        previous.stream().filter(Sighting::confirmed).forEach(sighting -> sighting.toIncident(Optional.of(now))
+                .saveTo(notes));
         current.stream().filter(Sighting::confirmed).forEach(sighting -> sighting.toIncident(Optional.empty())
                 .saveTo(notes));
-        previous.stream()
-                .filter(sighting -> sighting.confirmed && !faults.contains(sighting.fault))
-                .forEach(sighting -> sighting.toIncident(Optional.of(now)).saveTo(notes));
-        notes.put(KEY, new NetworkStatus(current));
     }
 
     private static List<Sighting> listSightings(RunNotes notes) {
-        return notes.find(KEY).map(NetworkStatus::sightings).orElse(List.of());
+        return notes.find(CHECK)
+                .map(Check::sightings)
+                .or(() -> notes.find(KEY).map(NetworkStatus::sightings))
+                .orElse(List.of());
     }
 }

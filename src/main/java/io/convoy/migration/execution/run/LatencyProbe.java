@@ -13,4 +13,9 @@ public interface LatencyProbe {
      * read.
      */
     Optional<ClientLatency> readLatency(Cluster cluster);
+
+    /** Like the other overload, but leaves out nodes that cannot have clients at this position. */
+    default Optional<ClientLatency> readLatency(Cluster cluster, Position position) {
+        return readLatency(cluster);
+    }
 }

@@ -13,6 +13,7 @@ import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Step;
 import io.convoy.program.rules.admission.WithholdReason;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -50,12 +51,23 @@ final class RunExplainer {
         this.run = run;
         this.cluster = run.cluster().value();
         this.reasonSuffix = reason.isEmpty() ? "" : ": " + reason;
+        boolean isYoung = step.stream()
+                .flatMap(report -> report.attempts().stream())
+                .filter(candidate -> candidate.direction() == run.state().currentDirection())
+                .noneMatch(candidate -> isLongAgo(candidate.startedAt()));
         this.isIdle = hasFault
-                || (!isSimulated
-                        && attempt.filter(last -> !last.isOpen()
-                                        || last.setbacks().looks() > 0
-                                        || last.movedAt().plus(MAX_IDLE_TIME).isBefore(run.changedAt()))
-                                .isPresent());
+                || (!isSimulated && !isYoung && attempt.filter(this::isStuck).isPresent());
+    }
+
+    /** The attempts are read after the run, so its step may be done already. */
+    private boolean isStuck(Attempt attempt) {
+        return attempt.result()
+                .map(Attempt.Result.FAILED::equals)
+                .orElse(attempt.setbacks().looks() > 0 || isLongAgo(attempt.movedAt()));
+    }
+
+    private boolean isLongAgo(Instant time) {
+        return time.plus(MAX_IDLE_TIME).isBefore(run.changedAt());
     }
 
     /**

@@ -9,6 +9,7 @@ import io.convoy.common.base.Digest;
 import io.convoy.common.base.RunId;
 import io.convoy.migration.execution.notes.NetworkFault;
 import io.convoy.migration.execution.run.Attempt;
+import io.convoy.migration.execution.run.FailureCounters;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.Run;
@@ -141,6 +142,24 @@ class RunExplainerTest {
         assertThat(why.moving()).isFalse();
         assertThat(why.keptBy()).contains("NO_PROGRESS");
         assertThat(why.text()).contains("127.0.1.3 is down");
+    }
+
+    @Test
+    void aYoungStepWithAFailedPollAndAStepThatHasJustEndedAreMoving() {
+        PlannedStep hints =
+                SamplePlans.step("010-hints", new CassandraStep.DeliverHints("dc_old"), Undo.none("It only waits."));
+        Attempt young = Attempt.begin(hints.id(), Direction.FORWARD, 1, 0, NOW.minusSeconds(5))
+                .withFailureCounters(FailureCounters.NONE.withFailedPoll());
+        Attempt done = Attempt.begin(hints.id(), Direction.FORWARD, 1, 0, NOW.minusSeconds(90))
+                .withResult(Attempt.Result.DONE, List.of(), NOW);
+
+        assertThat(List.of(young, done)).allSatisfy(attempt -> assertThat(RunExplainer.explain(
+                                run(new RunState.Running(0)),
+                                Optional.of(new StepReport(hints, StepStatus.UNDER_WAY, List.of(attempt))),
+                                Optional.empty(),
+                                List.of())
+                        .keptBy())
+                .isEmpty());
     }
 
     @Test

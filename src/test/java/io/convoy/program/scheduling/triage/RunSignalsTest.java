@@ -93,8 +93,8 @@ class RunSignalsTest {
 
     private void confirmFault(NetworkFault.Kind kind) {
         List<NetworkFault> faults = List.of(new NetworkFault(kind, "silent", "check it", ""));
-        NetworkStatus.recordCheck(notes, faults, NOW.minusSeconds(60));
-        NetworkStatus.recordCheck(notes, faults, NOW);
+        NetworkStatus.recordCheck(notes, faults, true, NOW.minusSeconds(60));
+        NetworkStatus.recordCheck(notes, faults, true, NOW);
     }
 
     /** Returns whether clients are affected, whether data is at risk, and whether the run can wait. */
