@@ -39,6 +39,10 @@ public final class ExplanationFormatter {
         triage.runbook().ifPresent(url -> lines.add("Runbook:                   " + url));
         triage.whoMayRetry().ifPresent(lines::add);
         triage.acknowledgement().ifPresent(lines::add);
+        triage.conditions().forEach(condition -> {
+            lines.add(condition.code() + ": " + Launcher.adapt(condition.text()));
+            lines.add("  " + Launcher.adapt(condition.remedy()));
+        });
         lines.add("");
     }
 }

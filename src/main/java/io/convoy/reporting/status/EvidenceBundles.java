@@ -13,7 +13,7 @@ import io.convoy.program.aftercare.AftercareItem;
 import io.convoy.program.aftercare.AftercareService;
 import io.convoy.program.aftercare.ClusterAftercare;
 import io.convoy.program.readiness.ControlService;
-import io.convoy.program.rules.admission.WithholdReason;
+import io.convoy.program.rules.admission.StoredReasons;
 import io.convoy.program.scheduling.admission.RosterCache;
 import io.quarkus.narayana.jta.QuarkusTransaction;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -119,7 +119,7 @@ public class EvidenceBundles {
      * may name another customer.
      */
     static AftercareItem redact(AftercareItem item, ReportScope scope) {
-        return !scope.isWholeFleet() && WithholdReason.revealsOtherClusters(item.detail())
+        return !scope.isWholeFleet() && StoredReasons.revealsOtherClusters(item.detail())
                 ? item.withDetail("The migration team has put this work on hold")
                 : item;
     }

@@ -4,6 +4,7 @@ import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Run;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * One application on a run's board.
@@ -36,6 +37,21 @@ public record ApplicationRow(
         Interruption(String text) {
             this.text = text;
         }
+    }
+
+    public ApplicationRow redact(UnaryOperator<String> redactor) {
+        return new ApplicationRow(
+                run,
+                cluster,
+                application,
+                step,
+                state,
+                since,
+                question,
+                redactor.apply(detail),
+                webhook,
+                goBackRefusal,
+                rehearsal);
     }
 
     /** Builds the row, including the answers that no poll has seen yet. */

@@ -4,7 +4,6 @@ import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
 import io.quarkus.arc.All;
 import jakarta.inject.Inject;
@@ -23,7 +22,6 @@ import org.jboss.logging.Logger;
 public class RunWatchers {
 
     private static final Logger LOG = Logger.getLogger(RunWatchers.class);
-    private static final String WARNING_END = ". The step continues: ";
 
     private final List<RunWatcher> watchers;
     private final List<BackgroundTask> tasks;
@@ -79,10 +77,5 @@ public class RunWatchers {
             return Optional.of(
                     Outcome.retry(RunCode.WATCHER_FAILED, "An observation of the cluster failed\n" + e.getMessage()));
         }
-    }
-
-    /** Returns whether {@link WatcherFindings#addTo} has added a warning to this progress. */
-    public static boolean hasWarning(Progress progress) {
-        return progress.detail().contains(WARNING_END);
     }
 }

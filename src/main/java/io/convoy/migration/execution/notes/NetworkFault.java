@@ -1,5 +1,7 @@
 package io.convoy.migration.execution.notes;
 
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.MonitorCode;
 import java.time.Duration;
 
 /**
@@ -18,6 +20,13 @@ public record NetworkFault(Kind kind, String description, String remedy, String 
         CONVOY_CUT_OFF,
         MIRROR_STALLED,
         NO_LEADER
+    }
+
+    public Condition toCondition() {
+        return MonitorCode.valueOf(kind.name())
+                .toCondition(description)
+                .withRemedy(remedy)
+                .withCertainty(kind == Kind.NO_LEADER ? Condition.Certainty.OBSERVED : Condition.Certainty.POSSIBLE);
     }
 
     /** Returns whether this is still the earlier fault. The list of broken links changes while the servers' connections time out. */

@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import javax.sql.DataSource;
 
 /**
@@ -64,7 +65,12 @@ public class RunLog {
     }
 
     /** A line of one run. Its polls commit one after another, so a later line has a higher number. */
-    public record NumberedLine(long number, Instant at, String step, boolean warning, String message) {}
+    public record NumberedLine(long number, Instant at, String step, boolean warning, String message) {
+
+        public NumberedLine redact(UnaryOperator<String> redactor) {
+            return new NumberedLine(number, at, step, warning, redactor.apply(message));
+        }
+    }
 
     public List<NumberedLine> listLines(RunId run, long afterNumber, int limit) {
         return sql.query(

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** A run with the status and attempts of each step of its plan, for display. */
 public record RunReport(Run run, List<StepReport> steps) {
@@ -118,6 +119,32 @@ public record RunReport(Run run, List<StepReport> steps) {
             steps.add(new StepReport(planned, determineStatus(run, i, stepAttempts), stepAttempts, answeredAt));
         }
         return new RunReport(run, steps);
+    }
+
+    /** Returns a copy with redacted notes, and without progress that needs redaction. Earlier releases copied holds into both. */
+    public RunReport redact(UnaryOperator<String> redactor) {
+        return new RunReport(
+                run,
+                steps.stream()
+                        .map(step -> new StepReport(
+                                step.planned,
+                                step.status,
+                                step.attempts.stream()
+                                        .map(attempt -> redactAttempt(attempt, redactor))
+                                        .toList(),
+                                step.answeredAt))
+                        .toList());
+    }
+
+    private static Attempt redactAttempt(Attempt attempt, UnaryOperator<String> redactor) {
+        String detail = attempt.progress().map(Progress::detail).orElse("");
+        Attempt shown = redactor.apply(detail).equals(detail) ? attempt : attempt.withoutProgress();
+        return shown.result()
+                .map(result -> shown.withResult(
+                        result,
+                        shown.notes().stream().map(redactor).toList(),
+                        shown.endedAt().orElse(shown.startedAt())))
+                .orElse(shown);
     }
 
     /** Saves the query for an answer while a step only works. */

@@ -7,7 +7,6 @@ import io.convoy.program.rules.selection.SchedulingSubject;
 import io.convoy.program.rules.windows.AgreedCutover;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The reason why a cluster may not start, or a run may not take its next step.
@@ -15,12 +14,6 @@ import java.util.regex.Pattern;
  * <p>{@link #releaseTime} returns when the reason ends by itself, if that is known.
  */
 public sealed interface WithholdReason {
-
-    /**
-     * Matches the descriptions that reveal information about other clusters: those of {@link AtLimit}, and those of
-     * {@link Held} if the pause covers more than one cluster.
-     */
-    Pattern OTHER_CLUSTERS_PATTERN = Pattern.compile("Held \\((?!cluster:)|is reached \\(\\d+ used, \\d+ wanted\\)");
 
     Reason reason();
 
@@ -31,14 +24,6 @@ public sealed interface WithholdReason {
 
     default Optional<Instant> releaseTime() {
         return Optional.empty();
-    }
-
-    /**
-     * Returns whether a stored description reveals information about other clusters, such as why a whole region is
-     * paused or how much of a concurrency limit is in use. Runs store only the description, so this matches on text.
-     */
-    static boolean revealsOtherClusters(String description) {
-        return OTHER_CLUSTERS_PATTERN.matcher(description).find();
     }
 
     /** Returns the name of this kind of reason in the API and the audit log, for example {@code AT_LIMIT}. */

@@ -1,6 +1,9 @@
 package io.convoy.program.scheduling.state;
 
 import io.convoy.common.base.Reason;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.Effect;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Run;
@@ -13,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * A run together with what it currently waits for.
@@ -104,6 +108,15 @@ public record RunStatus(
                     : MigrationState.BLOCKED;
         }
         return hasUnreadablePlan() ? MigrationState.BLOCKED : state;
+    }
+
+    /** Returns the condition behind the step's request: its own or, if it only works, a watcher's warning. */
+    public Optional<Condition> findCauseOfRequest() {
+        return request.filter(found -> !isAtGate)
+                .flatMap(found -> Stream.of(RunConditions.Source.STEP, RunConditions.Source.WATCHERS)
+                        .flatMap(source -> run.conditions().listFrom(source).stream())
+                        .filter(condition -> condition.effect() != Effect.WAIT)
+                        .findFirst());
     }
 
     public boolean waitsForControl() {

@@ -1,7 +1,11 @@
 package io.convoy.program.scheduling.triage;
 
+import io.convoy.migration.execution.applications.ClientConditions;
+import io.convoy.migration.execution.condition.Concern;
+import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.drift.ReportedDrift;
 import io.convoy.migration.execution.latency.LatencyStore;
+import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.runner.RunService;
@@ -9,9 +13,15 @@ import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.program.rules.admission.Hold;
 import io.convoy.program.scheduling.admission.RosterCache;
 import io.convoy.program.scheduling.store.HoldStore;
+import io.quarkus.arc.All;
 import jakarta.enterprise.context.ApplicationScoped;
+import jakarta.transaction.Transactional;
 import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Reads the signals of a run in the caller's transaction. It contacts no cluster, so it also answers during an outage. */
 @ApplicationScoped
@@ -23,6 +33,7 @@ public class RunSignalsReader {
     private final ReportedDrift drift;
     private final HoldStore holds;
     private final RosterCache rosters;
+    private final List<ClientConditions> engines;
     private final Clock clock;
 
     RunSignalsReader(
@@ -32,7 +43,9 @@ public class RunSignalsReader {
             ReportedDrift drift,
             HoldStore holds,
             RosterCache rosters,
+            @All List<ClientConditions> engines,
             Clock clock) {
+        this.engines = engines;
         this.runs = runs;
         this.notes = notes;
         this.latencies = latencies;
@@ -42,25 +55,45 @@ public class RunSignalsReader {
         this.clock = clock;
     }
 
+    @Transactional
+    public List<Condition> listConditions(Run run, Condition.Audience reader) {
+        return read(run, reader)
+                .map(RunSignals::conditions)
+                .orElseGet(() -> VisibleConditions.listReported(run, notes.open(run.id()), reader));
+    }
+
+    /** Counts the reported conditions of all active runs. */
+    @Transactional
+    public Map<Concern, Long> countReportedConditions() {
+        return runs.listActive().stream()
+                .flatMap(run ->
+                        VisibleConditions.listReported(run, notes.open(run.id()), Condition.Audience.FLEET).stream())
+                .collect(Collectors.groupingBy(Condition::concern, Collectors.counting()));
+    }
+
     /** Returns empty if the run is at no step, or its plan cannot be read. */
-    public Optional<RunSignals> read(Run run) {
+    public Optional<RunSignals> read(Run run, Condition.Audience reader) {
         if (!(run.state() instanceof RunState.Active state)) {
             return Optional.empty();
         }
         boolean isHeldByCheck = holds.listHolds().stream()
                 .map(Hold::scope)
                 .anyMatch(scope -> scope.belongsToCheck() && scope.covers(rosters.memberOf(run, rosters.current())));
+        RunNotes runNotes = notes.open(run.id());
+        Instant now = clock.instant();
         return Optional.of(runs.listSteps(run))
                 .filter(steps -> state.step() < steps.size())
-                .map(steps -> new RunSignals(
-                        state,
+                .map(steps -> new RunFacts(
+                        run,
                         steps,
-                        notes.open(run.id()),
-                        latencies.findFirst(run.id()),
-                        latencies.findLatest(run.id()),
-                        hasDrift(run),
+                        runNotes,
+                        engines.stream()
+                                .flatMap(engine -> engine.listIn(runNotes).stream())
+                                .toList(),
+                        LatencyTrend.of(latencies.findFirst(run.id()), latencies.findLatest(run.id()), now),
                         isHeldByCheck,
-                        clock.instant()));
+                        now))
+                .map(facts -> new RunSignals(facts, reader));
     }
 
     public boolean hasDrift(Run run) {

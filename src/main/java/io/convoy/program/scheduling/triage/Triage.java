@@ -2,6 +2,7 @@ package io.convoy.program.scheduling.triage;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -11,6 +12,7 @@ import java.util.Optional;
  * @param runbook the cluster's label {@code runbook}, if it is an HTTP URL
  * @param whoMayRetry present if the run needs attention and the caller may not retry it
  * @param acknowledgement who is attending to the run
+ * @param conditions the warnings, and the conditions that concern more than the schedule, the most urgent first
  */
 public record Triage(
         TriageAnswer clientsAffected,
@@ -19,7 +21,8 @@ public record Triage(
         List<String> contacts,
         Optional<String> runbook,
         Optional<String> whoMayRetry,
-        Optional<String> acknowledgement) {
+        Optional<String> acknowledgement,
+        List<RunCondition> conditions) {
 
     /** {@code POSSIBLY} means that there is a sign but no proof, and {@code UNKNOWN} that there is no measurement. */
     public enum TriageVerdict {
@@ -47,6 +50,8 @@ public record Triage(
 
     public Triage {
         contacts = List.copyOf(contacts);
+        // The command line may read the answer of an earlier server.
+        conditions = List.copyOf(Objects.requireNonNullElse(conditions, List.of()));
     }
 
     public String describeContacts() {

@@ -13,7 +13,7 @@ import io.convoy.inventory.store.TenantHistory;
 import io.convoy.inventory.store.TenantTimeline;
 import io.convoy.migration.execution.store.RunLog;
 import io.convoy.migration.execution.store.RunLogLine;
-import io.convoy.program.rules.admission.WithholdReason;
+import io.convoy.program.rules.admission.StoredReasons;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -127,7 +127,7 @@ final class RecordSelector {
      * clusters. The API applies the same rule.
      */
     private boolean mustRedact(String text) {
-        return tenant.isPresent() && WithholdReason.revealsOtherClusters(text);
+        return tenant.isPresent() && StoredReasons.revealsOtherClusters(text);
     }
 
     private JsonNode redact(JsonNode node) {

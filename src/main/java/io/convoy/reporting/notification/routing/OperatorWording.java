@@ -6,10 +6,28 @@ import io.convoy.reporting.notification.model.NoticeKind;
 /** Describes an event for readers who may see the whole fleet. */
 final class OperatorWording {
 
+    private static final int MAX_CONTACTS_LENGTH = 250;
+
     private OperatorWording() {}
 
     static Notice describe(NoticeKind kind, AuditEvent event) {
-        return chooseWording(kind, event, event.subjectName()).toNotice(kind, event, event.subjectName());
+        Wording wording = chooseWording(kind, event, event.subjectName());
+        return new Wording(wording.title(), describeAnswers(event) + wording.text(), wording.path())
+                .toNotice(kind, event, event.subjectName());
+    }
+
+    /** The answers come first, because a long text is cut off at its end. Only the events of waits have them. */
+    private static String describeAnswers(AuditEvent event) {
+        return event.detail("canWait").isEmpty()
+                ? ""
+                : "Clients affected: %s. Data at risk: %s. Can it wait until morning: %s. Whom to call: %s. "
+                        .formatted(
+                                event.detail("clientsAffected"),
+                                event.detail("dataAtRisk"),
+                                event.detail("canWait"),
+                                event.detail("contacts").isEmpty()
+                                        ? "no contact is known"
+                                        : Notice.toLine(event.detail("contacts"), MAX_CONTACTS_LENGTH));
     }
 
     private static Wording chooseWording(NoticeKind kind, AuditEvent event, String name) {

@@ -1,8 +1,12 @@
 package io.convoy.reporting.notification.watch;
 
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.condition.Concern;
+import io.convoy.migration.execution.condition.Effect;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Progress;
+import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.Amendment;
 import io.convoy.migration.execution.store.RunReport;
@@ -11,6 +15,7 @@ import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.plan.model.Step;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Describes why a run cannot continue until a person acts.
@@ -70,6 +75,32 @@ public record RunWait(Need need, StepId step, RunState.Direction direction, Stri
                 amendment.proposal().direction(),
                 firstLine(amendment.describeWait()),
                 "");
+    }
+
+    /** Finds a watcher's warning about clients or data in a run that already waits, or rests, so that no new wait announces it. */
+    static Optional<RunWait> findWarning(Run run, Supplier<List<RunReport.StepReport>> steps) {
+        RunConditions conditions = run.conditions();
+        boolean isWorking = run.state().isDriven()
+                && conditions.listFrom(RunConditions.Source.ADMISSION).isEmpty()
+                && conditions.listFrom(RunConditions.Source.STEP).stream()
+                        .allMatch(condition -> condition.effect() == Effect.WAIT);
+        if (isWorking || !(run.state() instanceof RunState.Active state)) {
+            return Optional.empty();
+        }
+        return conditions.listFrom(RunConditions.Source.WATCHERS).stream()
+                .filter(warning -> warning.effect() == Effect.WARN && warning.concern() != Concern.SCHEDULE)
+                .filter(warning -> conditions.listFrom(RunConditions.Source.STEP).stream()
+                        .noneMatch(own -> own.code().equals(warning.code())))
+                .findFirst()
+                .flatMap(warning -> steps.get().stream()
+                        .skip(state.step())
+                        .findFirst()
+                        .map(step -> new RunWait(
+                                Need.ACTION,
+                                step.planned().id(),
+                                state.direction(),
+                                warning.title() + ". " + firstLine(warning.text()),
+                                "")));
     }
 
     private static String describeTask(Progress progress) {

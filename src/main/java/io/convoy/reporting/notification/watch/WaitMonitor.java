@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -44,13 +45,16 @@ public class WaitMonitor {
     private final Map<RunId, Observation> observations = new ConcurrentHashMap<>();
 
     private final AmendmentStore amendments;
+    private final AlertAnswers answers;
 
     WaitMonitor(
             RunService runs,
             AnnouncementStore announcements,
             EventListeners listeners,
             AuditLog audit,
-            AmendmentStore amendments) {
+            AmendmentStore amendments,
+            AlertAnswers answers) {
+        this.answers = answers;
         this.runs = runs;
         this.announcements = announcements;
         this.listeners = listeners;
@@ -100,25 +104,36 @@ public class WaitMonitor {
     public void recordChanges() {
         if (listeners.isAnyListening()) {
             announcements.updateAll("wait", this::compareWaits);
+            // A warning has an announcement of its own, because the question of a gate stays open beside it.
+            announcements.updateAll(
+                    "warning",
+                    announced -> announceChanges(
+                            announced, runs.listActive(), run -> RunWait.findWarning(run, () -> runs.listSteps(run))));
         }
     }
 
     private Map<String, String> compareWaits(Map<String, String> announced) {
         List<Run> activeRuns = runs.listActive();
         observations.keySet().retainAll(activeRuns.stream().map(Run::id).collect(Collectors.toSet()));
-        Map<String, String> open = new HashMap<>();
-        Map<Run, RunWait> begun = new LinkedHashMap<>();
+
         Map<RunId, Amendment> pending = amendments.listOpen(Instant.EPOCH).stream()
                 .filter(Amendment::isPending)
                 .collect(Collectors.toMap(Amendment::run, amendment -> amendment));
+        return announceChanges(announced, activeRuns, run -> findWait(
+                        run, announced.containsKey(run.id().toString()))
+                .or(() -> Optional.ofNullable(pending.get(run.id())).map(RunWait::of)));
+    }
+
+    private Map<String, String> announceChanges(
+            Map<String, String> announced, List<Run> activeRuns, Function<Run, Optional<RunWait>> waits) {
+        Map<String, String> open = new HashMap<>();
+        Map<Run, RunWait> begun = new LinkedHashMap<>();
         for (Run run : activeRuns) {
             String key = run.id().toString();
-            findWait(run, announced.containsKey(key))
-                    .or(() -> Optional.ofNullable(pending.get(run.id())).map(RunWait::of))
-                    .ifPresent(wait -> Optional.ofNullable(announced.get(key))
-                            .map(OpenWait::parse)
-                            .filter(previous -> previous.equals(OpenWait.of(previous.id(), run, wait)))
-                            .ifPresentOrElse(previous -> open.put(key, previous.format()), () -> begun.put(run, wait)));
+            waits.apply(run).ifPresent(wait -> Optional.ofNullable(announced.get(key))
+                    .map(OpenWait::parse)
+                    .filter(previous -> previous.equals(OpenWait.of(previous.id(), run, wait)))
+                    .ifPresentOrElse(previous -> open.put(key, previous.format()), () -> begun.put(run, wait)));
         }
         announced.forEach((run, content) -> {
             if (!open.containsKey(run)) {
@@ -135,6 +150,7 @@ public class WaitMonitor {
         OpenWait announced = OpenWait.of(UUID.randomUUID().toString(), run, wait);
         Map<String, String> details = announced.toDetails(run.id().toString());
         details.put("reason", wait.reason());
+        details.putAll(answers.toDetails(run));
         boolean isGate = wait.need() == RunWait.Need.ANSWER;
         if (isGate) {
             details.put("question", wait.question());

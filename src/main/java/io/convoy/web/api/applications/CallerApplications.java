@@ -95,6 +95,7 @@ public class CallerApplications {
     public List<ApplicationRow> listRows(Run run) {
         return board.listRows(run).stream()
                 .filter(row -> isAllowed(Permission.APPLICATION_READ, run.cluster(), row.application()))
+                .map(row -> row.redact(permissions::redactReason))
                 .toList();
     }
 
@@ -126,9 +127,10 @@ public class CallerApplications {
             throw Refusal.invalidAt("/comment", "A comment has at most " + MAX_COMMENT_LENGTH + " characters");
         }
         return board.answer(
-                id,
-                new ApplicationBoard.Reply(application, kind, Optional.ofNullable(request.question()), comment),
-                caller.actor());
+                        id,
+                        new ApplicationBoard.Reply(application, kind, Optional.ofNullable(request.question()), comment),
+                        caller.actor())
+                .redact(permissions::redactReason);
     }
 
     Run requireRun(RunId id) {

@@ -3,7 +3,8 @@ package io.convoy.web.api.http;
 import io.convoy.common.base.ClusterName;
 import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Permission;
-import io.convoy.program.rules.admission.WithholdReason;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.program.rules.admission.StoredReasons;
 import jakarta.enterprise.context.RequestScoped;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ public class CallerPermissions {
      * The text shown instead of the reason why a migration is waiting, if that reason may name clusters that the caller
      * is not allowed to see.
      */
-    public static final String REDACTED_REASON = "It waits for its turn in the schedule of the migration team";
+    public static final String REDACTED_REASON = StoredReasons.REDACTED;
 
     private final CallerIdentity caller;
     private final ClusterScopeResolver scopeResolver;
@@ -42,7 +43,11 @@ public class CallerPermissions {
      * that the caller cannot see.
      */
     public String redactReason(String reason) {
-        return WithholdReason.revealsOtherClusters(reason) && !canSeeAllClusters() ? REDACTED_REASON : reason;
+        return StoredReasons.revealsOtherClusters(reason) && !canSeeAllClusters() ? REDACTED_REASON : reason;
+    }
+
+    public Condition.Audience toAudience() {
+        return canSeeAllClusters() ? Condition.Audience.FLEET : Condition.Audience.CLUSTER;
     }
 
     public boolean canSeeCluster(ClusterName cluster) {

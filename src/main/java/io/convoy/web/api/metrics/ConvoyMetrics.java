@@ -1,6 +1,7 @@
 package io.convoy.web.api.metrics;
 
 import io.convoy.common.database.UnreadableRowRegistry;
+import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.scheduler.RunStatistics;
 import io.convoy.migration.webhook.subscriptions.SubscriberReport;
@@ -8,6 +9,7 @@ import io.convoy.migration.webhook.subscriptions.Subscribers;
 import io.convoy.program.rules.admission.LimitUse;
 import io.convoy.program.scheduling.service.HoldService;
 import io.convoy.program.scheduling.service.ProgramProgress;
+import io.convoy.program.scheduling.triage.RunSignalsReader;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -15,6 +17,7 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import jakarta.inject.Singleton;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -32,6 +35,7 @@ class ConvoyMetrics implements MeterBinder {
     private final Subscribers subscribers;
     private final HoldService holds;
     private final ProgramProgress progress;
+    private final RunSignalsReader signals;
     private final UnreadableRowRegistry unreadableRows;
     private final CachedReading<MetricsSnapshot> cachedSnapshot = new CachedReading<>(this::readSnapshot);
 
@@ -40,7 +44,9 @@ class ConvoyMetrics implements MeterBinder {
             Subscribers subscribers,
             HoldService holds,
             ProgramProgress progress,
+            RunSignalsReader signals,
             UnreadableRowRegistry unreadableRows) {
+        this.signals = signals;
         this.runs = runs;
         this.subscribers = subscribers;
         this.holds = holds;
@@ -63,7 +69,8 @@ class ConvoyMetrics implements MeterBinder {
             List<SubscriberReport> webhooks,
             long holds,
             long limitsReached,
-            int unreadable) {}
+            int unreadable,
+            Map<Concern, Long> conditions) {}
 
     private MetricsSnapshot readSnapshot() {
         return new MetricsSnapshot(
@@ -71,7 +78,8 @@ class ConvoyMetrics implements MeterBinder {
                 subscribers.listReports(),
                 holds.countActive(),
                 progress.listLimitUsage().stream().filter(LimitUse::isReached).count(),
-                unreadableRows.listUnreadableRows().size());
+                unreadableRows.listUnreadableRows().size(),
+                signals.countReportedConditions());
     }
 
     @Override
@@ -86,6 +94,14 @@ class ConvoyMetrics implements MeterBinder {
             createGauge("convoy.attempts", "Attempts at steps with this result", snapshot -> snapshot.runs()
                             .of("attempts", result))
                     .tag("result", result.toLowerCase(Locale.ROOT))
+                    .register(registry);
+        }
+        for (Concern concern : Concern.values()) {
+            createGauge(
+                            "convoy.conditions",
+                            "Conditions that steps, watchers and the network check report",
+                            snapshot -> snapshot.conditions().getOrDefault(concern, 0L))
+                    .tag("concern", concern.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
         // Dashboards written for 0.2.0 use the second name.

@@ -32,6 +32,7 @@ final class TenantRedactor {
      * <li>NOBODY: no API token may make a decision that the plan needs.
      * <li>OVER_LIMIT: the cluster alone exceeds a concurrency limit.
      * <li>PAUSED, NEEDS_ATTENTION, ASKS: the run is paused, is stuck, or waits for an operator's answer.
+     * <li>OPERATOR, NO_PROGRESS and the network faults: the run's own step or servers need work.
      * </ul>
      */
     private static final Set<String> CLUSTER_LOCAL_REASONS = Set.of(
@@ -50,7 +51,15 @@ final class TenantRedactor {
             "OVER_LIMIT",
             "PAUSED",
             "NEEDS_ATTENTION",
-            "ASKS");
+            "ASKS",
+            "OPERATOR",
+            "NO_PROGRESS",
+            "NODE_DOWN",
+            "SITES_CUT_OFF",
+            "PORT_CLOSED",
+            "CONVOY_CUT_OFF",
+            "MIRROR_STALLED",
+            "NO_LEADER");
 
     private TenantRedactor() {}
 

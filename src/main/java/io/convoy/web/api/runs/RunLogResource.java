@@ -7,6 +7,7 @@ import io.convoy.migration.execution.notes.CopyHistory;
 import io.convoy.migration.execution.runner.RunService;
 import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.execution.store.RunLog;
+import io.convoy.web.api.http.CallerPermissions;
 import io.convoy.web.api.http.Page;
 import io.convoy.web.api.http.Paging;
 import io.convoy.web.api.http.RequiresPermission;
@@ -28,8 +29,10 @@ class RunLogResource {
     private final RunService runs;
     private final RunLog log;
     private final NoteStore notes;
+    private final CallerPermissions permissions;
 
-    RunLogResource(RunService runs, RunLog log, NoteStore notes) {
+    RunLogResource(RunService runs, RunLog log, NoteStore notes, CallerPermissions permissions) {
+        this.permissions = permissions;
         this.runs = runs;
         this.log = log;
         this.notes = notes;
@@ -55,7 +58,9 @@ class RunLogResource {
         }
         return Paging.of(limit, null)
                 .selectPage(
-                        log.listLines(requireRun(id), Long.parseLong(number), paging.limit() + 1),
+                        log.listLines(requireRun(id), Long.parseLong(number), paging.limit() + 1).stream()
+                                .map(line -> line.redact(permissions::redactReason))
+                                .toList(),
                         line -> Long.toString(line.number()));
     }
 

@@ -10,6 +10,8 @@ import io.convoy.migration.execution.store.RunReport;
 import io.convoy.program.scheduling.service.Rehearsals;
 import io.convoy.program.scheduling.state.MigrationStatusService;
 import io.convoy.program.scheduling.state.RunStatus;
+import io.convoy.program.scheduling.triage.RunCondition;
+import io.convoy.program.scheduling.triage.RunSignalsReader;
 import io.convoy.web.api.http.CallerPermissions;
 import io.convoy.web.api.http.Page;
 import io.convoy.web.api.http.Paging;
@@ -46,6 +48,7 @@ class RunsResource {
     private final MigrationStatusService statuses;
     private final GateAnswerers answerers;
     private final Rehearsals rehearsals;
+    private final RunSignalsReader signals;
     private final Clock clock;
 
     RunsResource(
@@ -57,7 +60,9 @@ class RunsResource {
             MigrationStatusService statuses,
             GateAnswerers answerers,
             Rehearsals rehearsals,
+            RunSignalsReader signals,
             Clock clock) {
+        this.signals = signals;
         this.runs = runs;
         this.commands = commands;
         this.overrides = overrides;
@@ -101,7 +106,7 @@ class RunsResource {
     @Path("/{id}")
     @Operation(summary = "One run with its steps, attempts, progress and evidence")
     public RunDetail getRun(@PathParam("id") String id) {
-        RunReport report = runs.createReport(RunId.parse(id));
+        RunReport report = runs.createReport(RunId.parse(id)).redact(permissions::redactReason);
         RunStatus status = statuses.readRun(report.run());
         Optional<String> whoMayAnswer = status.position()
                 .filter(position -> status.isAtGate())
@@ -113,6 +118,9 @@ class RunsResource {
                 RunSummary.of(status, rehearsals.isRehearsal(report.run().id()), permissions),
                 abandonment.listLeftovers(report.run()),
                 whoMayAnswer,
+                signals.listConditions(report.run(), permissions.toAudience()).stream()
+                        .map(RunCondition::of)
+                        .toList(),
                 clock.instant());
     }
 

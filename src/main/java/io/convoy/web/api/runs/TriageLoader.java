@@ -6,14 +6,12 @@ import io.convoy.common.base.DurationText;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
+import io.convoy.migration.execution.condition.Concern;
+import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
-import io.convoy.program.people.People;
-import io.convoy.program.people.PeopleService;
-import io.convoy.program.people.ProgramRole;
-import io.convoy.program.rules.selection.ClusterTraits;
-import io.convoy.program.rules.selection.DurationModel;
-import io.convoy.program.rules.selection.SchedulingSubject;
+import io.convoy.program.people.ClusterContacts;
+import io.convoy.program.scheduling.triage.RunCondition;
 import io.convoy.program.scheduling.triage.RunSignalsReader;
 import io.convoy.program.scheduling.triage.Triage;
 import io.convoy.reporting.notification.outbox.OnCallService;
@@ -27,7 +25,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Assembles a run's {@link Triage} for the caller. */
 @ApplicationScoped
@@ -39,7 +36,7 @@ public class TriageLoader {
 
     private final RunSignalsReader signals;
     private final InventoryStore inventory;
-    private final PeopleService people;
+    private final ClusterContacts people;
     private final OnCallService onCall;
     private final GateAnswerers answerers;
     private final CallerPermissions permissions;
@@ -48,7 +45,7 @@ public class TriageLoader {
     TriageLoader(
             RunSignalsReader signals,
             InventoryStore inventory,
-            PeopleService people,
+            ClusterContacts people,
             OnCallService onCall,
             GateAnswerers answerers,
             CallerPermissions permissions,
@@ -63,7 +60,7 @@ public class TriageLoader {
     }
 
     public Optional<Triage> load(Run run) {
-        return signals.read(run).flatMap(found -> inventory
+        return signals.read(run, permissions.toAudience()).flatMap(found -> inventory
                 .find(run.cluster())
                 .map(cluster -> new Triage(
                         found.assessClients(),
@@ -76,7 +73,12 @@ public class TriageLoader {
                                 .filter(needed -> run.state() instanceof RunState.NeedsAttention
                                         && !permissions.hasPermission(needed, run.cluster()))
                                 .map(needed -> answerers.describeHolders(run, needed, "retry", List.of())),
-                        findAcknowledgement(run, found.now()))));
+                        findAcknowledgement(run, found.now()),
+                        found.conditions().stream()
+                                .filter(condition ->
+                                        condition.concern() != Concern.SCHEDULE || condition.effect() == Effect.WARN)
+                                .map(RunCondition::of)
+                                .toList())));
     }
 
     /** A retry that also accepts a changed cluster or a restored database is an operator's decision. */
@@ -87,17 +89,7 @@ public class TriageLoader {
     }
 
     private List<String> listContacts(Cluster cluster, Instant now) {
-        List<String> contacts = new ArrayList<>();
-        ClusterTraits traits =
-                SchedulingSubject.of(cluster, DurationModel.DEFAULT).traits();
-        People all = people.load();
-        Stream.of(ProgramRole.TECHNICAL_LEAD, ProgramRole.CUSTOMER_CONTACT)
-                .flatMap(role -> all.findResponsible(role, traits).stream())
-                .forEach(person -> contacts.add(
-                        person.describe() + person.email().map(", "::concat).orElse("")));
-        Stream.concat(cluster.owner().team().stream(), cluster.owner().contact().stream())
-                .reduce((team, contact) -> team + ", " + contact)
-                .ifPresent(owner -> contacts.add(owner + " (owner)"));
+        List<String> contacts = new ArrayList<>(people.list(cluster));
         if (permissions.canSeeAllClusters()) {
             onCall.loadRota().findOnCall(now).ifPresent(address -> contacts.add(address + " (on call)"));
         }

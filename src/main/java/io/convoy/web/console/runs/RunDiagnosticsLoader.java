@@ -9,6 +9,7 @@ import io.convoy.migration.execution.store.RunLog;
 import io.convoy.program.rules.windows.Span;
 import io.convoy.program.scheduling.triage.Triage;
 import io.convoy.reporting.chart.CopyRateChart;
+import io.convoy.web.api.http.CallerPermissions;
 import io.convoy.web.api.runs.TriageLoader;
 import io.quarkus.qute.RawString;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -31,8 +32,11 @@ class RunDiagnosticsLoader {
     private final LatencyStore latencies;
     private final NoteStore notes;
     private final RunLog log;
+    private final CallerPermissions permissions;
 
-    RunDiagnosticsLoader(TriageLoader triage, LatencyStore latencies, NoteStore notes, RunLog log) {
+    RunDiagnosticsLoader(
+            TriageLoader triage, LatencyStore latencies, NoteStore notes, RunLog log, CallerPermissions permissions) {
+        this.permissions = permissions;
         this.triage = triage;
         this.latencies = latencies;
         this.notes = notes;
@@ -85,6 +89,8 @@ class RunDiagnosticsLoader {
                         .orElse(null),
                 span.flatMap(shown -> ClientLatencyView.of(samples, shown, zone))
                         .orElse(null),
-                log.listLatestLines(run.id(), hasLongLog ? LONG_LOG_LINES : SHORT_LOG_LINES));
+                log.listLatestLines(run.id(), hasLongLog ? LONG_LOG_LINES : SHORT_LOG_LINES).stream()
+                        .map(line -> line.redact(permissions::redactReason))
+                        .toList());
     }
 }

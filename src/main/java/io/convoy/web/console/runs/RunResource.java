@@ -97,7 +97,7 @@ class RunResource {
             @QueryParam("phase") @Nullable String phase,
             @QueryParam("log") @Nullable String log) {
         PageView page = pages.createView(Section.RUNS, "Run of");
-        RunReport report = runs.createReport(RunId.parse(id));
+        RunReport report = runs.createReport(RunId.parse(id)).redact(permissions::redactReason);
         Optional<Integer> phaseNumber = Optional.ofNullable(phase)
                 .filter(text -> text.matches("\\d{1,4}"))
                 .map(Integer::parseInt);
@@ -128,7 +128,7 @@ class RunResource {
     @RequiresPermission(Permission.FLEET_READ)
     @Operation(hidden = true)
     public TemplateInstance showReplay(@PathParam("id") String id, @QueryParam("event") @Nullable String event) {
-        RunReport report = runs.createReport(RunId.parse(id));
+        RunReport report = runs.createReport(RunId.parse(id)).redact(permissions::redactReason);
         return new ReplayPage(
                 pages.createView(Section.RUNS, "Replay of " + report.run().cluster())
                         .withoutLiveUpdates(),

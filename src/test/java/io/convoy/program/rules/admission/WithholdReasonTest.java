@@ -25,27 +25,27 @@ class WithholdReasonTest {
 
     @Test
     void reasonsThatRevealOtherClustersAreRecognised() {
-        assertThat(WithholdReason.revealsOtherClusters(
+        assertThat(StoredReasons.revealsOtherClusters(
                         held("region:aws/us-east-1").description()))
                 .isTrue();
-        assertThat(WithholdReason.revealsOtherClusters(held("program").description()))
+        assertThat(StoredReasons.revealsOtherClusters(held("program").description()))
                 .isTrue();
-        assertThat(WithholdReason.revealsOtherClusters(
+        assertThat(StoredReasons.revealsOtherClusters(
                         "It is moving, at step 1: " + held("wave:one").description()))
                 .isTrue();
-        assertThat(WithholdReason.revealsOtherClusters(
+        assertThat(StoredReasons.revealsOtherClusters(
                         new WithholdReason.AtLimit(LIMIT, 3, 1, Optional.empty()).description()))
                 .isTrue();
     }
 
     @Test
     void reasonsAboutTheClusterItselfRevealNoOthers() {
-        assertThat(WithholdReason.revealsOtherClusters(held("cluster:orders").description()))
+        assertThat(StoredReasons.revealsOtherClusters(held("cluster:orders").description()))
                 .isFalse();
-        assertThat(WithholdReason.revealsOtherClusters(
+        assertThat(StoredReasons.revealsOtherClusters(
                         new WithholdReason.Closed(Duration.ofHours(1), Optional.empty()).description()))
                 .isFalse();
-        assertThat(WithholdReason.revealsOtherClusters("Rebuild of 10.0.0.1: 40 of 96 ranges"))
+        assertThat(StoredReasons.revealsOtherClusters("Rebuild of 10.0.0.1: 40 of 96 ranges"))
                 .isFalse();
     }
 

@@ -139,6 +139,23 @@ class NoticeRouterTest {
     }
 
     @Test
+    void anAlertKeepsTheFourAnswersHoweverLongItsReasonIs() {
+        AuditEvent wait = event("orders");
+        ((ObjectNode) wait.details())
+                .put("reason", "x".repeat(2000))
+                .put("clientsAffected", "Yes")
+                .put("dataAtRisk", "Unknown")
+                .put("canWait", "No")
+                .put("contacts", "Ann");
+
+        assertThat(router.route(NoticeKind.ACTION_WAITING, wait, emailRoute(null, "on-call"))
+                        .get(0)
+                        .notice()
+                        .text())
+                .containsSubsequence("Yes", "Unknown", "No", "Ann", "xxx");
+    }
+
+    @Test
     void aRehearsalPagesOnlyIfThatIsConfigured() {
         Route pager =
                 new RouteDefinition("pagerduty", null, "env:A_HOOK_KEY", null, null, null, false).toRoute("pager");

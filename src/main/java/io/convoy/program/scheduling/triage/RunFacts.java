@@ -1,0 +1,103 @@
+package io.convoy.program.scheduling.triage;
+
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.MonitorCode;
+import io.convoy.migration.execution.condition.RunConditions;
+import io.convoy.migration.execution.condition.ScheduleCode;
+import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.notes.Waiver;
+import io.convoy.migration.execution.run.ClientDowntime;
+import io.convoy.migration.execution.run.Run;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.store.RunReport.StepReport;
+import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.Step;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What is stored about a run that is at a step.
+ *
+ * @param clientConditions what the engines tell about single applications
+ * @param isHeldByCheck whether a health check that selects the cluster has not passed
+ */
+record RunFacts(
+        Run run,
+        List<StepReport> steps,
+        RunNotes notes,
+        List<Condition> clientConditions,
+        Optional<LatencyTrend> latency,
+        boolean isHeldByCheck,
+        Instant now) {
+
+    RunState.Active state() {
+        return (RunState.Active) run.state();
+    }
+
+    List<PlannedStep> listPlannedSteps() {
+        return steps.stream().map(StepReport::planned).toList();
+    }
+
+    /** Lists the conditions that no poll reports, because they follow from what is stored. */
+    List<Condition> deriveConditions() {
+        List<Condition> found = new ArrayList<>(clientConditions);
+        if (areClientsDown()) {
+            found.add(MonitorCode.CLIENTS_STOPPED
+                    .toCondition("The run has asked clients to stop, and they are not confirmed as started again.")
+                    .withCertainty(Condition.Certainty.OBSERVED));
+        }
+        latency.flatMap(LatencyTrend::findCondition).ifPresent(found::add);
+        if (isHeldByCheck
+                && run.conditions().list().stream()
+                        .noneMatch(condition -> condition.hasCode(ScheduleCode.HEALTH_CHECK_FAILING))) {
+            found.add(ScheduleCode.HEALTH_CHECK_FAILING.toCondition(
+                    "A health check of this cluster is failing or recovering."));
+        }
+        Waiver.listIn(notes).stream()
+                .map(Waiver::objection)
+                .filter(StepObjection::isLoss)
+                .forEach(loss -> found.add(MonitorCode.LOSS_ACCEPTED.toCondition(
+                        loss.name(), "An operator has accepted the loss " + loss.name())));
+        if (!state().isDriven() && isInUninterruptibleStep()) {
+            found.add(MonitorCode.STEP_INTERRUPTED.toCondition(
+                    "The run has stopped within a step that should not be interrupted."));
+        }
+        if (isUnexplained()) {
+            found.add(MonitorCode.UNCLASSIFIED.toCondition(currentStep().findReason(state())));
+        }
+        return found;
+    }
+
+    private boolean areClientsDown() {
+        return ClientDowntime.findAt(listPlannedSteps(), state().step())
+                .filter(downtime -> downtime.isUnderWay(
+                        state().step(), state().direction(), currentStep().attempts()))
+                .isPresent();
+    }
+
+    private boolean isInUninterruptibleStep() {
+        return currentStep().attempts().stream().anyMatch(attempt -> attempt.direction() == state().direction())
+                && !state().direction()
+                        .selectStep(currentStep().planned())
+                        .map(Step::canBeInterrupted)
+                        .orElse(true);
+    }
+
+    /** An earlier release stores no conditions, and those in a restored database are out of date. */
+    private boolean isUnexplained() {
+        boolean hasNoCause =
+                run.conditions().listFrom(RunConditions.Source.STEP).isEmpty()
+                        && run.conditions().listFrom(RunConditions.Source.DRIFT).isEmpty();
+        return state() instanceof RunState.NeedsAttention stop
+                ? hasNoCause || stop.isRestored()
+                : run.conditions().findReport(RunConditions.Source.STEP).isEmpty()
+                        && currentStep().findRequest(state()).isPresent();
+    }
+
+    private StepReport currentStep() {
+        return steps.get(state().step());
+    }
+}
