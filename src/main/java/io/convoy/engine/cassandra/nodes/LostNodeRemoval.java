@@ -15,7 +15,7 @@ import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.engine.cassandra.verify.KeyspaceRepairProgress;
 import io.convoy.engine.cassandra.verify.RepairKeyspaceHandler;
 import io.convoy.migration.execution.guard.NestedStep;
-import io.convoy.migration.execution.guard.StepPrecondition;
+import io.convoy.migration.execution.guard.StepPreparation;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
@@ -44,7 +44,7 @@ import java.util.TreeMap;
  * </ol>
  */
 @Singleton
-final class LostNodeRemoval implements StepPrecondition {
+final class LostNodeRemoval implements StepPreparation {
 
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
     private static final String ROLES = "system_auth";

@@ -6,7 +6,7 @@ import io.convoy.engine.k8ssandra.client.KubernetesException;
 import io.convoy.engine.k8ssandra.client.KubernetesSide;
 import io.convoy.engine.k8ssandra.client.KubernetesSides;
 import io.convoy.migration.execution.condition.K8ssandraCode;
-import io.convoy.migration.execution.guard.StepPrecondition;
+import io.convoy.migration.execution.guard.StepPreparation;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
@@ -24,7 +24,7 @@ import java.util.Optional;
  * so before cass-operator is paused too, because its webhooks then refuse every change of a CassandraDatacenter.
  */
 @Singleton
-final class KeptVolumesCheck implements StepPrecondition {
+final class KeptVolumesCheck implements StepPreparation {
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
 
     private final KubernetesClients kubernetesClients;

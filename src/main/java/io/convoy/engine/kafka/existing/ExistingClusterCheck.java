@@ -5,7 +5,7 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.twoclusters.PositionRecorder;
 import io.convoy.engine.kafka.twoclusters.TenantTopicAligner;
 import io.convoy.migration.execution.condition.RunCode;
-import io.convoy.migration.execution.guard.StepPrecondition;
+import io.convoy.migration.execution.guard.StepPreparation;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
@@ -23,7 +23,7 @@ import java.util.Optional;
 /** Checks the id of an existing destination before every step, also in a rollback. While a step waits for MirrorMaker,
  * it also creates the source's new topics, which MirrorMaker may not do there. */
 @Singleton
-public final class ExistingClusterCheck implements StepPrecondition {
+public final class ExistingClusterCheck implements StepPreparation {
 
     private static final Duration RECHECK_INTERVAL = Duration.ofSeconds(10);
 

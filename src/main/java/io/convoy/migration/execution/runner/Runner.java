@@ -11,7 +11,7 @@ import io.convoy.migration.execution.guard.DeletionGuards;
 import io.convoy.migration.execution.guard.HandlerDecorator;
 import io.convoy.migration.execution.guard.OrderedCheck;
 import io.convoy.migration.execution.guard.RunWatchers;
-import io.convoy.migration.execution.guard.StepPrecondition;
+import io.convoy.migration.execution.guard.StepPrelude;
 import io.convoy.migration.execution.guard.StreamSupervisor;
 import io.convoy.migration.execution.guard.WatcherFindings;
 import io.convoy.migration.execution.notes.NetworkStatus;
@@ -58,7 +58,7 @@ public class Runner {
 
     private final RunLedger ledger;
     private final StepHandlerRegistry handlers;
-    private final List<StepPrecondition> preconditions;
+    private final List<StepPrelude> preludes;
     private final ClientGates gates;
     private final HandlerDecorator decorator;
     private final DeletionGuards guards;
@@ -74,7 +74,7 @@ public class Runner {
     public Runner(
             RunLedger ledger,
             StepHandlerRegistry handlers,
-            @All List<StepPrecondition> preconditions,
+            @All List<StepPrelude> preludes,
             ClientGates gates,
             HandlerDecorator decorator,
             DeletionGuards guards,
@@ -84,7 +84,7 @@ public class Runner {
             Clock clock) {
         this.ledger = ledger;
         this.handlers = handlers;
-        this.preconditions = OrderedCheck.sort(preconditions);
+        this.preludes = OrderedCheck.sort(preludes);
         this.gates = gates;
         this.decorator = decorator;
         this.guards = guards;
@@ -177,9 +177,9 @@ public class Runner {
     }
 
     private Outcome checkAndAdvance(ClaimedStep claimedStep, Position position, StepContext context) {
-        return preconditions.stream()
-                .filter(precondition -> claimedStep.override().isEmpty() || precondition.isMandatory(position))
-                .flatMap(precondition -> precondition.check(position, context).stream())
+        return preludes.stream()
+                .filter(prelude -> claimedStep.override().isEmpty() || prelude.isMandatory(position))
+                .flatMap(prelude -> prelude.check(position, context).stream())
                 .findFirst()
                 .orElseGet(() -> guards.runIfSafe(
                         claimedStep.step(),

@@ -1,7 +1,7 @@
 package io.convoy.migration.execution.steps;
 
 import io.convoy.migration.execution.guard.OrderedCheck;
-import io.convoy.migration.execution.guard.StepPrecondition;
+import io.convoy.migration.execution.guard.StepPreparation;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
@@ -14,7 +14,7 @@ import java.util.Optional;
  * ones from the moment the step's attempt is stored, which is before this check.
  */
 @Singleton
-class OpenPermitsPrecondition implements StepPrecondition {
+class OpenPermitsPrecondition implements StepPreparation {
 
     private final FreezeGaps gaps;
 
