@@ -87,6 +87,7 @@ final class RestoredRunCheck implements StepPrecondition {
             return Optional.empty();
         }
         Optional<Outcome> obstacle = findMismatch(position, context)
+                .or(() -> findUnseenRisk(position))
                 .flatMap(mismatch -> StepObjections.raise(
                         RunCode.RESTORED_RUN_DIFFERS,
                         context,
@@ -98,6 +99,13 @@ final class RestoredRunCheck implements StepPrecondition {
             RestoredRecord.markCompared(context.notes());
         }
         return obstacle;
+    }
+
+    /** The comparison misses nodes that were created after the backup and are not in use yet, and no undo would delete them. */
+    private static Optional<String> findUnseenRisk(Position position) {
+        return position.findCurrentStep().isEmpty()
+                ? Optional.of("its rollback had nothing to undo, so check for new nodes yourself")
+                : Optional.empty();
     }
 
     private Optional<String> findMismatch(Position position, StepContext context) {

@@ -96,7 +96,12 @@ record ClaimContext(
                 && plan.steps().indexOf(upcomingStep.planned()) == 0;
     }
 
-    boolean needsUndo() {
-        return attemptedForward && upcomingStep.planned().undo().step().isPresent();
+    /** Returns whether a rollback has nothing to do at this step. The last one is polled for the checks of a restored run, if no undo was. */
+    boolean canSkipStep() {
+        boolean needsUndo =
+                attemptedForward && upcomingStep.planned().undo().step().isPresent();
+        boolean needsChecks =
+                plan.steps().get(0).equals(upcomingStep.planned()) && (isUncomparedRollback || upcomingStep.begun());
+        return upcomingStep.isWayBack() && !needsUndo && !needsChecks;
     }
 }

@@ -25,8 +25,7 @@ import java.util.Optional;
  * told, unless an uninterruptible step is in progress or clients are down.
  * <li>A hold, a closed maintenance window or a concurrency limit makes the run wait, unless it must first wind down (see
  * {@link PollMode}).
- * <li>During a rollback, a step with nothing to undo is skipped. A restored run is compared with its cluster only before an undo,
- * so it stops if it would end without any.
+ * <li>During a rollback, a step with nothing to undo is skipped.
  * <li>The step's handler is called.
  * </ol>
  *
@@ -41,10 +40,6 @@ sealed interface ClaimDecision {
     String UNREADABLE_PLAN_REASON =
             "Its plan cannot be read any more, so the run is stopped until that is fixed (convoy status shows the"
                     + " problem)";
-
-    String UNCOMPARED_ROLLBACK_REASON =
-            "The run was restored from a backup in which it had nothing to undo, but the move may have gone on since."
-                    + " Check the cluster for new nodes and moved data, then end the run with convoy abandon";
 
     /** Calls the step's handler. */
     record CallHandler(ClaimContext context) implements ClaimDecision {}
@@ -112,12 +107,9 @@ sealed interface ClaimDecision {
             return withhold(
                     state, claimContext.findReasonToRest().orElseThrow().reason(), claimContext.listConditions(), now);
         }
-        if (claimContext.upcomingStep().isWayBack() && !claimContext.needsUndo()) {
+        if (claimContext.canSkipStep()) {
             return new ChangeState(
-                    state.step() == 0 && claimContext.isUncomparedRollback()
-                            ? state.needsAttention(UNCOMPARED_ROLLBACK_REASON)
-                            : state.stepCompleted(claimContext.plan().steps().size()),
-                    Actor.CONVOY);
+                    state.stepCompleted(claimContext.plan().steps().size()), Actor.CONVOY);
         }
         return new CallHandler(claimContext);
     }

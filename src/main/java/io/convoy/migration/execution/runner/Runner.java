@@ -149,8 +149,10 @@ public class Runner {
         try {
             StepContext context = createContext(claimedStep);
             Position position = Position.of(claimedStep.run(), claimedStep.plan());
-            Outcome outcome = streams.supervise(
-                    position, context, gatedContext -> checkAndAdvance(claimedStep, position, gatedContext));
+            Outcome outcome = position.findCurrentStep().isEmpty()
+                    ? checkRecord(position, context)
+                    : streams.supervise(
+                            position, context, gatedContext -> checkAndAdvance(claimedStep, position, gatedContext));
             return new PollResult(outcome, watchers.watch(position, context));
         } catch (RuntimeException e) {
             if (DatabaseFailure.findIn(e).isPresent()) {
@@ -174,6 +176,15 @@ public class Runner {
         return NetworkStatus.listConfirmed(claimedStep.notes()).isEmpty()
                 ? new Outcome.PollFailed(describeException(e))
                 : new Outcome.Blocked(RunCode.NODES_UNREADABLE, String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
+    }
+
+    /** Polls a step without an undo, at which only the run's record can be in doubt. */
+    private Outcome checkRecord(Position position, StepContext context) {
+        return preludes.stream()
+                .filter(prelude -> prelude.stage() == OrderedCheck.Stage.RECORD)
+                .flatMap(prelude -> prelude.check(position, context).stream())
+                .findFirst()
+                .orElseGet(() -> Outcome.done("The step has nothing to undo"));
     }
 
     private Outcome checkAndAdvance(ClaimedStep claimedStep, Position position, StepContext context) {
