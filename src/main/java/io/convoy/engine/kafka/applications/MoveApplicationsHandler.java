@@ -23,6 +23,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -136,15 +137,17 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         if (outcome instanceof Outcome.Done) {
             outcome = findReasonToContinue(poll).orElse(outcome);
         }
-        List<StepObjection> overdue = Stream.of(
-                        poll.findGateClosure().stream().flatMap(closure -> closure.objections().stream()),
+        List<StepObjection> overdue = Stream.concat(
                         poll.listRemovalObjections().stream(),
                         movers.stream().flatMap(mover -> mover.listOverdueObjections().stream()))
-                .flatMap(Function.identity())
                 .distinct()
                 .toList();
         boolean needsConfirmation = step.scope() == Scope.READERS && !mayEndEarly;
-        return needsConfirmation || !(overdue.isEmpty() || outcome instanceof Outcome.Done)
+        boolean hasObjections = !overdue.isEmpty()
+                || poll.findGateClosure()
+                        .filter(closure -> !closure.objections().isEmpty())
+                        .isPresent();
+        return needsConfirmation || (hasObjections && !(outcome instanceof Outcome.Done))
                 ? addRequests(outcome, overdue, needsConfirmation, context, interval)
                 : outcome;
     }
@@ -189,25 +192,37 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
             progress = asked.progress();
             instructions.addAll(asked.request().instructions());
         }
-        progress = context.windDown()
-                .find(InterruptionCause.CLOSED_GATE)
-                .map(Interruption::describeForOwners)
+        List<Condition> obstacles = new ArrayList<>();
+        Set<StepObjection> objections = new LinkedHashSet<>();
+        Optional<Interruption> closure = context.windDown().find(InterruptionCause.CLOSED_GATE);
+        closure.ifPresent(gate -> {
+            obstacles.addAll(gate.conditions());
+            objections.addAll(gate.objections());
+        });
+        objections.addAll(overdue);
+        StepObjections.raise(KafkaCode.APPLICATION_HELD_UP, context, progress.detail(), overdue, interval)
+                .ifPresent(raised -> obstacles.addAll(raised.conditions()));
+        instructions.addAll(StepObjections.listInstructions(
+                context,
+                List.copyOf(objections),
+                obstacles.stream().map(Condition::remedy).toList()));
+        progress = closure.map(Interruption::describeForOwners)
                 .map(progress::prependDetail)
                 .orElse(progress);
-        List<Condition> conditions = new ArrayList<>(outcome.conditions());
-        StepObjections.raise(RunCode.APPLICATION_UNCONFIRMED, context, progress.detail(), overdue, interval)
-                .ifPresent(raised -> {
-                    conditions.addAll(raised.conditions());
-                    instructions.addAll(
-                            ((Outcome.NeedsOperator) raised).request().instructions());
-                });
+        List<Condition> conditions = new ArrayList<>(obstacles);
+        conditions.addAll(outcome.conditions());
         if (needsConfirmation) {
             conditions.add(RunCode.ANSWER_AWAITED.toCondition(READERS_QUESTION).withTitle(READERS_TITLE));
             instructions.add(
                     "Answer this step when the applications that write may move. Consumers that have not moved by then are asked again after the point of no return.");
         }
         OperatorRequest correction = OperatorRequest.ofCorrection(
-                RunCode.APPLICATION_UNCONFIRMED.definition().title(), instructions, overdue);
+                conditions.stream()
+                        .findFirst()
+                        .map(Condition::title)
+                        .orElse(KafkaCode.APPLICATION_HELD_UP.definition().title()),
+                instructions,
+                List.copyOf(objections));
         OperatorRequest request = needsConfirmation
                 ? OperatorRequest.ofConfirmation(READERS_TITLE, READERS_QUESTION, List.of())
                         .withObjectionsOf(correction)

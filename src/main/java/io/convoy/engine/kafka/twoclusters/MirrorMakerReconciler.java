@@ -101,16 +101,22 @@ public class MirrorMakerReconciler {
         Outcome toOutcome(Progress progress, Duration checkAgainAfter) {
             return instructions.isEmpty()
                     ? new Outcome.Waiting(progress, checkAgainAfter)
-                            .addCondition(code.toCondition(detail).withEffect(Effect.WAIT))
+                            .addCondition(code.toCondition(detail)
+                                    .withEffect(code == KafkaCode.MIRROR_RESTARTING ? Effect.WAIT : Effect.WARN))
                     : Outcome.NeedsOperator.of(
                             KafkaCode.MIRROR_WORKERS_AWAITED, progress.detail(), instructions, checkAgainAfter);
         }
 
         /** A gate has no time limit, so every problem but a planned restart asks for the operator. */
         Outcome toGateObstacle(Duration checkAgainAfter) {
-            return instructions.isEmpty() && code != KafkaCode.MIRROR_RESTARTING
-                    ? new Outcome.Blocked(code, detail, checkAgainAfter)
-                    : toOutcome(Progress.unmeasured(detail), checkAgainAfter);
+            if (!instructions.isEmpty()) {
+                return new Outcome.Blocked(
+                        KafkaCode.MIRROR_WORKERS_AWAITED.toCondition(detail).withRemedy(String.join(" ", instructions)),
+                        checkAgainAfter);
+            }
+            return code == KafkaCode.MIRROR_RESTARTING
+                    ? Outcome.waiting(code, detail, checkAgainAfter)
+                    : new Outcome.Blocked(code, detail, checkAgainAfter);
         }
     }
 

@@ -8,6 +8,7 @@ import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.GateBriefing;
 import io.convoy.migration.execution.notes.StepObjection;
+import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
@@ -74,8 +75,25 @@ record SplitGatePoll(
                     ? new Outcome.Done(concat(done.evidence(), checked.evidence()))
                     : ownCheck.get();
         }
-        ownCheck.map(StepObjections::listIn).ifPresent(objections::addAll);
-        return addBriefing(summarize(withUnclaimed, objections));
+        Outcome summary = summarize(withUnclaimed, objections);
+        return addBriefing(ownCheck.map(check -> addObjections(summary, check)).orElse(summary));
+    }
+
+    /** Adds the objections of the step's own check with their conditions. Its question waits for the applications. */
+    private static Outcome addObjections(Outcome summary, Outcome ownCheck) {
+        if (!(ownCheck instanceof Outcome.NeedsOperator objecting)
+                || StepObjections.listIn(ownCheck).isEmpty()) {
+            return summary;
+        }
+        if (summary instanceof Outcome.Waiting waiting) {
+            OperatorRequest correction = OperatorRequest.ofCorrection(
+                    objecting.conditions().get(0).title(),
+                    objecting.request().instructions(),
+                    StepObjections.listIn(objecting));
+            return new Outcome.NeedsOperator(
+                    objecting.conditions(), waiting.progress(), correction, waiting.checkAgainAfter());
+        }
+        return summary instanceof Outcome.NeedsOperator asking ? asking.withObjectionsOf(objecting) : summary;
     }
 
     /** Keeps what the gate shows with its question, such as the expected downtime. */
@@ -270,7 +288,7 @@ record SplitGatePoll(
                 && StepObjections.raise(
                                         RunCode.APPLICATION_UNCONFIRMED,
                                         context,
-                                        "Convoy has not seen every client move",
+                                        "Convoy cannot confirm that every application has done its task",
                                         objections,
                                         interval)
                                 .orElse(null)

@@ -8,6 +8,12 @@ public enum KafkaCode implements ConditionCode {
             "Align the ACLs, quotas and users",
             "Create the named ACLs, quotas or SCRAM users in the cluster to which the clients go."),
 
+    APPLICATION_HELD_UP(
+            Effect.NEED_PERSON,
+            Concern.CLIENTS,
+            "Release the waiting applications",
+            "Let the named groups catch up or leave the wrong cluster, and stop other producers of the named topics. After a waiver, records may be skipped, repeated or reordered."),
+
     BACKLOG_TOO_LARGE(
             Effect.CLOSE_GATE,
             Concern.SCHEDULE,

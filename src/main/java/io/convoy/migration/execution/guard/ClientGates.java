@@ -1,6 +1,8 @@
 package io.convoy.migration.execution.guard;
 
 import io.convoy.common.database.DatabaseFailure;
+import io.convoy.migration.execution.condition.Concern;
+import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.StepObjection;
@@ -137,11 +139,12 @@ public class ClientGates {
         if (obstacle instanceof Outcome.Blocked blocked) {
             return blocked.toNeedsOperator();
         }
-        String reason =
-                obstacle instanceof Outcome.Failed failed ? failed.reason() : ((Outcome.PollFailed) obstacle).reason();
+        Condition failure = obstacle.conditions().get(0);
+        String text = "The check '" + closure.proof() + "' failed and is repeated: " + failure.text();
         return new Outcome.Blocked(
-                        RunCode.CHECK_FAILED,
-                        "The check '" + closure.proof() + "' failed and is repeated: " + reason,
+                        failure.concern() == Concern.UNKNOWN
+                                ? RunCode.CHECK_FAILED.toCondition(text)
+                                : failure.withText(text),
                         RETRY_INTERVAL)
                 .toNeedsOperator();
     }

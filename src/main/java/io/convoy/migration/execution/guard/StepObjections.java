@@ -43,9 +43,21 @@ public final class StepObjections {
         if (unresolved.isEmpty()) {
             return Optional.empty();
         }
+        List<String> instructions =
+                listInstructions(context, unresolved, List.of(code.definition().remedy()));
+        return Optional.of(new Outcome.NeedsOperator(
+                code,
+                Progress.unmeasured(summary),
+                OperatorRequest.ofCorrection(code.definition().title(), instructions, unresolved),
+                checkAgainAfter));
+    }
+
+    /** Lists the objections, then the safe remedies, and last the commands that overrule the objections. */
+    public static List<String> listInstructions(
+            StepContext context, List<StepObjection> unresolved, List<String> remedies) {
         List<String> instructions = new ArrayList<>();
         unresolved.forEach(objection -> instructions.add(objection.name() + ": " + objection.detail()));
-        instructions.add(code.definition().remedy());
+        instructions.addAll(remedies);
         String waivableNames = quoteNames(unresolved.stream().filter(objection -> !objection.isLoss()), " ");
         if (!waivableNames.isEmpty()) {
             instructions.add("To leave them out of the check: convoy waive "
@@ -57,11 +69,7 @@ public final class StepObjections {
             instructions.add("To continue and lose this data: "
                     + overrideCommand(context.cluster().name(), context.step(), losses));
         }
-        return Optional.of(new Outcome.NeedsOperator(
-                code,
-                Progress.unmeasured(summary),
-                OperatorRequest.ofCorrection(code.definition().title(), instructions, unresolved),
-                checkAgainAfter));
+        return instructions;
     }
 
     /**

@@ -13,6 +13,8 @@ import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.settings.EffectiveSettings;
 import io.convoy.inventory.model.Endpoint;
 import io.convoy.inventory.model.NodeDirectory;
+import io.convoy.migration.execution.condition.Concern;
+import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.plan.model.CassandraStep.CheckOwnership;
 import io.convoy.migration.plan.model.CassandraStep.JoinDatacenter;
@@ -81,6 +83,11 @@ class NewNodeChecksTest {
     void anOpenNodeInASecuredClusterIsToBeStoppedAndASecuredOneInAnOpenClusterLocksClientsOut() {
         assertThat(reason(verify(withAuthentication(), Map.of(), Optional.of(withoutAuthentication()))))
                 .startsWith("Stop new-1 now");
+        assertThat(verify(withAuthentication(), Map.of(), Optional.of(withoutAuthentication()))
+                        .conditions())
+                .singleElement()
+                .extracting(Condition::subject, Condition::concern, Condition::certainty)
+                .containsExactly("new-1", Concern.DATA, Condition.Certainty.OBSERVED);
         assertThat(reason(verify(withoutAuthentication(), Map.of(), Optional.empty())))
                 .contains("expected AllowAllAuthenticator");
         assertThat(evidence(verify(withAuthentication(), Map.of(), Optional.empty())))
