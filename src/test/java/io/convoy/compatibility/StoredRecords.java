@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.convoy.migration.aftercare.ItemContext;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.StepTrait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
@@ -80,7 +81,9 @@ final class StoredRecords {
                 Type element = isArray ? type.getElementType() : type;
                 if (element.getSort() == Type.OBJECT) {
                     Class<?> literal = InterfaceDescription.load(element.getClassName());
-                    if (literal.isRecord() && !Step.class.isAssignableFrom(literal)) {
+                    if (literal.isRecord()
+                            && !Step.class.isAssignableFrom(literal)
+                            && !StepTrait.class.isAssignableFrom(literal)) {
                         literals.add(isArray ? literal.arrayType() : literal);
                     }
                 }

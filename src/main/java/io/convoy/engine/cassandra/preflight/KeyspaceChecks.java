@@ -59,13 +59,16 @@ final class KeyspaceChecks {
                 .collect(Collectors.joining(", "));
         return keyspaces.isEmpty()
                 ? Stream.empty()
-                : Stream.of(
-                        PreflightCheck.note(
-                                "deleted rows",
-                                "Deleted rows can come back in " + keyspaces
-                                        + " if a replica missed their deletion and was not repaired within gc_grace_seconds. The comparison's quorum reads, and its repairs of single partitions, copy such a row to other replicas, also in "
-                                        + migration.source() + ".",
-                                "The move needs no repair first, and a repair would bring the same rows back. If deletions must hold, have the application repeat them."));
+                : Stream.of(PreflightCheck.note(
+                        "deleted rows",
+                        "Deleted rows can come back in " + keyspaces
+                                + " if a replica missed their deletion and was not repaired within gc_grace_seconds. The comparison's quorum reads, and its repairs of single partitions, copy such a row to other replicas, also in "
+                                + migration.source() + ".",
+                        "The move needs no repair first, and "
+                                + (migration.existingDatacenters().size() > 1
+                                        ? "a repair across datacenters would also bring back the rows whose deletion only another datacenter missed."
+                                        : "a repair would bring the same rows back.")
+                                + " If deletions must hold, have the application repeat them."));
     }
 
     private static Stream<Finding> checkUnknownStrategy(DatacenterMigration migration, Topology topology) {

@@ -162,10 +162,14 @@ final class ReaperClient {
      *
      * @param tables empty to let Reaper choose
      */
-    Optional<RepairRun> createRepair(String cluster, String keyspace, List<String> tables, String cause) {
+    Optional<RepairRun> createRepair(
+            String cluster, String keyspace, List<String> tables, Set<String> datacenters, String cause) {
         String path = "/repair_run?clusterName=" + UrlForm.encodeComponent(cluster) + "&keyspace="
                 + UrlForm.encodeComponent(keyspace)
                 + (tables.isEmpty() ? "" : "&tables=" + UrlForm.encodeComponent(String.join(",", tables)))
+                + (datacenters.isEmpty()
+                        ? ""
+                        : "&datacenters=" + UrlForm.encodeComponent(String.join(",", datacenters)))
                 + "&owner=convoy&incrementalRepair=false&subrangeIncrementalRepair=false&force=true&cause="
                 + UrlForm.encodeComponent(cause);
         return http.findJson("POST", path, Set.of(409, 500)).map(RepairRun::parse);

@@ -4,6 +4,7 @@ import io.convoy.engine.cassandra.connection.CassandraLogins;
 import io.convoy.engine.cassandra.model.RepairStatus;
 import io.convoy.inventory.model.Access;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -27,6 +28,7 @@ public final class ReaperRepair {
      *
      * @param clusterName Cassandra's name of the cluster
      * @param tables the keyspace's current tables
+     * @param datacenters those whose replicas take part; empty for all
      * @param progress the state, which the caller has stored already
      * @param store commits a new state; it is called before the request that depends on it
      */
@@ -34,10 +36,12 @@ public final class ReaperRepair {
             String clusterName,
             String keyspace,
             List<String> tables,
+            Set<String> datacenters,
             ReaperRepairProgress progress,
             boolean mayRun,
             Consumer<ReaperRepairProgress> store) {
-        return new ReaperRepairPoll(reaper, progress, store).advance(clusterName, keyspace, tables, mayRun);
+        return new ReaperRepairPoll(reaper, progress, store)
+                .advance(clusterName, keyspace, tables, datacenters, mayRun);
     }
 
     /**

@@ -34,10 +34,11 @@ final class ReaperRepairPoll {
         this.store = store;
     }
 
-    RepairStatus advance(String clusterName, String keyspace, List<String> tables, boolean mayRun) {
+    RepairStatus advance(
+            String clusterName, String keyspace, List<String> tables, Set<String> datacenters, boolean mayRun) {
         RepairStatus status = findRun()
                 .map(run -> follow(run, tables, mayRun))
-                .orElseGet(() -> createRun(clusterName, keyspace, tables, mayRun));
+                .orElseGet(() -> createRun(clusterName, keyspace, tables, datacenters, mayRun));
         if (status.state() != State.RUNNING) {
             resumeOtherJobs();
         }
@@ -53,7 +54,8 @@ final class ReaperRepairPoll {
         return progress.runId().flatMap(reaper::findRepair);
     }
 
-    private RepairStatus createRun(String clusterName, String keyspace, List<String> tables, boolean mayRun) {
+    private RepairStatus createRun(
+            String clusterName, String keyspace, List<String> tables, Set<String> datacenters, boolean mayRun) {
         List<String> remaining = listRemainingTables(tables);
         if (progress.remainder().isPresent() && remaining.isEmpty()) {
             return new RepairStatus(State.DONE, 1, progress.remainder().get().evidence());
@@ -73,7 +75,7 @@ final class ReaperRepairPoll {
                 ? List.of()
                 : remaining.stream().limit(MAX_TABLES_PER_RUN).toList();
         Optional<RepairRun> run = reaper.findRepairByCause(cluster.get(), progress.cause())
-                .or(() -> reaper.createRepair(cluster.get(), keyspace, named, progress.cause()));
+                .or(() -> reaper.createRepair(cluster.get(), keyspace, named, datacenters, progress.cause()));
         if (run.isEmpty()) {
             return new RepairStatus(
                     State.FAILED,

@@ -75,6 +75,9 @@ class RepairCheck implements AftercareCheck {
                         name(),
                         "Full repair",
                         "Start the repair. It runs in the program's windows, and rests when clients are slow."
+                                + RepairScope.describeChoice(cluster)
+                                        .map(text -> " " + text + ".")
+                                        .orElse("")
                                 + OldInconsistencies.load(
                                                 notes.apply(cluster.run().id()))
                                         .describe()
@@ -108,7 +111,10 @@ class RepairCheck implements AftercareCheck {
                 return wait.get();
             }
             ClusterConnections nodes = connections.forCluster(cluster);
-            FullRepair repair = new FullRepair(nodes, connections.executor());
+            Optional<List<String>> datacenters = context.loadMemory(RepairProgress.class)
+                    .map(RepairProgress::datacenters)
+                    .orElseGet(() -> RepairScope.findLimit(context.cluster()));
+            FullRepair repair = new FullRepair(nodes, connections.executor(), datacenters);
             return new RepairPoll(
                             context,
                             repair,

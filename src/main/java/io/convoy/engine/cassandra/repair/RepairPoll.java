@@ -57,7 +57,7 @@ final class RepairPoll {
         this.latencySampler = latencySampler;
         this.settings = settings;
         this.progress = context.loadMemory(RepairProgress.class)
-                .orElseGet(() -> RepairProgress.start(measureKeyspaces(fullRepair), context.now()));
+                .orElseGet(() -> RepairProgress.start(measureKeyspaces(fullRepair), fullRepair.limit(), context.now()));
     }
 
     private static List<KeyspaceRepair> measureKeyspaces(FullRepair fullRepair) {
@@ -134,6 +134,7 @@ final class RepairPoll {
                             fullRepair.ring().clusterName(),
                             keyspace.name(),
                             fullRepair.listTables(keyspace.name()),
+                            fullRepair.limit().isPresent() ? fullRepair.listDatacenters(keyspace.name()) : Set.of(),
                             state,
                             maxRunning > 0,
                             next -> save(progress.withReaper(next)));

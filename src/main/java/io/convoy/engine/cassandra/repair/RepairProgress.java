@@ -5,6 +5,7 @@ import io.convoy.engine.cassandra.verify.FullRepairProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The stored progress of a cluster's repair, which takes the keyspaces one after the other.
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param fraction the repaired share of the current keyspace
  * @param own the progress of the current keyspace if Convoy repairs it
  * @param reaper the progress of the current keyspace if Reaper repairs it
+ * @param datacenters the datacenters to which the repair was limited when it started; empty if it covers all
  */
 record RepairProgress(
         Instant startedAt,
@@ -20,7 +22,8 @@ record RepairProgress(
         double fraction,
         Optional<FullRepairProgress> own,
         Optional<ReaperRepairProgress> reaper,
-        RepairPace pace) {
+        RepairPace pace,
+        Optional<List<String>> datacenters) {
 
     /** Added to each keyspace's size when progress is computed, because even an empty keyspace takes time to repair. */
     private static final long OVERHEAD_BYTES = 1L << 20;
@@ -37,14 +40,15 @@ record RepairProgress(
         }
     }
 
-    static RepairProgress start(List<KeyspaceRepair> keyspaces, Instant now) {
+    static RepairProgress start(List<KeyspaceRepair> keyspaces, Optional<List<String>> datacenters, Instant now) {
         return new RepairProgress(
                 now,
                 keyspaces,
                 0,
                 Optional.empty(),
                 Optional.empty(),
-                new RepairPace(Optional.empty(), Optional.of(now)));
+                new RepairPace(Optional.empty(), Optional.of(now)),
+                datacenters);
     }
 
     Optional<KeyspaceRepair> findCurrent() {
@@ -54,20 +58,26 @@ record RepairProgress(
     }
 
     RepairProgress withOwn(FullRepairProgress progress) {
-        return new RepairProgress(startedAt, keyspaces, fraction, Optional.of(progress), reaper, pace);
+        return new RepairProgress(startedAt, keyspaces, fraction, Optional.of(progress), reaper, pace, datacenters);
     }
 
     RepairProgress withReaper(ReaperRepairProgress progress) {
-        return new RepairProgress(startedAt, keyspaces, fraction, own, Optional.of(progress), pace);
+        return new RepairProgress(startedAt, keyspaces, fraction, own, Optional.of(progress), pace, datacenters);
     }
 
     RepairProgress withPace(RepairPace newPace) {
-        return new RepairProgress(startedAt, keyspaces, fraction, own, reaper, newPace);
+        return new RepairProgress(startedAt, keyspaces, fraction, own, reaper, newPace, datacenters);
     }
 
     RepairProgress withFraction(double newFraction, Instant now) {
         return new RepairProgress(
-                startedAt, keyspaces, newFraction, own, reaper, newFraction > fraction ? pace.withProgress(now) : pace);
+                startedAt,
+                keyspaces,
+                newFraction,
+                own,
+                reaper,
+                newFraction > fraction ? pace.withProgress(now) : pace,
+                datacenters);
     }
 
     RepairProgress finishCurrent(String result, Instant now) {
@@ -77,7 +87,8 @@ record RepairProgress(
                         ? new KeyspaceRepair(current.name(), current.bytesPerNode(), Optional.of(result))
                         : keyspace)
                 .toList();
-        return new RepairProgress(startedAt, updated, 0, Optional.empty(), Optional.empty(), pace.withProgress(now));
+        return new RepairProgress(
+                startedAt, updated, 0, Optional.empty(), Optional.empty(), pace.withProgress(now), datacenters);
     }
 
     /** Returns the repaired share of the whole cluster, by size. */
@@ -93,8 +104,13 @@ record RepairProgress(
     }
 
     List<String> listEvidence() {
-        return keyspaces.stream()
-                .flatMap(keyspace -> keyspace.result().map(result -> keyspace.name() + ": " + result).stream())
+        return Stream.concat(
+                        datacenters
+                                .map(names -> "Not covered: the replicas outside " + String.join(", ", names))
+                                .stream(),
+                        keyspaces.stream()
+                                .flatMap(keyspace ->
+                                        keyspace.result().map(result -> keyspace.name() + ": " + result).stream()))
                 .toList();
     }
 }

@@ -17,12 +17,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs the full repair of a cluster's keyspaces between all their replicas, during one poll. A keyspace is repaired in
+ * Runs the full repair of a cluster's keyspaces in some or all datacenters, during one poll. A keyspace is repaired in
  * {@link RingBatch batches}, one after the other, so a node that is added in the second month costs only the current
  * batch. The commands of a batch are planned and run like those of a migration's repair step.
  */
@@ -35,6 +36,7 @@ public final class FullRepair {
 
     private final RepairClusterSnapshot snapshot;
     private final Executor executor;
+    private final Optional<List<String>> limit;
 
     /** A batch keeps its runner for the whole poll, so that a failed command is not retried before the next poll. */
     private final Map<String, Batch> batches = new HashMap<>();
@@ -44,10 +46,28 @@ public final class FullRepair {
     /** The result of {@link #advance}, with the progress to store. */
     public record Result(RepairStatus status, FullRepairProgress progress) {}
 
-    /** Reads the ring, the live nodes and the schema. */
-    public FullRepair(ClusterConnections connections, Executor executor) {
+    /**
+     * Reads the ring, the live nodes and the schema.
+     *
+     * @param datacenters those whose replicas take part; empty for all
+     */
+    public FullRepair(ClusterConnections connections, Executor executor, Optional<List<String>> datacenters) {
         this.snapshot = RepairClusterSnapshot.read(connections, COMMANDS);
         this.executor = executor;
+        this.limit = datacenters.filter(
+                names -> snapshot.ring().peers().stream().anyMatch(peer -> !names.contains(peer.datacenter())));
+    }
+
+    /** Returns the datacenters that take part, or empty if the ring has no other. */
+    public Optional<List<String>> limit() {
+        return limit;
+    }
+
+    /** Lists the datacenters that take part and have replicas of the keyspace. */
+    public Set<String> listDatacenters(String keyspace) {
+        return listReplicaNodes(snapshot.findKeyspace(keyspace).orElseThrow())
+                .map(Peer::datacenter)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     public Ring ring() {
@@ -78,7 +98,7 @@ public final class FullRepair {
         }
         return keyspace.get().replication().strategy().equals(Replication.LOCAL)
                         || listReplicatedRanges(keyspace.get()).isEmpty()
-                ? Optional.of("no range has a second replica")
+                ? Optional.of("no range has a second replica" + describeLimit())
                 : Optional.empty();
     }
 
@@ -114,7 +134,7 @@ public final class FullRepair {
             return new RepairStatus(
                     RepairStatus.State.DONE,
                     1,
-                    "every range was repaired between all its replicas, in "
+                    "every range was repaired between all its replicas" + describeLimit() + ", in "
                             + Plurals.format(progress.commandsDone(), "command"));
         }
         String position = "batch " + (progress.batchesDone() + 1) + " of " + progress.batches();
@@ -150,15 +170,14 @@ public final class FullRepair {
 
     private Batch planBatch(Keyspace keyspace, FullRepairProgress progress) {
         RingBatch batch = new RingBatch(progress.batchesDone(), progress.batches());
-        Set<String> nodes = Set.copyOf(snapshot.ring().addresses());
+        Set<String> nodes = listAddresses();
         RepairLedger ledger = new LedgerPlanner(snapshot, keyspace, nodes, nodes, PartSelection.ALL, Optional.of(batch))
                 .plan(
                         listReplicatedRanges(keyspace),
                         () -> RepairClusterSnapshot.estimateRepairSize(
                                 keyspace.tables().size(), readRanges(keyspace), selectReplica(keyspace)),
                         progress.batch());
-        Set<String> datacenters =
-                listReplicaNodes(keyspace).map(Peer::datacenter).collect(Collectors.toSet());
+        Set<String> datacenters = listDatacenters(keyspace.name());
         return new Batch(
                 ledger,
                 new RepairCommandRunner(
@@ -179,7 +198,11 @@ public final class FullRepair {
         if (ranges.isEmpty()) {
             throw new UnreachableException(selectReplica(keyspace) + " reports no token ranges for " + keyspace.name());
         }
-        return ranges.stream().filter(range -> range.replicas().size() > 1).toList();
+        Set<String> nodes = listAddresses();
+        return ranges.stream()
+                .filter(range ->
+                        range.replicas().stream().filter(nodes::contains).count() > 1)
+                .toList();
     }
 
     private TokenRangeCache.CachedRanges readRanges(Keyspace keyspace) {
@@ -194,8 +217,21 @@ public final class FullRepair {
                 .orElseThrow(() -> new UnreachableException("No replica of " + keyspace.name() + " is up"));
     }
 
-    private Stream<Peer> listReplicaNodes(Keyspace keyspace) {
+    private String describeLimit() {
+        return limit.map(names -> " in " + String.join(", ", names)).orElse("");
+    }
+
+    private Set<String> listAddresses() {
+        return listParticipants().map(Peer::address).collect(Collectors.toSet());
+    }
+
+    private Stream<Peer> listParticipants() {
         return snapshot.ring().peers().stream()
+                .filter(peer -> limit.isEmpty() || limit.get().contains(peer.datacenter()));
+    }
+
+    private Stream<Peer> listReplicaNodes(Keyspace keyspace) {
+        return listParticipants()
                 .filter(peer -> !keyspace.replication().isPerDatacenter()
                         || keyspace.replication().replicasIn(peer.datacenter()) > 0);
     }

@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.reaper;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.model.RepairStatus;
@@ -10,6 +11,7 @@ import io.convoy.engine.cassandra.model.RepairStatus.State;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,16 @@ class ReaperRepairTest {
 
         assertThat(advance(true).state()).isEqualTo(State.RUNNING);
         assertThat(listStates()).containsExactly("RUNNING");
+    }
+
+    @Test
+    void aRunIsLimitedToTheChosenDatacenters() {
+        repair.advance(
+                "My _Shop", "shop", server.listTables(), Set.of("gcp-east"), progress, true, next -> progress = next);
+
+        assertThat(server.run("0").path("datacenters"))
+                .extracting(JsonNode::asText)
+                .containsExactly("gcp-east");
     }
 
     @Test
@@ -190,7 +202,8 @@ class ReaperRepairTest {
     }
 
     private RepairStatus advance(boolean mayRun) {
-        return repair.advance("My _Shop", "shop", server.listTables(), progress, mayRun, next -> progress = next);
+        return repair.advance(
+                "My _Shop", "shop", server.listTables(), Set.of(), progress, mayRun, next -> progress = next);
     }
 
     private List<String> listStates() {

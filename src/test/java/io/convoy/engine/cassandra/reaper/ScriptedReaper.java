@@ -199,6 +199,9 @@ final class ScriptedReaper implements AutoCloseable {
                 .put("cause", query.get("cause"))
                 .put("incremental_repair", !"false".equals(query.get("subrangeIncrementalRepair")));
         tables.forEach(run.putArray("column_families")::add);
+        Stream.ofNullable(query.get("datacenters"))
+                .flatMap(names -> Stream.of(names.split(",")))
+                .forEach(run.putArray("datacenters")::add);
         return new Answer(losesAnswers ? 504 : 201, run);
     }
 

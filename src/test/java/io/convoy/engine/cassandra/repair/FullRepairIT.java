@@ -149,7 +149,7 @@ class FullRepairIT {
         assertThat(check.poll(context)).isInstanceOf(CheckResult.Waiting.class);
         context.withhold(null);
         FullRepair nodes =
-                new FullRepair(rig.clusterConnections(), rig.connections().executor());
+                new FullRepair(rig.clusterConnections(), rig.connections().executor(), Optional.empty());
         assertThat(new RepairPoll(
                                 context,
                                 nodes,
