@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -40,6 +41,8 @@ public record HintLossSnapshot(
      * One node's counters since its start.
      *
      * @param lostHints the number of hints that it did not store, by the address of their target
+     * @param storageId see {@link NodeHintCounts#readStorageId}
+     * @param clientWrites the writes to applications' keyspaces that it has coordinated
      */
     public record NodeCounters(
             String address,
@@ -47,7 +50,10 @@ public record HintLossSnapshot(
             long startMillis,
             Map<String, Long> lostHints,
             boolean keepsHints,
-            long undelivered) {
+            long undelivered,
+            Optional<Long> storageId,
+            Optional<Long> clientWrites) {
+
         public NodeCounters {
             lostHints = Map.copyOf(lostHints);
         }
@@ -55,7 +61,12 @@ public record HintLossSnapshot(
         private NodeCounters withoutTargets(Collection<String> addresses) {
             Map<String, Long> remaining = new HashMap<>(lostHints);
             addresses.forEach(remaining::remove);
-            return new NodeCounters(address, datacenter, startMillis, remaining, keepsHints, undelivered);
+            return new NodeCounters(
+                    address, datacenter, startMillis, remaining, keepsHints, undelivered, storageId, clientWrites);
+        }
+
+        boolean isSameProcess(NodeCounters other) {
+            return startMillis == other.startMillis;
         }
     }
 
@@ -92,6 +103,10 @@ public record HintLossSnapshot(
                 Optional.of(nodes));
     }
 
+    public HintLossSnapshot withTime(Instant time) {
+        return new HintLossSnapshot(time, startTimes, lostHints, keepsHints, writes, undelivered, nodes);
+    }
+
     /** Lists the nodes that responded. */
     public List<String> listAddresses() {
         return countersByHostId().values().stream()
@@ -117,14 +132,6 @@ public record HintLossSnapshot(
             }
         });
         return result;
-    }
-
-    /** Returns whether the datacenter's nodes store hints and count every one that they drop. */
-    public boolean keepsHintsIn(String datacenter) {
-        return nodes.map(all -> all.values().stream()
-                        .allMatch(
-                                node -> node.keepsHints() || !node.datacenter().equals(datacenter)))
-                .orElse(keepsHints);
     }
 
     public static String writesKey(String datacenter, String keyspace) {
@@ -173,7 +180,7 @@ public record HintLossSnapshot(
         return toHostIds(addresses, earlier);
     }
 
-    Set<String> toHostIds(Set<String> addresses, HintLossSnapshot earlier) {
+    private Set<String> toHostIds(Set<String> addresses, HintLossSnapshot earlier) {
         Set<String> hostIds = new TreeSet<>();
         for (String address : addresses) {
             List<String> owners = Stream.of(this, earlier)
@@ -191,11 +198,15 @@ public record HintLossSnapshot(
      * datacenter. A node's count is negative once it has delivered the hints of its previous process.
      */
     public long countDeliveriesResetSince(HintLossSnapshot earlier, String ignoredDatacenter) {
+        return countResetDeliveries(earlier, datacenter -> !datacenter.equals(ignoredDatacenter));
+    }
+
+    private long countResetDeliveries(HintLossSnapshot earlier, Predicate<String> datacenters) {
         return earlier.countersByHostId().entrySet().stream()
                 .filter(node -> findProcess(node.getKey(), node.getValue().startMillis())
                         .isEmpty())
                 .map(Map.Entry::getValue)
-                .filter(node -> !node.datacenter().equals(ignoredDatacenter))
+                .filter(node -> datacenters.test(node.datacenter()))
                 .mapToLong(node -> Math.max(0, -node.undelivered()))
                 .sum();
     }
@@ -215,7 +226,8 @@ public record HintLossSnapshot(
      * in the open file of a node whose hint delivery is paused.
      */
     public boolean hasMoreUndeliveredHints(HintLossSnapshot earlier, String datacenter) {
-        return countUndelivered(datacenter) > earlier.countUndelivered(datacenter);
+        return countUndelivered(datacenter)
+                > earlier.countUndelivered(datacenter) + countResetDeliveries(earlier, datacenter::equals);
     }
 
     private long countUndelivered(String datacenter) {

@@ -5,15 +5,16 @@ import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.JmxNode;
 import io.convoy.engine.cassandra.connection.NodeCapabilities;
 import io.convoy.engine.cassandra.connection.NodeMetrics;
+import io.convoy.engine.cassandra.connection.NodeRefusedException;
 import io.convoy.engine.cassandra.connection.NodeResponses;
 import io.convoy.engine.cassandra.connection.StorageService;
+import io.convoy.engine.cassandra.model.Keyspace;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.management.ObjectName;
 
@@ -24,7 +25,7 @@ import javax.management.ObjectName;
  * @param startMillis when the node's process started, in epoch milliseconds
  * @param lostHints the number of hints that the node did not store, by the address of their target
  * @param keepsHints whether hinted handoff is enabled and the node counts every hint that it drops
- * @param writes the number of writes that the node has coordinated, by {@link HintLossSnapshot#writesKey}
+ * @param writes the number of writes that the node has coordinated, by keyspace
  * @param undelivered the hints that the node has written minus those that it has delivered
  */
 public record NodeHintCounts(
@@ -34,7 +35,8 @@ public record NodeHintCounts(
         Map<String, Long> lostHints,
         boolean keepsHints,
         Map<String, Long> writes,
-        long undelivered) {
+        long undelivered,
+        Optional<Long> storageId) {
 
     private static final ObjectName STORAGE_PROXY =
             StorageService.toObjectName("org.apache.cassandra.db:type=StorageProxy");
@@ -54,7 +56,9 @@ public record NodeHintCounts(
         Map<String, HintLossSnapshot.NodeCounters> counters = new HashMap<>();
         Map<String, Long> writes = new HashMap<>();
         responses.results().forEach((address, node) -> {
-            node.writes().forEach((key, count) -> writes.merge(key, count, Long::sum));
+            node.writes()
+                    .forEach((keyspace, count) ->
+                            writes.merge(HintLossSnapshot.writesKey(node.datacenter(), keyspace), count, Long::sum));
             counters.put(
                     node.hostId(),
                     new HintLossSnapshot.NodeCounters(
@@ -63,7 +67,9 @@ public record NodeHintCounts(
                             node.startMillis(),
                             node.lostHints(),
                             node.keepsHints(),
-                            node.undelivered()));
+                            node.undelivered(),
+                            node.storageId(),
+                            Optional.of(node.countClientWrites())));
         });
         return HintLossSnapshot.of(now, counters, writes, responses.failures().isEmpty());
     }
@@ -79,8 +85,24 @@ public record NodeHintCounts(
                 NodeMetrics.readLostHints(node),
                 node.call(beans -> Boolean.TRUE.equals(beans.getAttribute(STORAGE_PROXY, "HintedHandoffEnabled")))
                         && countsEveryLostHint(capabilities.readSettings()),
-                countWrites(capabilities, datacenter),
-                HintCounters.readTotalHints(node) - countDelivered(node));
+                capabilities.readWriteCounters(),
+                HintCounters.readTotalHints(node) - countDelivered(node),
+                readStorageId(cqlNode));
+    }
+
+    /**
+     * Returns a value that a restart keeps and a replacement changes, or empty if the node does not tell it. A replacement
+     * at the same address takes over the host id, but a node writes that cell only when it starts on an empty disk.
+     */
+    public static Optional<Long> readStorageId(CqlNode node) {
+        try {
+            return node.queryRows("SELECT WRITETIME(host_id) AS stored_at FROM system.local").stream()
+                    .filter(row -> !row.isNull("stored_at"))
+                    .map(row -> row.getLong("stored_at"))
+                    .findFirst();
+        } catch (NodeRefusedException e) {
+            return Optional.empty();
+        }
     }
 
     /**
@@ -105,9 +127,15 @@ public record NodeHintCounts(
                 : 0L);
     }
 
-    private static Map<String, Long> countWrites(NodeCapabilities node, String datacenter) {
-        return node.readWriteCounters().entrySet().stream()
-                .collect(Collectors.toMap(
-                        keyspace -> HintLossSnapshot.writesKey(datacenter, keyspace.getKey()), Map.Entry::getValue));
+    /** Returns false for the keyspaces to which Cassandra and its tools write even without clients. */
+    public static boolean isClientKeyspace(String keyspace) {
+        return !Keyspace.isSystem(keyspace) && !Keyspace.isManagedByK8ssandra(keyspace);
+    }
+
+    private long countClientWrites() {
+        return writes.entrySet().stream()
+                .filter(keyspace -> isClientKeyspace(keyspace.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
     }
 }

@@ -2,7 +2,7 @@ package io.convoy.engine.cassandra.guards;
 
 import io.convoy.common.base.DurationText;
 import io.convoy.engine.cassandra.baseline.HintCounters;
-import io.convoy.engine.cassandra.baseline.HintHistory;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.verify.ComparisonMemory;
 import io.convoy.engine.cassandra.verify.FinishTransactionsHandler;
 import io.convoy.engine.cassandra.verify.VerifyDatacenterHandler;
@@ -150,8 +150,8 @@ final class DowntimeProof implements ClientGateProof {
 
     private static RollingRestart observeRestarts(StepContext context) {
         NoteKey<RollingRestart> key = ROLLING_RESTART_KEY.child(context.step());
-        Instant latest = HintHistory.find(context.notes())
-                .flatMap(history -> history.restartAt().values().stream().max(Instant::compareTo))
+        Instant latest = UnprovenRanges.find(context.notes())
+                .flatMap(ranges -> ranges.findLastRestarts().values().stream().max(Instant::compareTo))
                 .orElse(Instant.EPOCH);
         RollingRestart restarts = context.notes()
                 .find(key)
@@ -225,8 +225,8 @@ final class DowntimeProof implements ClientGateProof {
 
     /** A rolling restart uses up the comparisons, so its end allows one more, even if it ended during the last. */
     private static boolean haveRestartsEnded(String source, Preparation state, StepContext context) {
-        return HintHistory.find(context.notes())
-                .map(history -> history.restartAt().get(source))
+        return UnprovenRanges.find(context.notes())
+                .map(ranges -> ranges.findLastRestarts().get(source))
                 .filter(restart -> (state.catchUps() == MAX_CATCH_UPS || restart.isAfter(state.workedAt()))
                         && restart.plus(RollingRestart.LONGEST_INTERVAL).isBefore(context.now()))
                 .isPresent();

@@ -64,9 +64,6 @@ interface GuardClusterAccess {
      */
     Outcome pollComparison(VerifyDatacenter comparison, StepContext context);
 
-    /** Forgets the progress of the comparison, so that its next poll starts it again. */
-    void discardComparison(VerifyDatacenter comparison, StepContext context);
-
     /**
      * Starts or advances the repair of a keyspace, and returns its current outcome. A finished repair has stored a
      * {@link RepairBaseline}, against which hints lost since its start are detected.

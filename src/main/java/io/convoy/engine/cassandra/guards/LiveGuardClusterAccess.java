@@ -136,11 +136,6 @@ final class LiveGuardClusterAccess implements GuardClusterAccess {
     }
 
     @Override
-    public void discardComparison(VerifyDatacenter comparison, StepContext context) {
-        context.notes().remove(memoryKey(comparison, context));
-    }
-
-    @Override
     public Outcome pollRepair(RepairKeyspace repair, StepContext context) {
         return NestedStep.poll(
                 repairHandler, repair, context, REPAIR_KEY.child(context.step(), "repair", repair.keyspace()));

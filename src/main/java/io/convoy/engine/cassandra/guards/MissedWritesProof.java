@@ -1,9 +1,9 @@
 package io.convoy.engine.cassandra.guards;
 
 import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
-import io.convoy.engine.cassandra.baseline.ComparisonCheckpoint;
-import io.convoy.engine.cassandra.baseline.HintHistory;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
+import io.convoy.engine.cassandra.baseline.OpenLosses;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
@@ -30,12 +30,11 @@ import java.util.stream.Stream;
  * <ol>
  *   <li>Every node must report its hint counters.
  *   <li>The hints for the new datacenter must be delivered, apart from recent ones (see {@link HintBacklog}).
- *   <li>If a hint was dropped or has vanished, or the {@link HintHistory} has a gap, the proof compares the
- *       datacenters again.
+ *   <li>If the {@link UnprovenRanges} have ranges that are due, the proof compares the datacenters again.
  * </ol>
  *
- * <p>Neither the restart of some nodes nor a gap during that comparison starts another one, because a large cluster
- * might never get through one without them. {@link ReplicaComparisonGuard} still notices both. The proof does not apply
+ * <p>A large cluster is not compared whole again for an event during that comparison, because it might never get
+ * through one without. {@link ReplicaComparisonGuard} still notices the event. The proof does not apply
  * to the start of stopped clients, which follows a comparison without writes, or to a rollback.
  */
 @Singleton
@@ -56,7 +55,7 @@ final class MissedWritesProof implements ClientGateProof {
      * The state of the proof at one gate.
      *
      * @param reference the counters at the last poll
-     * @param coveredUpTo the time after which a loss needs a comparison; that of the reference if empty
+     * @param coveredUpTo the end of the proof's last comparison
      * @param recheck the comparison that is in progress
      */
     record Watch(
@@ -104,8 +103,8 @@ final class MissedWritesProof implements ClientGateProof {
         // The end of a comparison is stored first, so that a failed read below does not repeat it.
         stored = stored.map(watch ->
                 save(new Watch(watch.reference(), watch.backlog(), Optional.empty(), watch.coveredUpTo()), context));
-        Ring ring = clusterAccess.readReplicaLayout(context.cluster()).ring();
-        List<String> downNodes = clusterAccess.listDownNodes(context.cluster(), ring).stream()
+        GuardClusterAccess.ReplicaLayout layout = clusterAccess.readReplicaLayout(context.cluster());
+        List<String> downNodes = clusterAccess.listDownNodes(context.cluster(), layout.ring()).stream()
                 .map(Peer::address)
                 .toList();
         if (!downNodes.isEmpty()) {
@@ -115,7 +114,7 @@ final class MissedWritesProof implements ClientGateProof {
                             + String.join(", ", downNodes) + ", or use 'nodetool removenode'",
                     ClientCutover.POLL_INTERVAL));
         }
-        return checkCounters(stored, recheck.isPresent(), ring, cutover, context);
+        return checkCounters(stored, recheck.isPresent(), layout, cutover, context);
     }
 
     /** An open gate already shows that no node of either datacenter is down, or is known to have lost a hint. */
@@ -131,7 +130,12 @@ final class MissedWritesProof implements ClientGateProof {
     }
 
     private Optional<Outcome> checkCounters(
-            Optional<Watch> stored, boolean wasJustCompared, Ring ring, ClientCutover cutover, StepContext context) {
+            Optional<Watch> stored,
+            boolean wasJustCompared,
+            GuardClusterAccess.ReplicaLayout layout,
+            ClientCutover cutover,
+            StepContext context) {
+        Ring ring = layout.ring();
         List<GuardClusterAccess.NodeHints> hints = readHints(ring, cutover, context);
         HintLossSnapshot current =
                 clusterAccess.readHintLossSnapshot(context.cluster(), ring.addresses(), context.now());
@@ -158,12 +162,12 @@ final class MissedWritesProof implements ClientGateProof {
             return startRecheck("No earlier comparison covers every row", true, current, reading, cutover, context);
         }
         HintLossSnapshot reference = known.get().reference();
-        WriteFlow flow = new WriteFlow(cutover.origin(), cutover.destination());
-        HintHistory history = HintHistory.record(context.notes(), reference, current, ring);
-        Instant coveredUpTo = known.get().coveredUpTo().orElse(reference.at());
-        if (wasJustCompared && history.findLossesAfter(coveredUpTo, flow).isEmpty()) {
-            coveredUpTo = current.at();
-        }
+        UnprovenRanges unproven = UnprovenRanges.observe(context.notes(), current, ring)
+                .adoptBaselines(
+                        cutover.comparison(), baselines, context.cluster().name());
+        Instant coveredUpTo = wasJustCompared
+                ? unproven.observedAt()
+                : known.get().coveredUpTo().orElse(Instant.EPOCH);
         HintBacklog backlog = known.get()
                 .backlog()
                 .plusSettled(current.countDeliveriesResetSince(reference, cutover.destination()))
@@ -171,12 +175,20 @@ final class MissedWritesProof implements ClientGateProof {
         save(new Watch(current, backlog, Optional.empty(), Optional.of(coveredUpTo)), context);
         if (!backlog.isDelivered(context.now())) {
             Duration wait = backlog.measureWait(context.now());
-            return reading.isPending() || wait.compareTo(VANISHED_AFTER) < 0
-                    ? Optional.of(awaitDelivery(wait, cutover))
-                    : startRecheck("Hints were written and never delivered", true, current, reading, cutover, context);
+            if (reading.isPending() || wait.compareTo(VANISHED_AFTER) < 0) {
+                return Optional.of(awaitDelivery(wait, cutover));
+            }
+            unproven.recordVanishedHints(cutover.origin());
+            return startRecheck("Hints were written and never delivered", true, current, reading, cutover, context);
         }
-        return findLoss(history, coveredUpTo, flow)
-                .flatMap(reason -> startRecheck(reason, false, current, reading, cutover, context));
+        OpenLosses due = findDueLosses(unproven, layout, cutover)
+                .filter(loss -> unproven.isSmallCluster()
+                        || loss.needsRepair()
+                        || loss.at().isAfter(coveredUpTo));
+        return due.isEmpty()
+                ? Optional.empty()
+                : startRecheck(
+                        due.describe() + " since the last comparison", false, current, reading, cutover, context);
     }
 
     private Optional<Watch> findBaseline(ClientCutover cutover, StepContext context) {
@@ -189,12 +201,7 @@ final class MissedWritesProof implements ClientGateProof {
                         baseline,
                         HintBacklog.startingWith(countUndelivered(baseline, cutover), context.now()),
                         Optional.empty(),
-                        Optional.of(ComparisonCheckpoint.findOldest(
-                                        context.notes(),
-                                        new WriteFlow(cutover.origin(), cutover.destination()),
-                                        cutover.comparison().keyspaces(),
-                                        baseline)
-                                .lossesUpTo())));
+                        Optional.empty()));
     }
 
     private List<GuardClusterAccess.NodeHints> readHints(Ring ring, ClientCutover cutover, StepContext context) {
@@ -221,15 +228,20 @@ final class MissedWritesProof implements ClientGateProof {
                 .sum();
     }
 
-    /** Returns why a write may have been missed after the time without leaving a hint. */
-    private static Optional<String> findLoss(HintHistory history, Instant time, WriteFlow flow) {
-        if (!history.findLossesAfter(time, flow).isEmpty()) {
-            return Optional.of("Hints were dropped or a node was added since the last comparison");
-        }
-        return history.hasGapAfter(time, flow)
-                ? Optional.of(
-                        "A whole datacenter was restarted or hint settings were changed since the last comparison")
-                : Optional.empty();
+    private static OpenLosses findDueLosses(
+            UnprovenRanges unproven, GuardClusterAccess.ReplicaLayout layout, ClientCutover cutover) {
+        List<String> keyspaces = cutover.comparison().keyspaces();
+        int fewestReplicas = keyspaces.stream()
+                .filter(layout.keyspaces()::containsKey)
+                .mapToInt(keyspace -> layout.countReplicas(keyspace, cutover.destination()))
+                .min()
+                .orElse(1);
+        return unproven.findLosses(
+                        new WriteFlow(cutover.origin(), cutover.destination()),
+                        keyspaces,
+                        fewestReplicas,
+                        UnprovenRanges.Purpose.CLIENTS)
+                .selectDueForClients(unproven.isSmallCluster());
     }
 
     private static Outcome awaitDelivery(Duration wait, ClientCutover cutover) {

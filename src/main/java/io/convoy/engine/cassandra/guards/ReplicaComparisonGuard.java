@@ -1,9 +1,13 @@
 package io.convoy.engine.cassandra.guards;
 
 import io.convoy.common.base.DurationText;
-import io.convoy.common.base.Plurals;
 import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
+import io.convoy.engine.cassandra.baseline.NodeHintCounts;
+import io.convoy.engine.cassandra.baseline.OpenLosses;
+import io.convoy.engine.cassandra.baseline.PossibleLoss;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import io.convoy.engine.cassandra.ring.DatacenterDependencies;
 import io.convoy.engine.cassandra.ring.Peer;
@@ -25,6 +29,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -35,11 +40,11 @@ import java.util.stream.Stream;
  *
  * <ol>
  * <li>A node that is down cannot report lost hints, so the operator must start it or accept the loss of its writes.
- * <li>The last comparison is still valid if no leaving node was restarted and no hint was lost since it began (see
- * {@link WriteFlow}), because hints then cover every missed write. They do not cover counters, views and tables with
+ * <li>The last comparison is still valid if the keyspace has no {@link UnprovenRanges}, because
+ * hints then cover every missed write. They do not cover counters, views and tables with
  * short-lived hints; for these, the leaving datacenter must also have coordinated no write since then.
- * <li>Otherwise the guard compares the keyspace again. It repeats this if the leaving datacenter may meanwhile have
- * taken writes that were missed.
+ * <li>Otherwise the guard compares the keyspace again. The comparison keeps its progress through restarts, and
+ * is followed by another for the ranges that have become unproven meanwhile.
  * </ol>
  *
  * <p>A baseline is the {@code HintLossSnapshot} (node start times and hint counters) from when the last comparison
@@ -49,20 +54,48 @@ import java.util.stream.Stream;
 @Singleton
 final class ReplicaComparisonGuard implements DeletionGuard {
 
-    private static final NoteKey<Pass> PASS_KEY = new NoteKey<>("guard-pass", Pass.class);
+    private static final NoteKey<Pass> PASS_KEY = new NoteKey<>("guard-comparison", Pass.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    /** How often the counters are read during a comparison, to end one early that can no longer prove anything. */
+    /** How often the counters are read during a comparison, which tells one outage from the next. */
     private static final Duration COUNTER_INTERVAL = Duration.ofMinutes(2);
 
     /**
      * The comparison that the guard is running.
      *
-     * @param begun the counters at its start
      * @param checkedAt when the counters were last read
-     * @param restarts how many earlier ones were abandoned
      */
-    record Pass(HintLossSnapshot begun, boolean isFull, Instant checkedAt, int restarts) {}
+    record Pass(Instant startedAt, boolean isFull, Instant checkedAt) {}
+
+    /**
+     * What one reading shows about a keyspace.
+     *
+     * @param due the losses that call for a comparison
+     * @param excused the losses that do not repeat a large cluster's last comparison
+     * @param hasNoWrites whether the leaving datacenter has coordinated no write since the baseline
+     */
+    private record Findings(
+            UnprovenRanges unproven,
+            Optional<HintLossSnapshot> baseline,
+            OpenLosses due,
+            OpenLosses excused,
+            boolean hasMissingHints,
+            boolean hasNoWrites) {
+
+        boolean needFullPass() {
+            return baseline.isEmpty()
+                    || hasMissingHints
+                    || due.affectWholeRing()
+                    || !excused.isEmpty()
+                    || !due.selectDueForClients(unproven.isSmallCluster()).equals(due);
+        }
+
+        String describeExcused() {
+            return excused.isEmpty()
+                    ? ""
+                    : ". " + excused.describe() + " during that comparison, which was too long to repeat";
+        }
+    }
 
     private final GuardClusterAccess clusterAccess;
     private final ComparisonBaselines baselines;
@@ -112,7 +145,6 @@ final class ReplicaComparisonGuard implements DeletionGuard {
             GuardClusterAccess.ReplicaLayout layout,
             List<Peer> downNodes,
             StepContext context) {
-        int replicas = layout.countReplicas(removal.keyspace(), removal.remainingDatacenter());
         if (removal.removesOnlyCopy(layout)) {
             return raiseObjection(
                     removal,
@@ -154,20 +186,16 @@ final class ReplicaComparisonGuard implements DeletionGuard {
                 && context.now().isBefore(running.get().checkedAt().plus(COUNTER_INTERVAL))) {
             return compareAgain(removal, running.get(), layout, downNodes, context);
         }
-        Optional<HintLossSnapshot> baseline = findBaseline(removal, downNodes, context);
-        HintLossSnapshot currentSnapshot = readCurrentSnapshot(removal, layout.ring(), downNodes, context);
-        boolean hasMissingHints = baseline.filter(
-                        snapshot -> hasMissingHints(removal, snapshot, currentSnapshot, downNodes))
-                .isPresent();
-        if (baseline.isPresent()
-                && !hasMissingHints
-                && isComparisonValid(removal, replicas, baseline.get(), currentSnapshot, context)) {
+        Findings findings = examine(removal, layout, downNodes, running, context);
+        if (isComparisonValid(removal, findings, context)) {
             ProofLog.recordProof(
                     context,
                     removal,
                     "The comparison of "
-                            + DurationText.formatInstant(baseline.get().at()) + " still holds by the marks"
-                            + (downNodes.isEmpty() ? "" : " of all nodes but " + listAddresses(downNodes)));
+                            + DurationText.formatInstant(
+                                    findings.baseline().orElseThrow().at()) + " still holds by the marks"
+                            + (downNodes.isEmpty() ? "" : " of all nodes but " + listAddresses(downNodes))
+                            + findings.describeExcused());
             return Optional.empty();
         }
         if (downNodes.stream().anyMatch(node -> node.datacenter().equals(removal.leavingDatacenter()))) {
@@ -177,28 +205,59 @@ final class ReplicaComparisonGuard implements DeletionGuard {
                     "It has to be compared again, which needs every replica. Start " + listAddresses(downNodes)
                             + ", or use 'nodetool removenode'");
         }
-        boolean isFull = hasMissingHints
-                || baseline.flatMap(
-                                snapshot -> removal.flow().findNodesMissingWrites(snapshot, currentSnapshot, replicas))
-                        .isEmpty();
-        return compareAgain(
-                removal, updatePass(removal, running, isFull, currentSnapshot, context), layout, downNodes, context);
+        Optional<Instant> startedAt =
+                context.notes().find(passKey(removal, context)).map(Pass::startedAt);
+        if (startedAt.isEmpty() && findings.hasMissingHints()) {
+            findings.unproven().recordVanishedHints(removal.leavingDatacenter());
+        }
+        Pass pass =
+                new Pass(startedAt.orElse(findings.unproven().observedAt()), findings.needFullPass(), context.now());
+        context.notes().put(passKey(removal, context), pass);
+        return compareAgain(removal, pass, layout, downNodes, context);
     }
 
-    private Pass updatePass(
+    /** Adds a reading to the record. The nodes that are down are left out, because an operator has accepted their loss. */
+    private Findings examine(
             ReplicaRemoval removal,
+            GuardClusterAccess.ReplicaLayout layout,
+            List<Peer> downNodes,
             Optional<Pass> running,
-            boolean isFull,
-            HintLossSnapshot current,
             StepContext context) {
-        Pass previous = running.orElse(new Pass(current, isFull, context.now(), 0));
-        Pass pass = new Pass(previous.begun(), previous.isFull(), context.now(), previous.restarts());
-        if (!removal.flow().isUnbroken(previous.begun(), current)) {
-            clusterAccess.discardComparison(removal.toComparison(previous.isFull()), context);
-            pass = new Pass(current, isFull, context.now(), previous.restarts() + 1);
+        WriteFlow flow = removal.flow();
+        String keyspace = removal.keyspace();
+        int replicas = layout.countReplicas(keyspace, removal.remainingDatacenter());
+        Optional<HintLossSnapshot> baseline = findBaseline(removal, downNodes, context);
+        HintLossSnapshot reading = readCurrentSnapshot(removal, layout.ring(), downNodes, context);
+        HintLossSnapshot current = withoutNodes(reading, downNodes);
+        UnprovenRanges unproven = UnprovenRanges.observe(context.notes(), reading, layout.ring())
+                .adoptBaselines(
+                        removal.toComparison(false),
+                        baselines,
+                        context.cluster().name());
+        boolean hasPassEnded = baseline.isPresent()
+                && running.filter(pass -> !baseline.get().at().isBefore(pass.startedAt()))
+                        .isPresent();
+        if (hasPassEnded) {
+            unproven.recordFinalPass(flow, keyspace);
+            context.notes().remove(passKey(removal, context));
         }
-        context.notes().put(passKey(removal, context), pass);
-        return pass;
+        boolean hasNoWrites = baseline.filter(earlier -> flow.hasNoWrites(earlier, current, keyspace)
+                        || (NodeHintCounts.isClientKeyspace(keyspace)
+                                && unproven.isIdleSince(flow.origin(), earlier.at())))
+                .isPresent();
+        OpenLosses losses = unproven.findLosses(flow, List.of(keyspace), replicas, UnprovenRanges.Purpose.DELETION)
+                .filter(loss ->
+                        downNodes.stream().noneMatch(node -> node.hostId().equals(loss.hostId())))
+                .filter(loss -> !(hasPassEnded && hasNoWrites && loss.affectsOnlyNewWrites()));
+        Predicate<PossibleLoss> isExcused = loss -> unproven.isExcused(loss, flow, keyspace, replicas);
+        return new Findings(
+                unproven,
+                baseline,
+                losses.filter(isExcused.negate()),
+                losses.filter(isExcused),
+                baseline.filter(earlier -> hasMissingHints(removal, earlier, current, downNodes))
+                        .isPresent(),
+                hasNoWrites);
     }
 
     private static NoteKey<Pass> passKey(ReplicaRemoval removal, StepContext context) {
@@ -215,17 +274,11 @@ final class ReplicaComparisonGuard implements DeletionGuard {
         return downNodes.isEmpty() && currentSnapshot.hasMoreUndeliveredHints(baseline, removal.leavingDatacenter());
     }
 
-    private boolean isComparisonValid(
-            ReplicaRemoval removal,
-            int replicas,
-            HintLossSnapshot baseline,
-            HintLossSnapshot currentSnapshot,
-            StepContext context) {
-        return removal.flow()
-                        .findNodesMissingWrites(baseline, currentSnapshot, replicas)
-                        .filter(Set::isEmpty)
-                        .isPresent()
-                && (removal.flow().hasNoWrites(baseline, currentSnapshot, removal.keyspace())
+    private boolean isComparisonValid(ReplicaRemoval removal, Findings findings, StepContext context) {
+        return findings.baseline().isPresent()
+                && !findings.hasMissingHints()
+                && findings.due().isEmpty()
+                && (findings.hasNoWrites()
                         || !clusterAccess.canMissWritesUndetected(context.cluster(), removal.keyspace()));
     }
 
@@ -236,12 +289,6 @@ final class ReplicaComparisonGuard implements DeletionGuard {
             List<Peer> downNodes,
             StepContext context) {
         Outcome outcome = clusterAccess.pollComparison(removal.toComparison(pass.isFull()), context);
-        if (outcome instanceof Outcome.Waiting waiting && pass.restarts() > 0) {
-            return Optional.of(waiting.withProgress(waiting.progress()
-                    .prependDetail("Restarted or replaced nodes have invalidated "
-                            + Plurals.format(pass.restarts(), "comparison") + " of " + removal.keyspace()
-                            + ". Restart no node of " + removal.leavingDatacenter() + " until this one ends")));
-        }
         if (outcome instanceof Outcome.Failed failed) {
             return raiseObjection(removal, context, explainIncompleteCopy(removal, context) + failed.reason());
         }
@@ -257,25 +304,19 @@ final class ReplicaComparisonGuard implements DeletionGuard {
         if (!(outcome instanceof Outcome.Done done)) {
             return Optional.of(outcome);
         }
+        // If this reading fails, the next poll must repeat it instead of starting another comparison.
+        context.notes().put(passKey(removal, context), new Pass(pass.startedAt(), pass.isFull(), Instant.EPOCH));
+        Findings findings = examine(removal, layout, downNodes, Optional.of(pass), context);
         context.notes().remove(passKey(removal, context));
-        HintLossSnapshot currentSnapshot = readCurrentSnapshot(removal, layout.ring(), downNodes, context);
-        int replicas = layout.countReplicas(removal.keyspace(), removal.remainingDatacenter());
-        boolean isCurrent = findBaseline(removal, downNodes, context)
-                .filter(baseline -> removal.flow()
-                        .findRestartedQuorums(baseline, currentSnapshot, replicas)
-                        .isEmpty())
-                .filter(baseline -> !hasMissingHints(removal, baseline, currentSnapshot, downNodes))
-                .filter(baseline -> removal.flow().hasNoWrites(baseline, currentSnapshot, removal.keyspace())
-                        || isComparisonValid(removal, replicas, baseline, currentSnapshot, context))
-                .isPresent();
-        if (!isCurrent) {
+        if (!isComparisonValid(removal, findings, context)) {
             return Optional.of(Outcome.waiting(
                     "Keyspace " + removal.keyspace()
                             + " is compared again: during the comparison a node was restarted, a hint went missing, or a client wrote through "
                             + removal.leavingDatacenter(),
                     POLL_INTERVAL));
         }
-        ProofLog.recordProof(context, removal, "Compared again. " + String.join(". ", done.evidence()));
+        ProofLog.recordProof(
+                context, removal, "Compared again. " + String.join(". ", done.evidence()) + findings.describeExcused());
         return Optional.empty();
     }
 
@@ -318,7 +359,7 @@ final class ReplicaComparisonGuard implements DeletionGuard {
             throw new UnreachableException("The counters of hints and writes of " + listAddresses(unreadNodes)
                     + " cannot be read over JMX and CQL");
         }
-        return withoutNodes(snapshot, downNodes);
+        return snapshot;
     }
 
     private static HintLossSnapshot withoutNodes(HintLossSnapshot snapshot, List<Peer> nodes) {

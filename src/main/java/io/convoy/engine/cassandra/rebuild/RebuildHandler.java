@@ -190,7 +190,7 @@ public final class RebuildHandler implements StepHandler<RebuildDatacenter, Rebu
             return Outcome.giveUp("Rebuild of " + step.datacenter() + " from " + step.source() + " is not possible: "
                     + snapshot.obstacle().get());
         }
-        new RebuildRingTracker(context.notes(), context.step()).followRing(step.datacenter(), snapshot, memory);
+        new RebuildRingTracker(context.notes(), context.step()).followRing(snapshot, memory);
         RebuildState state =
                 new RebuildState(snapshot.keyspaces(), memory.get().orElse(RebuildMemory.EMPTY), snapshot.hostIds());
         RebuildPlan plan = planRemainingWork(snapshot, state);

@@ -157,12 +157,14 @@ final class QuorumCover {
         return Math.max(0, requiredTargets() - (readingTargets - (int) (missingTargets + ROUNDING_MARGIN)));
     }
 
-    /** Lists, as bit masks, every set of source replicas that has exactly the size of a quorum. */
+    /** Lists, as bit masks, every set of source replicas that has the size of a quorum, less the replicas that are missing. */
     private int[] listWriteQuorums() {
+        // A replica that has left the ring may have been in a write's quorum.
+        int copies = Math.max(1, quorumSize(sourceFactor) - Math.max(0, sourceFactor - sources.size()));
         return isEstimated()
                 ? new int[0]
                 : IntStream.range(0, 1 << sources.size())
-                        .filter(sourceSet -> Integer.bitCount(sourceSet) == quorumSize(sourceFactor))
+                        .filter(sourceSet -> Integer.bitCount(sourceSet) == copies)
                         .toArray();
     }
 

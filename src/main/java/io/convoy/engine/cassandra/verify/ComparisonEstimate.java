@@ -37,6 +37,22 @@ final class ComparisonEstimate {
         return Duration.ofSeconds((long) Math.ceil(seconds));
     }
 
+    /** Estimates a comparison of all the source's data, without sampling. */
+    static Duration ofAllData(String source, RepairClusterSnapshot snapshot) {
+        TableSizes sizes = new TableSizes(snapshot, source);
+        boolean comparesTrees = snapshot.has(NodeFeature.PREVIEW_REPAIR);
+        double seconds = 0;
+        for (Keyspace keyspace : snapshot.keyspaces().values()) {
+            if (!keyspace.isSystem() && keyspace.replication().replicasIn(source) > 0) {
+                List<String> tables = RepairClusterSnapshot.tableNames(keyspace).toList();
+                long bytes = sizes.sumBytesPerNode(keyspace, tables);
+                seconds += tables.size() * OVERHEAD_SECONDS
+                        + (comparesTrees ? bytes : sizes.toSingleCopy(bytes, keyspace)) / BYTES_PER_SECOND;
+            }
+        }
+        return Duration.ofSeconds((long) Math.ceil(seconds));
+    }
+
     /** The busiest node sets the pace: it reads all its data even if only its own ranges are compared. */
     private static double estimateSeconds(TreeComparison trees, TableSizes sizes) {
         LedgerPlanner planner = trees.planner();

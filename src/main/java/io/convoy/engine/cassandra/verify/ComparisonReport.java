@@ -93,6 +93,9 @@ record ComparisonReport(
                     SLOW_POLL_INTERVAL);
         }
         List<String> evidence = collectEvidence();
+        memory.scope()
+                .flatMap(ComparisonScope::repair)
+                .ifPresent(repair -> evidence.add("Repaired before the comparison: " + repair.describe(step)));
         changingRows.forEach(rows -> evidence.add("Not compared, because they change all the time: " + rows
                 + ". Accepted: " + acceptanceReason.orElse("")));
         if (memory.scope().filter(ComparisonScope::isProvisional).isPresent()) {
@@ -317,6 +320,10 @@ record ComparisonReport(
 
     private String describeProgress(double treesFraction) {
         List<String> clauses = new ArrayList<>();
+        memory.scope()
+                .flatMap(ComparisonScope::repair)
+                .flatMap(repair -> repair.describeProgress(step, memory.trees()))
+                .ifPresent(clauses::add);
         long percent = Math.round(100 * treesFraction);
         clauses.add(
                 comparesTrees

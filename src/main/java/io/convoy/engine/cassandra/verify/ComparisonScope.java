@@ -17,6 +17,8 @@ import java.util.Set;
  * @param fullyComparedTables the tables of other keyspaces that are compared in full
  * @param scannedTables the tables that are compared in full by their rows, without Merkle trees
  * @param provisional whether writes may have been missed outside this scope, so that it is no proof for a deletion
+ * @param unsampled whether the step's sampling is ignored, because a sample would not find a few lost writes
+ * @param repair the repair that must end before anything is compared
  */
 record ComparisonScope(
         @JsonProperty("begun") HintLossSnapshot startSnapshot,
@@ -25,7 +27,28 @@ record ComparisonScope(
         @JsonProperty("whole") Set<String> fullyComparedKeyspaces,
         Optional<Set<String>> fullyComparedTables,
         Optional<Set<String>> scannedTables,
-        Optional<Boolean> provisional) {
+        Optional<Boolean> provisional,
+        Optional<Boolean> unsampled,
+        Optional<ReplicaRepair> repair) {
+
+    ComparisonScope(
+            HintLossSnapshot start,
+            Optional<Instant> previousStartedAt,
+            Set<String> nodes,
+            Set<String> keyspaces,
+            Optional<Set<String>> tables,
+            Optional<Boolean> provisional) {
+        this(
+                start,
+                previousStartedAt,
+                nodes,
+                keyspaces,
+                tables,
+                Optional.empty(),
+                provisional,
+                Optional.empty(),
+                Optional.empty());
+    }
 
     ComparisonScope {
         nodesWithPossibleLoss = Set.copyOf(nodesWithPossibleLoss);
@@ -33,8 +56,7 @@ record ComparisonScope(
     }
 
     static ComparisonScope ofEverything(HintLossSnapshot start) {
-        return new ComparisonScope(
-                start, Optional.empty(), Set.of(), Set.of(), Optional.empty(), Optional.empty(), Optional.empty());
+        return new ComparisonScope(start, Optional.empty(), Set.of(), Set.of(), Optional.empty(), Optional.empty());
     }
 
     ComparisonScope withScannedTables(Set<String> tables) {
@@ -45,7 +67,22 @@ record ComparisonScope(
                 fullyComparedKeyspaces,
                 fullyComparedTables,
                 Optional.of(tables),
-                provisional);
+                provisional,
+                unsampled,
+                repair);
+    }
+
+    ComparisonScope afterLosses(boolean isUnsampled, Optional<ReplicaRepair> firstRepair) {
+        return new ComparisonScope(
+                startSnapshot,
+                previousStartedAt,
+                nodesWithPossibleLoss,
+                fullyComparedKeyspaces,
+                fullyComparedTables,
+                scannedTables,
+                provisional,
+                Optional.of(isUnsampled),
+                firstRepair);
     }
 
     boolean isProvisional() {

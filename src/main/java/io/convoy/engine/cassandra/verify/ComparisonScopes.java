@@ -1,11 +1,13 @@
 package io.convoy.engine.cassandra.verify;
 
 import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
-import io.convoy.engine.cassandra.baseline.ComparisonCheckpoint;
-import io.convoy.engine.cassandra.baseline.HintHistory;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.NodeHintCounts;
+import io.convoy.engine.cassandra.baseline.OpenLosses;
+import io.convoy.engine.cassandra.baseline.PossibleLoss;
 import io.convoy.engine.cassandra.baseline.SeenTransactions;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges.Purpose;
 import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
@@ -14,6 +16,7 @@ import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +30,8 @@ import java.util.stream.Stream;
 /**
  * Determines what a comparison must cover, and records what a finished one has covered.
  *
- * <p>A repeated comparison is exact if the counters account for every write since the baseline. Otherwise it is
- * provisional: it covers the losses that the {@link HintHistory} knows, and leaves the full pass to the guard before
+ * <p>A repeated comparison is exact if it covers all {@link UnprovenRanges}. Otherwise it is provisional: it covers
+ * those that are due before clients move, and leaves the full pass to the guard before
  * each keyspace's withdrawal. An earlier pass of a large cluster would be invalid again by then.
  */
 record ComparisonScopes(
@@ -40,6 +43,9 @@ record ComparisonScopes(
 
     private static final NoteKey<AcceptedTables> ACCEPTED_TABLES_KEY =
             new NoteKey<>("accepted-tables", AcceptedTables.class);
+
+    /** How long stopped clients wait for a full pass, unless the target has its own bound. */
+    private static final Duration LONGEST_PASS_IN_DOWNTIME = Duration.ofMinutes(15);
 
     /** The tables whose last comparison left out rows that changed too often. */
     record AcceptedTables(Set<String> tables) {}
@@ -61,17 +67,27 @@ record ComparisonScopes(
                 : Optional.empty();
     }
 
-    ComparisonScope determine(HintLossSnapshot current) {
+    ComparisonScope determine(HintLossSnapshot reading) {
         Optional<HintLossSnapshot> baseline = step.purpose() == VerifyDatacenter.Purpose.REPEAT
                 ? baselines
                         .findOldestBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()))
                         // A full pass would prolong a downtime, and a partial one there does not renew the baseline.
                         .filter(earlier -> isStandstill() || !RestoredRecord.invalidates(earlier.at(), context.notes()))
                 : Optional.empty();
-        HintHistory history = HintHistory.record(context.notes(), baseline.orElse(current), current, snapshot.ring());
-        ComparisonScope scope = baseline.flatMap(earlier ->
-                        findExactScope(earlier, current).or(() -> findProvisionalScope(earlier, current, history)))
-                .orElseGet(() -> ComparisonScope.ofEverything(current));
+        UnprovenRanges unproven = UnprovenRanges.observe(context.notes(), reading, snapshot.ring());
+        if (baseline.isPresent()) {
+            unproven.adoptBaselines(step, baselines, context.cluster().name());
+        }
+        unproven.estimatePassOnce(() -> ComparisonEstimate.ofAllData(step.source(), snapshot));
+        HintLossSnapshot current = reading.withTime(unproven.observedAt());
+        OpenLosses open = findLosses(unproven, Purpose.CLIENTS);
+        OpenLosses due = open.selectDueForClients(isPassShort(unproven));
+        ComparisonScope scope = baseline.flatMap(earlier -> findExactScope(earlier, current, unproven)
+                        .or(() -> findProvisionalScope(current, due, unproven)))
+                .orElseGet(() -> ComparisonScope.ofEverything(current))
+                .afterLosses(
+                        isPassShort(unproven) && !due.isEmpty(),
+                        ReplicaRepair.plan(step, baseline.isPresent() ? due : open, unproven, snapshot.ring()));
         TableSizes sizes = new TableSizes(snapshot, step.source());
         Set<String> scanned = selectTables((keyspace, table) ->
                 scope.isFullyCompared(keyspace.name(), table.name()) && sizes.isCheaperToScan(keyspace, table.name()));
@@ -84,13 +100,12 @@ record ComparisonScopes(
         return scope.withScannedTables(scanned);
     }
 
-    private Optional<ComparisonScope> findExactScope(HintLossSnapshot baseline, HintLossSnapshot current) {
-        int fewestReplicas = listKeyspaces()
-                .mapToInt(keyspace -> keyspace.replication().replicasIn(flow().destination()))
-                .min()
-                .orElse(1);
-        Optional<Set<String>> nodes = flow().findNodesMissingWrites(baseline, current, fewestReplicas);
-        if (isStandstill() || nodes.isEmpty()) {
+    private Optional<ComparisonScope> findExactScope(
+            HintLossSnapshot baseline, HintLossSnapshot current, UnprovenRanges unproven) {
+        OpenLosses losses = findLosses(unproven, Purpose.DELETION);
+        if (isStandstill()
+                || losses.affectWholeRing()
+                || !losses.selectDueForClients(isPassShort(unproven)).equals(losses)) {
             return Optional.empty();
         }
         Set<String> tables = selectTables((keyspace, table) -> table.hasShortLivedHints());
@@ -102,10 +117,9 @@ record ComparisonScopes(
         return Optional.of(new ComparisonScope(
                 current.withOpenRisksSince(baseline),
                 Optional.of(baseline.at()),
-                nodes.get(),
+                losses.listNodes(),
                 withViews,
                 Optional.of(tables),
-                Optional.empty(),
                 Optional.empty()));
     }
 
@@ -114,35 +128,57 @@ record ComparisonScopes(
      * transaction would hide a missed commit from every later comparison.
      */
     private Optional<ComparisonScope> findProvisionalScope(
-            HintLossSnapshot baseline, HintLossSnapshot current, HintHistory history) {
-        ComparisonCheckpoint checkpoint =
-                ComparisonCheckpoint.findOldest(context.notes(), flow(), step.keyspaces(), baseline);
+            HintLossSnapshot current, OpenLosses due, UnprovenRanges unproven) {
         Set<String> withTransactions = isStandstill()
                 ? SeenTransactions.update(
                                 context.notes(), snapshot.clusterConnections(), current.listAddresses(), executor)
                         .tables()
                 : Set.of();
-        if (withTransactions.isEmpty() && history.hasGapAfter(checkpoint.lossesUpTo(), flow())) {
+        if (due.affectWholeRing() && (withTransactions.isEmpty() || isPassShort(unproven))) {
             return Optional.empty();
         }
-        boolean mayLackCommits = history.mayHaveUncountedLossAfter(checkpoint.transactionsUpTo(), flow());
+        OpenLosses sinceCommits = findLosses(unproven, Purpose.TRANSACTIONS);
+        boolean mayLackCommits = sinceCommits.selectDueForClients(false).affectWholeRing()
+                || sinceCommits
+                        .filter(loss -> loss.datacenter().equals(flow().origin()))
+                        .affectWholeRing();
         Set<String> tables = selectTables((keyspace, table) -> mayLackCommits || table.hasShortLivedHints());
         tables.retainAll(withTransactions);
         return Optional.of(new ComparisonScope(
                 current,
-                Optional.of(checkpoint.lossesUpTo()),
-                history.findLossesAfter(checkpoint.lossesUpTo(), flow()),
+                Optional.of(unproven.findProvenAt(flow(), step.keyspaces(), Purpose.CLIENTS)),
+                due.listNodes(),
                 Set.of(),
                 Optional.of(tables),
-                Optional.empty(),
                 Optional.of(true)));
     }
 
+    private boolean isPassShort(UnprovenRanges unproven) {
+        return unproven.isSmallCluster()
+                && (!isStandstill()
+                        || unproven.canCompareAllWithin(context.cluster()
+                                .target()
+                                .flatMap(target -> target.clients().longestDowntime())
+                                .orElse(LONGEST_PASS_IN_DOWNTIME)));
+    }
+
+    private OpenLosses findLosses(UnprovenRanges unproven, Purpose purpose) {
+        return unproven.findLosses(flow(), step.keyspaces(), countFewestReplicas(), purpose);
+    }
+
+    private int countFewestReplicas() {
+        return listKeyspaces()
+                .mapToInt(keyspace -> keyspace.replication().replicasIn(flow().destination()))
+                .min()
+                .orElse(1);
+    }
+
     /** Returns the addresses of the nodes that are known to have missed writes after the time. */
-    List<String> findLossesAfter(Instant time, ComparisonScope scope) {
-        Set<String> hostIds = HintHistory.record(
-                        context.notes(), scope.startSnapshot(), readCounters(), snapshot.ring())
-                .findLossesAfter(time, flow());
+    List<String> findLossesAfter(Instant time) {
+        Set<String> hostIds = UnprovenRanges.observe(context.notes(), readCounters(), snapshot.ring())
+                .findLossesAfter(time, flow(), countFewestReplicas())
+                .filter(PossibleLoss::needsRepair)
+                .listNodes();
         return snapshot.ring().peers().stream()
                 .filter(peer -> hostIds.contains(peer.hostId()))
                 .map(Peer::address)
@@ -155,16 +191,19 @@ record ComparisonScopes(
      * @param acceptedParts the parts with rows that an operator has accepted, whose tables the next one covers too
      */
     void recordSuccess(ComparisonScope scope, Set<TablePart> acceptedParts) {
-        if (scope.isProvisional()
-                || (isStandstill() && scope.previousStartedAt().isPresent())) {
-            step.keyspaces()
-                    .forEach(keyspace -> ComparisonCheckpoint.advance(
-                            context.notes(),
-                            flow(),
-                            keyspace,
-                            scope.startSnapshot().at(),
-                            isStandstill()));
+        Optional<UnprovenRanges> unproven = UnprovenRanges.find(context.notes());
+        Instant start = scope.startSnapshot().at();
+        if (scope.previousStartedAt().isEmpty()) {
+            unproven.ifPresent(ranges -> ranges.recordFullComparison(flow(), step.keyspaces(), start));
+        } else if (isStandstill()) {
+            unproven.ifPresent(ranges ->
+                    ranges.recordComparison(flow(), step.keyspaces(), start, Purpose.CLIENTS, Purpose.TRANSACTIONS));
             return;
+        } else if (scope.isProvisional()) {
+            unproven.ifPresent(ranges -> ranges.recordComparison(flow(), step.keyspaces(), start, Purpose.CLIENTS));
+            return;
+        } else {
+            unproven.ifPresent(ranges -> ranges.recordComparison(flow(), step.keyspaces(), start, Purpose.values()));
         }
         baselines.saveBaseline(
                 context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()), scope.startSnapshot());

@@ -155,6 +155,7 @@ final class DatacenterComparison {
     boolean isComplete() {
         List<Keyspace> existing = existingKeyspaces();
         return (existing.size() == step.keyspaces().size() || snapshot.hasSchemaAgreement())
+                && areReplicasRepaired()
                 && openedScans == scope.scannedTables().orElse(Set.of()).size()
                 && treeComparisons.stream().allMatch(comparison -> comparison.isCompleteIn(trees));
     }
@@ -204,8 +205,17 @@ final class DatacenterComparison {
         openedScans += tables.size();
     }
 
-    /** Advances the repair of the partitions whose rows differ, with at most this many commands at once. */
+    private boolean areReplicasRepaired() {
+        return scope.repair()
+                .map(repair -> repair.isComplete(step, snapshot, trees))
+                .orElse(true);
+    }
+
+    /** Advances the repair of whole replicas and of the partitions whose rows differ, with at most this many commands at once. */
     void reconcilePartitions(int maxCommands, RunNotes notes, StreamGate streams) {
+        scope.repair()
+                .flatMap(repair -> repair.advance(step, snapshot, trees, maxCommands, streams, executor))
+                .ifPresent(failures::add);
         PartitionReconciler reconciler = new PartitionReconciler(step, snapshot, notes, streams, executor);
         if (reconciliation.isPresent()) {
             Reconciliation current = reconciliation.get();
@@ -240,8 +250,9 @@ final class DatacenterComparison {
                 ? 1
                 : concurrencyLimit.concurrency() * Math.max(1, nodeCount / NODES_PER_COMMAND);
         ComparisonMemory state = toMemory();
-        boolean canStartCommands =
-                state.countUnfinishedParts() < MAX_UNFINISHED_PARTS && !state.hasReachedDifferenceLimit();
+        boolean canStartCommands = areReplicasRepaired()
+                && state.countUnfinishedParts() < MAX_UNFINISHED_PARTS
+                && !state.hasReachedDifferenceLimit();
         if (canStartCommands) {
             openScans();
         }

@@ -30,7 +30,8 @@ record PartSelection(Optional<Integer> percent, Optional<Set<String>> nodes) {
         return new PartSelection(
                 step.percent()
                         .flatMap(percentByKeyspace -> Optional.ofNullable(percentByKeyspace.get(keyspace)))
-                        .filter(percent -> percent < 100),
+                        .filter(percent -> percent < 100
+                                && !scope.flatMap(ComparisonScope::unsampled).orElse(false)),
                 scope.flatMap(knownScope -> knownScope.findNodesToCompare(keyspace)));
     }
 

@@ -1,18 +1,16 @@
 package io.convoy.engine.cassandra.verify;
 
 import io.convoy.common.base.Digest;
-import io.convoy.engine.cassandra.baseline.CopiedNodes;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.model.TokenRange;
-import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.engine.cassandra.verify.Reconciliation.Stage;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -30,8 +28,8 @@ import java.util.stream.Collectors;
  * other's does not. A partition on which the source's replicas disagree is repaired across both datacenters. Any other
  * is repaired only within each datacenter: a difference that remains then is a fault, and is not copied to the source.
  *
- * <p>The replacement of an old node removes the disagreement about rows that only that node had. Its partitions are
- * therefore also repaired across both datacenters if the new replicas disagree.
+ * <p>The loss of an old node removes the disagreement about rows that only that node had. After one, partitions
+ * are therefore also repaired across both datacenters if the new replicas disagree.
  */
 record PartitionReconciler(
         VerifyDatacenter step, RepairClusterSnapshot snapshot, RunNotes notes, StreamGate streams, Executor executor) {
@@ -125,20 +123,18 @@ record PartitionReconciler(
                 .orElse(List.of());
     }
 
-    private List<String> listReplacementSources() {
-        return snapshot.ring().peersIn(step.source()).stream()
-                .filter(peer -> CopiedNodes.hasJoinedSince(notes, step.datacenter(), peer.hostId()))
-                .map(Peer::address)
-                .toList();
+    private boolean hasSourceLostANode() {
+        return UnprovenRanges.find(notes)
+                .filter(unproven -> unproven.countLostStorages(step.source()) > 0)
+                .isPresent();
     }
 
     private RepairLedger createLedger(Keyspace keyspace, Reconciliation state, Set<String> nodes) {
         NavigableMap<Long, List<String>> replicas =
                 snapshot.readReplicasByEndToken(keyspace, snapshot.selectLiveNode(nodes));
-        List<String> replacements = state.stage() == Stage.PREVIEW_TARGET ? listReplacementSources() : List.of();
+        boolean isStageNeeded = state.stage() != Stage.PREVIEW_TARGET || hasSourceLostANode();
         List<OwnedRange> ranges = state.listTokensOfStage().stream()
-                .filter(token -> state.stage() != Stage.PREVIEW_TARGET
-                        || !Collections.disjoint(ReadCoordinatorSelector.findReplicas(replicas, token), replacements))
+                .filter(token -> isStageNeeded)
                 .map(token -> new OwnedRange(
                         new TokenRange(String.valueOf(token - 1), String.valueOf(token)),
                         ReadCoordinatorSelector.findReplicas(replicas, token).stream()

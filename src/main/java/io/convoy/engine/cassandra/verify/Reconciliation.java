@@ -23,7 +23,7 @@ record Reconciliation(
     /** The stages in their order. */
     enum Stage {
         PREVIEW_SOURCE,
-        /** Covers only partitions of a replaced source, whose copies show what the old replicas held before. */
+        /** Runs only after the loss of a source, because the copies show what the old replicas held before. */
         PREVIEW_TARGET,
         REPAIR_BOTH,
         /** Covers what a preview cannot see: counter tables, and every table of Cassandra 3.11. */

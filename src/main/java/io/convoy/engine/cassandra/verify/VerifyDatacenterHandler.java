@@ -75,7 +75,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         DatacenterComparison comparison =
                 new DatacenterComparison(step, snapshot, stored, context.now(), connections.executor());
         if (stored.isLongInterrupted(context.now())) {
-            scopes.findLossesAfter(stored.lastPolledAt(), scope).forEach(comparison::reopenRangesOf);
+            scopes.findLossesAfter(stored.lastPolledAt()).forEach(comparison::reopenRangesOf);
         }
         comparison.compareTrees(concurrencyLimit);
         comparison.skipTables(table -> isWaived(context, table));

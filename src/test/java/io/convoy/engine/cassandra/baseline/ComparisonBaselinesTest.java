@@ -40,7 +40,17 @@ class ComparisonBaselinesTest {
                 Optional.empty());
         HintLossSnapshot late = HintLossSnapshot.of(
                 NOON.plusSeconds(60),
-                Map.of("a", new HintLossSnapshot.NodeCounters("10.0.0.2", "old", 1, Map.of("10.0.0.1", 2L), true, 2)),
+                Map.of(
+                        "a",
+                        new HintLossSnapshot.NodeCounters(
+                                "10.0.0.2",
+                                "old",
+                                1,
+                                Map.of("10.0.0.1", 2L),
+                                true,
+                                2,
+                                Optional.of(1L),
+                                Optional.of(3L))),
                 Map.of("old/shop", 7L),
                 true);
         baselines.saveBaseline(CLUSTER, "new", Set.of("shop", "billing"), late);

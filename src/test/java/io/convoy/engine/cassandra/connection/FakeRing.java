@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -26,6 +27,7 @@ public final class FakeRing {
         public final Map<String, String> settings = new HashMap<>(Map.of("hinted_handoff_enabled", "true"));
         public final List<String> connectedRoles = new ArrayList<>();
         public long startMillis = 1;
+        public Optional<Long> storageId = Optional.of(1L);
         public long writes;
         public long reads;
         public long lostHints;
@@ -61,8 +63,9 @@ public final class FakeRing {
     public boolean hasCounters;
     public boolean hasView;
     public int tokensPerNode = 1;
+    public long mebibytesOfRows = 1024;
 
-    /** Further tables of {@code shop} with their {@code gc_grace_seconds}. They are empty; {@code rows} has 1 GiB. */
+    /** Further tables of {@code shop} with their {@code gc_grace_seconds}. They are empty. */
     public final Map<String, Integer> furtherTables = new TreeMap<>();
 
     /** The tables of {@code shop} whose lightweight transactions the nodes have counted. */

@@ -93,6 +93,7 @@ record FakeSystemTables(FakeRing ring, FakeRing.Node node) {
                 IntStream.range(0, ring.tokensPerNode)
                         .mapToObj(index -> member.token() + (index == 0 ? "" : index))
                         .collect(Collectors.toSet())));
+        member.storageId.ifPresent(id -> row.put("stored_at", id));
         Stream.of("peer", "broadcast_address", "rpc_address", "native_address")
                 .forEach(column -> row.put(column, InetAddresses.forString(member.address)));
         return row;
@@ -105,7 +106,7 @@ record FakeSystemTables(FakeRing ring, FakeRing.Node node) {
                         Map.entry("keyspace_name", keyspace),
                         Map.entry("table_name", "rows"),
                         Map.entry("id", ID),
-                        Map.entry("mebibytes", 1024L),
+                        Map.entry("mebibytes", ring.mebibytesOfRows),
                         Map.entry("gc_grace_seconds", 864_000),
                         Map.entry("flags", ring.hasCounters ? Set.of("compound", "counter") : Set.of("compound")),
                         Map.entry("column_name", "id"),

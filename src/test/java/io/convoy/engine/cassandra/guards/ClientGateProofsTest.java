@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.guards;
 import static io.convoy.engine.cassandra.model.TestClusters.perDatacenter;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.guards.SimulatedCassandra.Node;
 import io.convoy.engine.cassandra.guards.SimulatedCassandra.Write;
 import io.convoy.engine.cassandra.model.SampleTopologyBuilder;
@@ -150,7 +151,35 @@ class ClientGateProofsTest {
     }
 
     @Test
-    void aRollingRestartKeepsTheGateOpen() {
+    void aSmallClusterIsComparedAfterARestartThatMayHaveLostHints() {
+        assertThat(poll()).isEmpty();
+        ring.write("shop", oldNode);
+        oldNode.restart();
+
+        assertThat(pollRepeatedly()).asString().contains("A node of dc_old was restarted", "rows differ");
+    }
+
+    @Test
+    void aLargeClusterIsComparedAfterTheLossOfAnOldNode() {
+        makeTheClusterLarge();
+        ring.write("shop", oldNode);
+        assertThat(poll()).isEmpty();
+        ring.nodes.remove(oldNode);
+
+        assertThat(pollRepeatedly()).asString().contains("lost with its hints", "rows differ");
+    }
+
+    @Test
+    void aRunOfAnEarlierReleaseIsComparedAfterAnyChangeSinceItsBaseline() {
+        ring.write("shop", oldNode);
+        newNode.restart();
+
+        assertThat(pollRepeatedly()).asString().contains("kept no record", "rows differ");
+    }
+
+    @Test
+    void aRollingRestartKeepsALargeClustersGateOpen() {
+        makeTheClusterLarge();
         for (Node node : ring.nodes) {
             // The node has delivered the hints of its previous process.
             node.hintsDelivered = 5;
@@ -177,9 +206,11 @@ class ClientGateProofsTest {
 
     @Test
     void theRestartOfAWholeDatacenterNeedsOneComparisonEvenIfItRecurs() {
+        makeTheClusterLarge();
         int closedPolls = 0;
         do {
             ring.listNodes("dc_old").forEach(Node::restart);
+            ring.write("shop", oldNode).holders.add(target);
         } while (poll().isPresent() && ++closedPolls < 10);
 
         assertThat(closedPolls).isEqualTo(2);
@@ -277,6 +308,11 @@ class ClientGateProofsTest {
                         TestClusters.orders(),
                         ring.nodes.stream().map(node -> node.peer.address()).toList(),
                         now));
+    }
+
+    private void makeTheClusterLarge() {
+        assertThat(poll()).isEmpty();
+        UnprovenRanges.find(notes).orElseThrow().estimatePassOnce(() -> Duration.ofDays(3));
     }
 
     private Write writeHint() {

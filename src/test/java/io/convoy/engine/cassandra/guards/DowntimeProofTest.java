@@ -5,18 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.StepId;
-import io.convoy.engine.cassandra.baseline.HintHistory;
-import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.model.SampleTopologyBuilder;
 import io.convoy.engine.cassandra.model.TestClusters;
 import io.convoy.engine.cassandra.planning.AddDatacenterPlanBuilder;
+import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.inventory.document.ClusterDocument;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.applications.ApplicationAnswer;
 import io.convoy.migration.execution.applications.ApplicationCutover;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.notes.GateBriefing;
-import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.ClientDowntime;
 import io.convoy.migration.execution.run.Outcome;
@@ -56,6 +55,7 @@ class DowntimeProofTest {
     private static final Position STOP = new Position(PLAN, DOWNTIME.stop(), Direction.FORWARD);
     private static final StepId GATE = PLAN.steps().get(DOWNTIME.stop()).id();
 
+    private final SimulatedCassandra ring = new SimulatedCassandra();
     private final RunNotes notes = JsonNotes.empty();
     private Instant now = Instant.parse("2026-03-01T00:00:00Z");
     private Optional<String> answer = Optional.empty();
@@ -173,15 +173,21 @@ class DowntimeProofTest {
     }
 
     private void recordRestart(String datacenter, Instant time) {
-        notes.put(
-                new NoteKey<>("hint-history", HintHistory.class),
-                new HintHistory(
-                        now,
-                        HintLossSnapshot.of(now, Map.of(), Map.of(), true),
-                        Map.of(),
-                        Map.of(datacenter, time),
-                        Map.of(),
-                        Map.of()));
+        SimulatedCassandra.Node node = ring.listNodes(datacenter).stream()
+                .findFirst()
+                .orElseGet(() -> {
+                    ring.nodes.add(new SimulatedCassandra.Node("127.0.1." + ring.nodes.size(), datacenter));
+                    observe(time.minusSeconds(1));
+                    return ring.listNodes(datacenter).get(0);
+                });
+        node.restart();
+        observe(time);
+    }
+
+    private void observe(Instant time) {
+        Ring members = ring.readReplicaLayout(TestClusters.orders()).ring();
+        UnprovenRanges.observe(
+                notes, ring.readHintLossSnapshot(TestClusters.orders(), members.addresses(), time), members);
     }
 
     private Outcome pollStep(Step step) {

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Checks what the production handler and guard compare again after events on a fake ring of three datacenters. */
+/** Checks what the production handler and guard compare again after events on a large fake ring of three datacenters. */
 class RepeatedComparisonTest {
     private static final Cluster CLUSTER = TestClusters.orders();
     private static final String EVERY_TABLE = "*";
@@ -77,6 +77,7 @@ class RepeatedComparisonTest {
         ring.addNode("127.0.2.2", NEW);
         ring.addNode("127.0.3.1", "dc_other");
         ring.furtherTables.put("locks", 864_000);
+        ring.mebibytesOfRows = 1 << 20;
         ring.repairStatus = List.of("COMPLETED", "Previewed data was in sync");
         connections.reconnect(ring, ring.newNode, ReadFaults.none());
         assertThat(compare(FIRST)).containsExactly(EVERY_TABLE);
@@ -132,13 +133,46 @@ class RepeatedComparisonTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"127.0.2.2, 1", "127.0.1.2, 2"})
-    void onlyAnOldNodesRestartRepeatsTheGuardsPass(String address, int passes) {
+    @CsvSource({"127.0.2.2, 1, 1", "127.0.1.2, 0, 1", "127.0.1.2, 1, 2"})
+    void onlyARestartAmongOldNodesWithClientsRepeatsTheGuardsPass(String address, int writes, int passes) {
         ring.oldNode.startMillis++;
         assertThat(run.isAllowedWithin(1, guards)).isFalse();
+        ring.oldNode.writes += writes;
         ring.nodes.stream().filter(node -> node.address.equals(address)).forEach(node -> node.startMillis++);
 
         assertThat(withdraw()).hasSize(passes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void restartsOfNewNodesAreHarmlessOnlyIfAReadingShowedThemApart(boolean isReadBetween, int passes) {
+        ring.newNode.startMillis += Duration.ofHours(1).toMillis();
+        if (isReadBetween) {
+            compare(AGAIN);
+        }
+        ring.nodes.get(3).startMillis += Duration.ofHours(2).toMillis();
+
+        assertThat(withdraw()).hasSize(passes);
+    }
+
+    @Test
+    void aReplacementWithItsPredecessorsHostIdIsRepairedWithinItsDatacenter() {
+        ring.newNode.startMillis++;
+        ring.newNode.storageId = Optional.of(2L);
+
+        assertThat(compare(AGAIN)).containsExactly("repair of " + NEW, EVERY_TABLE);
+        assertThat(compare(AGAIN)).isEmpty();
+    }
+
+    @Test
+    void aNodeThatDoesNotTellItsStorageIsRepairedAndCannotRepeatThePass() {
+        ring.newNode.storageId = Optional.empty();
+        ring.newNode.startMillis++;
+        assertThat(run.isAllowedWithin(1, guards)).isFalse();
+        ring.newNode.startMillis++;
+
+        assertThat(withdraw()).startsWith("repair of " + NEW).containsOnlyOnce(EVERY_TABLE);
+        assertThat(withdraw()).isEmpty();
     }
 
     @Test
@@ -148,7 +182,7 @@ class RepeatedComparisonTest {
         ring.oldNode.lostHints = 0;
         ring.oldNode.startMillis++;
 
-        assertThat(compare(AGAIN)).containsExactly(EVERY_TABLE);
+        assertThat(compare(AGAIN)).containsExactly("repair of " + NEW, EVERY_TABLE);
         assertThat(compare(AGAIN)).isEmpty();
     }
 
@@ -228,7 +262,9 @@ class RepeatedComparisonTest {
     /** Returns the tables of each preview repair since the last call. One preview covers the fake's whole ring. */
     private List<String> takePreviews() {
         List<String> tables = ring.repairs.stream()
-                .map(options -> Objects.toString(options.get("columnFamilies"), EVERY_TABLE))
+                .map(options -> "NONE".equals(options.get("previewKind"))
+                        ? "repair of " + options.get("dataCenters")
+                        : Objects.toString(options.get("columnFamilies"), EVERY_TABLE))
                 .toList();
         ring.repairs.clear();
         return tables;

@@ -5,6 +5,8 @@ import io.convoy.engine.cassandra.baseline.ComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
 import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.baseline.RepairBaseline;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.baseline.WriteFlow;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.inventory.model.Cluster;
@@ -232,15 +234,12 @@ final class SimulatedCassandra implements GuardClusterAccess {
                             node.restartCount,
                             node.abandonedHints,
                             true,
-                            node.hintsWritten - node.hintsDelivered));
+                            node.hintsWritten - node.hintsDelivered,
+                            Optional.of(1L),
+                            Optional.of(node.coordinatedWrites.values().stream().reduce(0L, Long::sum))));
             node.coordinatedWrites.forEach((key, count) -> coordinatedWrites.merge(key, count, Long::sum));
         }
         return HintLossSnapshot.of(now, counters, coordinatedWrites, counters.size() == addresses.size());
-    }
-
-    @Override
-    public void discardComparison(VerifyDatacenter comparison, StepContext context) {
-        begunProofs.remove(comparison);
     }
 
     @Override
@@ -256,6 +255,9 @@ final class SimulatedCassandra implements GuardClusterAccess {
         HintLossSnapshot baseline = begunProofs.remove(step);
         if (baseline != null) {
             baselines.saveBaseline(context.cluster().name(), step.datacenter(), Set.copyOf(step.keyspaces()), baseline);
+            UnprovenRanges.find(context.notes())
+                    .orElseThrow()
+                    .recordFullComparison(WriteFlow.of(step, context.direction()), step.keyspaces(), baseline.at());
             return Outcome.done("equal");
         }
         boolean differs = step.keyspaces().stream()
@@ -286,12 +288,12 @@ final class SimulatedCassandra implements GuardClusterAccess {
                 .anyMatch(node -> !node.isUp)) {
             return Outcome.waiting("nodes are down", Duration.ZERO);
         }
+        Ring ring = readReplicaLayout(context.cluster()).ring();
+        HintLossSnapshot reading = readHintLossSnapshot(context.cluster(), ring.addresses(), context.now());
         begunProofs.put(
                 step,
-                readHintLossSnapshot(
-                        context.cluster(),
-                        nodes.stream().map(node -> node.peer.address()).toList(),
-                        context.now()));
+                reading.withTime(
+                        UnprovenRanges.observe(context.notes(), reading, ring).observedAt()));
         return Outcome.waiting("begun", Duration.ZERO);
     }
 

@@ -276,6 +276,8 @@ abstract class OldVersionSteps {
     @Test
     @Order(5)
     void hintsArePendingUntilTheyAreDeliveredAndLostOnesAreCounted() {
+        assertThat(NodeHintCounts.readStorageId(rig.clusterConnections().cqlNode(oldNode)))
+                .isPresent();
         HintLossSnapshot before = takeHintSnapshot();
         TestJmx.invokeOperation(newNode, "stopGossiping");
         await().atMost(TIMEOUT).until(() -> !rig.clusterConnections()

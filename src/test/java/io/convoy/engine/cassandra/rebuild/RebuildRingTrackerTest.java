@@ -106,7 +106,7 @@ class RebuildRingTrackerTest {
     }
 
     private RebuildState follow(RebuildSnapshot snapshot) {
-        tracker.followRing("dc_new", snapshot, memory);
+        tracker.followRing(snapshot, memory);
         return new RebuildState(snapshot.keyspaces(), memory.get().orElse(RebuildMemory.EMPTY), snapshot.hostIds());
     }
 

@@ -1,6 +1,7 @@
 package io.convoy.engine.cassandra.simulation;
 
 import com.google.common.util.concurrent.Futures;
+import io.convoy.engine.cassandra.baseline.NodeHintCounts;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.NodeCapabilities;
 import io.convoy.engine.cassandra.connection.StorageService;
@@ -160,6 +161,8 @@ public final class ConnectionContract {
     }
 
     private void verifyReadings() {
+        softly.assertThat(NodeHintCounts.readStorageId(connections.cqlNode(newNode)))
+                .isPresent();
         StorageService node = connections.storageService(newNode);
         softly.assertThat(node.hostId())
                 .isEqualTo(ring.findPeer(newNode).orElseThrow().hostId());

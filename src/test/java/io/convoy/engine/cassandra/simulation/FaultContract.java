@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.simulation;
 import static io.convoy.engine.cassandra.simulation.ConnectionContract.KEYSPACE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.engine.cassandra.baseline.NodeHintCounts;
 import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.StorageService;
 import io.convoy.engine.cassandra.model.TokenRange;
@@ -52,6 +53,8 @@ abstract class FaultContract {
         String hostId = connections().storageService(NEW_NODE).hostId();
 
         long hints = countHintsOfNewNode();
+        long oldStorage = readStorageId(OLD_NODE);
+        long newStorage = readStorageId(NEW_NODE);
         write(UNSYNCED_ROW);
         assertThat(readRowsOn(OLD_NODE)).contains(UNSYNCED_ROW);
         cutPowerOfOldNode();
@@ -72,9 +75,15 @@ abstract class FaultContract {
                 .as("a replacement has only what its source has")
                 .containsExactly(SYNCED_ROW);
         assertThat(connections().storageService(NEW_NODE).hostId()).isEqualTo(hostId);
+        assertThat(readStorageId(OLD_NODE)).as("a restart keeps the storage").isEqualTo(oldStorage);
+        assertThat(readStorageId(NEW_NODE)).as("a replacement does not").isNotEqualTo(newStorage);
         assertThat(connections().capabilities(NEW_NODE).readAvailableRanges(KEYSPACE))
                 .doesNotContain(REBUILT_RANGE);
         assertThat(countHintsOfNewNode()).as("no counter shows the loss").isZero();
+    }
+
+    private long readStorageId(String address) {
+        return NodeHintCounts.readStorageId(connections().cqlNode(address)).orElseThrow();
     }
 
     private long countHintsOfNewNode() {

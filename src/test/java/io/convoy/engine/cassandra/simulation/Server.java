@@ -30,6 +30,9 @@ final class Server {
                     "hinted_handoff_enabled=true", "stream_entire_sstables=true", "max_hint_window=3h")
             .values();
 
+    /** The write time of the host id in {@code system.local}, which is from the first start on this disk. */
+    final long firstStartMicros = VirtualTime.currentTimeMillis() * 1_000;
+
     final UUID hostId;
     final String datacenter;
     final String rack;

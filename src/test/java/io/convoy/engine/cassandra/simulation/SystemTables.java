@@ -76,6 +76,7 @@ record SystemTables(SimulatedCluster cluster, Server server) {
                 "truncated_at",
                         Maps.transformValues(member.truncatedAt, at -> ByteBuffer.allocate(20)
                                 .putLong(12, at.toEpochMilli()))));
+        row.put("stored_at", member.firstStartMicros);
         row.put("now", VirtualTime.now().truncatedTo(ChronoUnit.MILLIS));
         row.put("toUnixTimestamp(now())", VirtualTime.currentTimeMillis());
         InetAddress address = cluster.ring.byAddresses.get(member, () -> InetAddresses.forString(member.address));

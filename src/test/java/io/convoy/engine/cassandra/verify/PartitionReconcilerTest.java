@@ -5,11 +5,14 @@ import static io.convoy.engine.cassandra.connection.FakeRing.OLD;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.ReadFaults;
-import io.convoy.engine.cassandra.baseline.CopiedNodes;
 import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
+import io.convoy.engine.cassandra.baseline.NodeHintCounts;
+import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.connection.ClusterConnections;
 import io.convoy.engine.cassandra.connection.FakeCassandraConnections;
 import io.convoy.engine.cassandra.connection.FakeRing;
 import io.convoy.engine.cassandra.model.TestClusters;
+import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.rows.SampleSubrangeProgress;
 import io.convoy.engine.cassandra.rows.TokenSubrange;
 import io.convoy.inventory.model.Cluster;
@@ -73,10 +76,7 @@ class PartitionReconcilerTest {
 
     @Test
     void nothingIsCopiedBetweenDatacentersIfTheOldReplicasAgree() {
-        CopiedNodes.recordOnce(
-                notes,
-                NEW,
-                ring.nodes.stream().map(node -> node.hostId().toString()).toList());
+        observe();
         doNewReplicasDisagree = true;
 
         assertThat(pollAndListRepairedDatacenters(NOON)).containsExactly(OLD, NEW);
@@ -84,7 +84,7 @@ class PartitionReconcilerTest {
 
     @Test
     void aRowThatOnlyAReplacedOldNodeHadIsRestoredFromItsCopy() {
-        CopiedNodes.recordOnce(notes, NEW, List.of("the replaced node"));
+        replaceOldNode();
         doNewReplicasDisagree = true;
 
         assertThat(pollAndListRepairedDatacenters(NOON)).containsExactly("dc_new,dc_old");
@@ -92,7 +92,7 @@ class PartitionReconcilerTest {
 
     @Test
     void aRowOnEveryNewReplicaIsNotCopiedBackAfterAReplacement() {
-        CopiedNodes.recordOnce(notes, NEW, List.of("the replaced node"));
+        replaceOldNode();
 
         assertThat(pollAndListRepairedDatacenters(NOON)).containsExactly(OLD, NEW);
     }
@@ -104,6 +104,19 @@ class PartitionReconcilerTest {
 
         streams.callTime = Optional.of(Duration.ofMinutes(1));
         assertThat(pollAndListRepairedDatacenters(NOON)).isNotEmpty();
+    }
+
+    private void replaceOldNode() {
+        observe();
+        ring.oldNode.startMillis++;
+        ring.oldNode.storageId = Optional.of(2L);
+    }
+
+    private void observe() {
+        ClusterConnections nodes = connections.forCluster(CLUSTER);
+        Ring members = Ring.of(nodes);
+        UnprovenRanges.observe(
+                notes, NodeHintCounts.takeSnapshot(nodes, members.addresses(), NOON, connections.executor()), members);
     }
 
     private List<String> pollAndListRepairedDatacenters(Instant now) {

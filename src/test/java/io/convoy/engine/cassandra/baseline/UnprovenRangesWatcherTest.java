@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class HintHistoryWatcherTest {
+class UnprovenRangesWatcherTest {
     private static final Cluster CLUSTER = TestClusters.orders();
     private static final WriteFlow FLOW = new WriteFlow(FakeRing.OLD, FakeRing.NEW);
     private static final Instant START = Instant.parse("2026-11-20T06:00:00Z");
@@ -40,13 +40,13 @@ class HintHistoryWatcherTest {
     private final RunNotes notes = JsonNotes.empty();
 
     @BeforeEach
-    void beginTheHistory() {
+    void beginTheRecord() {
         ring.addNode("127.0.1.2", FakeRing.OLD);
         ClusterConnections nodes =
                 connections.reconnect(ring, ring.newNode, ReadFaults.none()).forCluster(CLUSTER);
         Ring members = Ring.of(nodes);
         HintLossSnapshot first = NodeHintCounts.takeSnapshot(nodes, members.addresses(), START, connections.executor());
-        HintHistory.record(notes, first, first, members);
+        UnprovenRanges.observe(notes, first, members);
     }
 
     @Test
@@ -56,7 +56,7 @@ class HintHistoryWatcherTest {
         ring.oldNode.lostHints = 0;
         restartOldNodes(5);
 
-        assertThat(observeAt(60).findLossesAfter(START, FLOW)).hasSize(1);
+        assertThat(observeAt(60).listNodes()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -64,10 +64,11 @@ class HintHistoryWatcherTest {
     void theRestartOfAllOldNodesIsAGapUnlessItWasRollingAndObserved(int minutesApart, int readAt, boolean isGap) {
         restartOldNodes(minutesApart);
 
-        HintHistory history = observeAt(readAt);
+        ring.oldNode.writes++;
+        OpenLosses losses = observeAt(readAt);
 
-        assertThat(history.hasGapAfter(START, FLOW)).isEqualTo(isGap);
-        assertThat(history.mayHaveUncountedLossAfter(START, FLOW)).isTrue();
+        assertThat(losses.selectDueForClients(false).affectWholeRing()).isEqualTo(isGap);
+        assertThat(losses.affectWholeRing()).isTrue();
     }
 
     private void restartOldNodes(int minutesApart) {
@@ -76,11 +77,11 @@ class HintHistoryWatcherTest {
                 START.plus(Duration.ofMinutes(minutesApart)).toEpochMilli();
     }
 
-    private HintHistory observeAt(int minute) {
+    private OpenLosses observeAt(int minute) {
         Instant now = START.plus(Duration.ofMinutes(minute));
         int cutover =
                 PLAN.steps().stream().map(step -> step.id().word()).toList().indexOf("cutover");
-        new HintHistoryWatcher(connections)
+        new UnprovenRangesWatcher(connections)
                 .watch(
                         new Position(PLAN, cutover, Direction.FORWARD),
                         new StepContext(
@@ -93,6 +94,6 @@ class HintHistoryWatcherTest {
                                 now,
                                 Optional.empty(),
                                 notes));
-        return HintHistory.find(notes).orElseThrow();
+        return UnprovenRanges.find(notes).orElseThrow().findLossesAfter(START, FLOW, 3);
     }
 }

@@ -11,19 +11,24 @@ import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.CassandraStep;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.Step;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
-/** Continues the {@link HintHistory} and {@link SeenTransactions} from a plan's first comparison to its last. */
+/** Continues the {@link UnprovenRanges} and {@link SeenTransactions} from a plan's first copy to its last withdrawal. */
 @Singleton
-final class HintHistoryWatcher implements RunWatcher {
-    private static final Logger LOG = Logger.getLogger(HintHistoryWatcher.class);
+final class UnprovenRangesWatcher implements RunWatcher {
+    private static final Logger LOG = Logger.getLogger(UnprovenRangesWatcher.class);
 
     /** The interval is shorter than the rolling restart of a large datacenter. */
     private static final Duration INTERVAL = Duration.ofMinutes(30);
@@ -32,10 +37,10 @@ final class HintHistoryWatcher implements RunWatcher {
 
     private final CassandraConnections connections;
 
-    /** The last attempt to read the counters, successful or not. */
-    record LastReading(Instant at) {}
+    /** The last attempt to read the counters, successful or not, with the new datacenters whose copy had begun. */
+    record LastReading(Instant at, Optional<Set<String>> datacenters) {}
 
-    HintHistoryWatcher(CassandraConnections connections) {
+    UnprovenRangesWatcher(CassandraConnections connections) {
         this.connections = connections;
     }
 
@@ -46,32 +51,44 @@ final class HintHistoryWatcher implements RunWatcher {
     }
 
     private void readIfDue(Position position, StepContext context) {
-        List<VerifyDatacenter> ahead = position.plan().steps().stream()
+        List<Step> ahead = position.plan().steps().stream()
                 .skip(position.step())
                 .map(PlannedStep::apply)
-                .filter(VerifyDatacenter.class::isInstance)
-                .map(VerifyDatacenter.class::cast)
                 .toList();
-        if (ahead.isEmpty()
-                || position.startedSteps(VerifyDatacenter.class).findAny().isEmpty()) {
+        Set<String> datacenters = Stream.concat(
+                        position.startedSteps(CassandraStep.RebuildDatacenter.class)
+                                .map(CassandraStep.RebuildDatacenter::datacenter),
+                        position.startedSteps(VerifyDatacenter.class).map(VerifyDatacenter::datacenter))
+                .collect(Collectors.toSet());
+        if (datacenters.isEmpty()
+                || ahead.stream()
+                        .noneMatch(step ->
+                                step instanceof VerifyDatacenter || step instanceof CassandraStep.SetReplication)) {
             return;
         }
-        Optional<LastReading> last = context.notes().find(NOTE);
-        if (last.isEmpty() || !context.now().isBefore(last.get().at().plus(INTERVAL))) {
-            context.notes().put(NOTE, new LastReading(context.now()));
-            if (HintHistory.find(context.notes()).isPresent()) {
-                readCounters(ahead.stream().anyMatch(step -> step.standstill().orElse(false)), context);
-            }
+        boolean isRecent = context.notes()
+                .find(NOTE)
+                .filter(last -> context.now().isBefore(last.at().plus(INTERVAL))
+                        && last.datacenters().orElse(Set.of()).containsAll(datacenters))
+                .isPresent();
+        if (!isRecent) {
+            context.notes().put(NOTE, new LastReading(context.now(), Optional.of(datacenters)));
+            readCounters(
+                    datacenters,
+                    ahead.stream()
+                            .anyMatch(step -> step instanceof VerifyDatacenter comparison
+                                    && comparison.standstill().orElse(false)),
+                    context);
         }
     }
 
-    private void readCounters(boolean hasTransactions, StepContext context) {
+    private void readCounters(Set<String> datacenters, boolean hasTransactions, StepContext context) {
         try {
             ClusterConnections nodes = connections.forCluster(context.cluster());
             Ring ring = Ring.readConfirmed(nodes, nodes.connectToAnyNode());
             HintLossSnapshot current =
                     NodeHintCounts.takeSnapshot(nodes, ring.addresses(), context.now(), connections.executor());
-            HintHistory.record(context.notes(), current, current, ring);
+            datacenters.forEach(UnprovenRanges.observe(context.notes(), current, ring)::recordCopyStart);
             if (hasTransactions) {
                 SeenTransactions.update(context.notes(), nodes, current.listAddresses(), connections.executor());
             }

@@ -1,0 +1,119 @@
+package io.convoy.engine.cassandra.baseline;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * An event after which replicas may lack writes. It makes the ranges of one node unproven, or those of the whole ring.
+ *
+ * @param hostId the node to which it happened; empty if it concerns its whole datacenter
+ * @param at the time of the reading that showed it
+ * @param nodes for an outage, how many nodes of the datacenter it may have included
+ * @param wasIdle whether the datacenter was seen to coordinate no client's write, before the event and after it
+ */
+public record PossibleLoss(Cause cause, String datacenter, String hostId, Instant at, int nodes, boolean wasIdle) {
+
+    /** The kinds of event. A coordinator holds hints for any range, so what it loses affects the whole ring. */
+    public enum Cause {
+        DROPPED_HINTS(false, "hints were dropped for a node of %s"),
+        NEW_STORAGE(false, "a node of %s was added or replaced"),
+        UNKNOWN_STORAGE(false, "a node of %s may have been replaced"),
+        JOINT_OUTAGE(false, "nodes of %s were down together"),
+        UNSEEN_OUTAGE(false, "a quorum of %s may have been down"),
+        RESTART(true, "a node of %s was restarted"),
+        LOST_STORAGE(true, "a node of %s was lost with its hints"),
+        FEWER_NODES(true, "nodes of %s took over the ranges of a removed one"),
+        LOST_COUNTERS(true, "the nodes of %s were restarted together or unobserved"),
+        VANISHED_HINTS(true, "hints of %s were written and never delivered"),
+        HINT_SETTINGS(true, "hint settings of %s were changed"),
+        UNCOUNTED_HINTS(true, "a node of %s drops hints without counting them"),
+        UNRECORDED(true, "the cluster changed while the run kept no record for %s");
+
+        private final boolean affectsWholeRing;
+        private final String description;
+
+        Cause(boolean affectsWholeRing, String description) {
+            this.affectsWholeRing = affectsWholeRing;
+            this.description = description;
+        }
+    }
+
+    /** When a large cluster must compare the ranges. Weekly reboots would never let it finish if each event counted at once. */
+    enum Urgency {
+        HARMLESS,
+        /** Before the deletion, unless it happens during the deletion guard's own comparison. */
+        ONCE,
+        BEFORE_DELETION,
+        BEFORE_CLIENTS
+    }
+
+    static PossibleLoss ofDatacenter(Cause cause, String datacenter, Instant at) {
+        return new PossibleLoss(cause, datacenter, "", at, 0, false);
+    }
+
+    public boolean affectsWholeRing() {
+        return cause.affectsWholeRing;
+    }
+
+    /** Returns whether the node may lack far more than a few seconds of writes, which quorum reads would hide. */
+    public boolean needsRepair() {
+        return cause == Cause.NEW_STORAGE || cause == Cause.UNKNOWN_STORAGE || cause == Cause.DROPPED_HINTS;
+    }
+
+    /** Returns whether it can have lost only writes that were made since the previous reading. */
+    public boolean affectsOnlyNewWrites() {
+        return cause == Cause.DROPPED_HINTS || cause == Cause.UNCOUNTED_HINTS || cause == Cause.HINT_SETTINGS;
+    }
+
+    /** Holds the rules by which an event is harmless for a destination with this replication factor, or can wait. */
+    Urgency judge(WriteFlow flow, int replicas) {
+        if (datacenter.equals(flow.destination())) {
+            return judgeInDestination(nodes > replicas / 2);
+        }
+        if (datacenter.equals(flow.origin())) {
+            return judgeInOrigin();
+        }
+        // A third datacenter keeps its own copy of the writes that it has coordinated.
+        return !wasIdle && (cause == Cause.RESTART || cause == Cause.LOST_STORAGE) ? Urgency.ONCE : Urgency.HARMLESS;
+    }
+
+    private Urgency judgeInDestination(boolean includesQuorum) {
+        return switch (cause) {
+            // A quorum of the destination has each write for which its own nodes hold hints.
+            case RESTART, LOST_COUNTERS, VANISHED_HINTS -> Urgency.HARMLESS;
+            // Unsynced commit logs hide a write only if a quorum of its replicas loses them together.
+            case JOINT_OUTAGE -> includesQuorum ? Urgency.BEFORE_CLIENTS : Urgency.HARMLESS;
+            case UNSEEN_OUTAGE -> includesQuorum ? Urgency.ONCE : Urgency.HARMLESS;
+            case UNKNOWN_STORAGE, LOST_STORAGE -> Urgency.ONCE;
+            case UNCOUNTED_HINTS -> Urgency.BEFORE_DELETION;
+            default -> Urgency.BEFORE_CLIENTS;
+        };
+    }
+
+    private Urgency judgeInOrigin() {
+        return switch (cause) {
+            // These come with a restart or a lost storage, which covers the whole ring.
+            case JOINT_OUTAGE, UNSEEN_OUTAGE, UNKNOWN_STORAGE, FEWER_NODES -> Urgency.HARMLESS;
+            case RESTART -> wasIdle ? Urgency.ONCE : Urgency.BEFORE_DELETION;
+            case LOST_STORAGE, NEW_STORAGE, LOST_COUNTERS -> wasIdle ? Urgency.ONCE : Urgency.BEFORE_CLIENTS;
+            case UNCOUNTED_HINTS -> Urgency.BEFORE_DELETION;
+            default -> Urgency.BEFORE_CLIENTS;
+        };
+    }
+
+    boolean isRepeatedBy(PossibleLoss later) {
+        return later.equals(new PossibleLoss(cause, datacenter, hostId, later.at, nodes, wasIdle));
+    }
+
+    /** Returns a sentence without its full stop. The list must not be empty. */
+    public static String describe(List<PossibleLoss> losses) {
+        String text = losses.stream()
+                .sorted(Comparator.comparing(PossibleLoss::cause))
+                .map(loss -> loss.cause.description.replace("%s", loss.datacenter))
+                .distinct()
+                .collect(Collectors.joining(", and "));
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
+    }
+}

@@ -1,0 +1,267 @@
+package io.convoy.engine.cassandra.baseline;
+
+import io.convoy.common.base.ClusterName;
+import io.convoy.engine.cassandra.baseline.PossibleLoss.Cause;
+import io.convoy.engine.cassandra.baseline.PossibleLoss.Urgency;
+import io.convoy.engine.cassandra.ring.Ring;
+import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A run's record of the ranges in which replicas may lack writes. Client gates, comparisons and deletion guards read it.
+ *
+ * <ol>
+ * <li>Each reading of the nodes adds the {@link PossibleLoss}es since the previous one.
+ * <li>A keyspace's ranges stay unproven until a comparison succeeds that covers them and began after the loss.
+ * <li>A keyspace that an earlier release compared is unproven as a whole, unless nothing has changed since its baseline.
+ * </ol>
+ *
+ * <p>Ranges are named by their node, because a large ring has 30,000 of them. Every change is written to the notes at
+ * once, so an instance must not be kept across a call that uses another.
+ */
+public final class UnprovenRanges {
+
+    private static final NoteKey<Stored> KEY = new NoteKey<>("unproven-ranges", Stored.class);
+
+    /** A cluster is small if all its data can be compared in this time. It then compares after every possible loss. */
+    private static final Duration SHORT_PASS = Duration.ofHours(1);
+
+    /** What a comparison can be sufficient for. */
+    public enum Purpose {
+        /** The move of clients, which in a large cluster leaves the less urgent losses for later. */
+        CLIENTS,
+        TRANSACTIONS,
+        DELETION
+    }
+
+    /**
+     * The note.
+     *
+     * @param since the time of the first reading
+     * @param losses the latest of each kind for each node
+     * @param provenAt the start of the last sufficient comparison, by {@link #keyOf flow and keyspace}
+     * @param excusedAt the end of the deletion guard's last comparison, by flow and keyspace
+     * @param copiedFrom the start of the copy, by new datacenter
+     * @param passTime the estimate for comparing all data, without sampling
+     */
+    record Stored(
+            Instant since,
+            RingObservation ring,
+            List<PossibleLoss> losses,
+            Map<String, Map<Purpose, Instant>> provenAt,
+            Map<String, Instant> excusedAt,
+            Map<String, Instant> copiedFrom,
+            Optional<Duration> passTime) {}
+
+    private final RunNotes notes;
+    private final Instant since;
+    private final List<PossibleLoss> losses;
+    private final Map<String, Map<Purpose, Instant>> provenAt = new TreeMap<>();
+    private final Map<String, Instant> excusedAt;
+    private final Map<String, Instant> copiedFrom;
+    private RingObservation ring;
+    private Optional<Duration> passTime;
+
+    private UnprovenRanges(RunNotes notes, Stored stored) {
+        this.notes = notes;
+        this.since = stored.since();
+        this.ring = stored.ring();
+        this.losses = new ArrayList<>(stored.losses());
+        stored.provenAt().forEach((key, times) -> provenAt.put(key, new TreeMap<>(times)));
+        this.excusedAt = new TreeMap<>(stored.excusedAt());
+        this.copiedFrom = new TreeMap<>(stored.copiedFrom());
+        this.passTime = stored.passTime();
+    }
+
+    public static Optional<UnprovenRanges> find(RunNotes notes) {
+        return notes.find(KEY).map(stored -> new UnprovenRanges(notes, stored));
+    }
+
+    /** Adds a reading to the run's record, or begins the record with it. */
+    public static UnprovenRanges observe(RunNotes notes, HintLossSnapshot reading, Ring members) {
+        UnprovenRanges ranges = find(notes)
+                .orElseGet(() -> new UnprovenRanges(
+                        notes,
+                        new Stored(
+                                reading.at(),
+                                RingObservation.startWith(reading, members),
+                                List.of(),
+                                Map.of(),
+                                Map.of(),
+                                Map.of(),
+                                Optional.empty())));
+        RingObservation next = ranges.ring.with(reading, members);
+        LossDetector.listLosses(ranges.ring, next).forEach(ranges::add);
+        // A datacenter leaves the ring only after its own guards have seen its hints delivered.
+        ranges.losses.removeIf(loss -> members.peersIn(loss.datacenter()).isEmpty());
+        ranges.ring = next;
+        ranges.save();
+        return ranges;
+    }
+
+    /** Takes over the step's earlier comparisons that this record has not seen. */
+    public UnprovenRanges adoptBaselines(VerifyDatacenter step, ComparisonBaselines baselines, ClusterName cluster) {
+        WriteFlow flow = new WriteFlow(step.source(), step.datacenter());
+        for (String keyspace : step.keyspaces()) {
+            if (!provenAt.containsKey(keyOf(flow, keyspace))) {
+                baselines
+                        .findOldestBaseline(cluster, step.datacenter(), Set.of(keyspace))
+                        .ifPresent(baseline -> {
+                            Instant time = ring.isUnchangedSince(baseline) ? ring.at() : Instant.EPOCH;
+                            Stream.of(flow, flow.reverse())
+                                    .forEach(each -> stamp(keyOf(each, keyspace), time, Purpose.values()));
+                            save();
+                        });
+            }
+        }
+        return this;
+    }
+
+    /** Returns the time under which the latest reading is recorded. */
+    public Instant observedAt() {
+        return ring.at();
+    }
+
+    public void recordVanishedHints(String datacenter) {
+        add(PossibleLoss.ofDatacenter(Cause.VANISHED_HINTS, datacenter, ring.at()));
+        save();
+    }
+
+    /** Records the start of a datacenter's first copy, which makes up for all earlier losses. */
+    void recordCopyStart(String datacenter) {
+        copiedFrom.putIfAbsent(datacenter, ring.at());
+        save();
+    }
+
+    /** Records a comparison of all ranges, which holds in both directions. */
+    public void recordFullComparison(WriteFlow flow, List<String> keyspaces, Instant start) {
+        Stream.of(flow, flow.reverse()).forEach(each -> recordComparison(each, keyspaces, start, Purpose.values()));
+    }
+
+    /** Records a successful comparison. One that began before this record is left to {@link #adoptBaselines}. */
+    public void recordComparison(WriteFlow flow, List<String> keyspaces, Instant start, Purpose... purposes) {
+        for (String keyspace : keyspaces) {
+            if (start.isBefore(since)) {
+                provenAt.remove(keyOf(flow, keyspace));
+            } else {
+                stamp(keyOf(flow, keyspace), start, purposes);
+            }
+        }
+        save();
+    }
+
+    /** Records that the deletion guard's comparison has ended. */
+    public void recordFinalPass(WriteFlow flow, String keyspace) {
+        excusedAt.put(keyOf(flow, keyspace), ring.at());
+        save();
+    }
+
+    public void estimatePassOnce(Supplier<Duration> estimate) {
+        if (passTime.isEmpty()) {
+            passTime = Optional.of(estimate.get());
+            save();
+        }
+    }
+
+    public boolean isSmallCluster() {
+        return canCompareAllWithin(SHORT_PASS);
+    }
+
+    /** Returns true without an estimate, which leads to a comparison that makes one. */
+    public boolean canCompareAllWithin(Duration time) {
+        return passTime.orElse(Duration.ZERO).compareTo(time) <= 0;
+    }
+
+    /** Returns the time after which losses count for at least one of the keyspaces. */
+    public Instant findProvenAt(WriteFlow flow, List<String> keyspaces, Purpose purpose) {
+        return keyspaces.stream()
+                .map(keyspace -> Optional.ofNullable(provenAt.get(keyOf(flow, keyspace)))
+                        .map(times -> times.getOrDefault(purpose, Instant.EPOCH))
+                        .orElseGet(() -> copiedFrom.getOrDefault(flow.destination(), ring.at())))
+                .min(Comparator.naturalOrder())
+                .orElse(ring.at());
+    }
+
+    /** Returns what is unproven in keyspaces that have at least this many replicas in the destination. */
+    public OpenLosses findLosses(WriteFlow flow, List<String> keyspaces, int replicas, Purpose purpose) {
+        return findLossesAfter(findProvenAt(flow, keyspaces, purpose), flow, replicas);
+    }
+
+    public OpenLosses findLossesAfter(Instant time, WriteFlow flow, int replicas) {
+        List<PossibleLoss> open = losses.stream()
+                .filter(loss -> loss.at().isAfter(time) && loss.judge(flow, replicas) != Urgency.HARMLESS)
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (time.isBefore(since)) {
+            open.add(PossibleLoss.ofDatacenter(Cause.UNRECORDED, flow.destination(), since));
+        }
+        return new OpenLosses(flow, replicas, open);
+    }
+
+    /** Returns whether a loss during the deletion guard's long comparison does not call for yet another one. */
+    public boolean isExcused(PossibleLoss loss, WriteFlow flow, String keyspace, int replicas) {
+        return !isSmallCluster()
+                && loss.judge(flow, replicas) == Urgency.ONCE
+                && !loss.at().isAfter(excusedAt.getOrDefault(keyOf(flow, keyspace), Instant.MIN));
+    }
+
+    /** Returns whether no reading after the time has shown a client's write through the datacenter. */
+    public boolean isIdleSince(String datacenter, Instant time) {
+        return !time.isBefore(since) && ring.isIdleSince(datacenter, time);
+    }
+
+    /** Returns the host ids of the nodes that were found to have lost their data after the time. */
+    public Set<String> listLostStoragesAfter(Instant time) {
+        return losses.stream()
+                .filter(loss -> loss.cause() == Cause.LOST_STORAGE && loss.at().isAfter(time))
+                .map(PossibleLoss::hostId)
+                .collect(Collectors.toSet());
+    }
+
+    /** Counts the nodes whose data may have been lost while the record was kept. */
+    public long countLostStorages(String datacenter) {
+        return losses.stream()
+                .filter(loss -> loss.datacenter().equals(datacenter)
+                        && (loss.cause() == Cause.LOST_STORAGE || loss.cause() == Cause.UNKNOWN_STORAGE))
+                .map(PossibleLoss::hostId)
+                .distinct()
+                .count();
+    }
+
+    /** Returns when a node of each datacenter was last seen to have restarted, joined or left. */
+    public Map<String, Instant> findLastRestarts() {
+        return losses.stream()
+                .filter(loss -> loss.cause() == Cause.RESTART || loss.cause() == Cause.LOST_STORAGE)
+                .collect(Collectors.toMap(PossibleLoss::datacenter, PossibleLoss::at, (earlier, later) -> later));
+    }
+
+    private void add(PossibleLoss loss) {
+        losses.removeIf(earlier -> earlier.isRepeatedBy(loss));
+        losses.add(loss);
+    }
+
+    private void stamp(String key, Instant time, Purpose... purposes) {
+        Stream.of(purposes).forEach(purpose -> provenAt.computeIfAbsent(key, unused -> new TreeMap<>())
+                .put(purpose, time));
+    }
+
+    private void save() {
+        notes.put(KEY, new Stored(since, ring, losses, provenAt, excusedAt, copiedFrom, passTime));
+    }
+
+    private static String keyOf(WriteFlow flow, String keyspace) {
+        return flow.origin() + "/" + flow.destination() + "/" + keyspace;
+    }
+}
