@@ -1,6 +1,8 @@
 package io.convoy.engine.kafka.connection;
 
 import java.util.Optional;
+import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.errors.RetriableException;
 
 /** Thrown when a Kafka cluster does not respond, or responds that it cannot perform a request now. */
 public class UnreachableKafkaException extends RuntimeException {
@@ -27,5 +29,11 @@ public class UnreachableKafkaException extends RuntimeException {
      */
     public Optional<String> findOperatorMessage() {
         return Optional.empty();
+    }
+
+    /** Returns whether the cluster has answered, and would refuse the request again. */
+    public boolean isRefusal() {
+        return this instanceof KafkaAccessException
+                || (getCause() instanceof ApiException && !(getCause() instanceof RetriableException));
     }
 }

@@ -2,7 +2,6 @@ package io.convoy.engine.kafka.guards;
 
 import io.convoy.engine.kafka.config.BrokerTemplate;
 import io.convoy.engine.kafka.connection.DestinationInUse;
-import io.convoy.engine.kafka.connection.KafkaAccessException;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.twoclusters.AccessDiff;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
@@ -26,8 +25,6 @@ import io.convoy.migration.plan.model.TwoClusterStep.TranslateGroups;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.common.errors.ApiException;
-import org.apache.kafka.common.errors.RetriableException;
 
 /**
  * The parameters of a migration between two Kafka clusters, extracted from its plan for the checks that precede
@@ -94,8 +91,7 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
         try {
             return compareAccess(sourceContents, destinationContents, context).listObjections();
         } catch (UnreachableKafkaException e) {
-            if (e instanceof KafkaAccessException
-                    || (e.getCause() instanceof ApiException && !(e.getCause() instanceof RetriableException))) {
+            if (e.isRefusal()) {
                 return List.of(new StepObjection(
                         StepObjection.Kind.WAIVABLE,
                         name,

@@ -1,0 +1,92 @@
+package io.convoy.engine.kafka.guards;
+
+import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
+import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.engine.kafka.model.BrokerId;
+import io.convoy.engine.kafka.offsets.IdleMovedGroups;
+import io.convoy.engine.kafka.twoclusters.GroupWaivers;
+import io.convoy.inventory.model.ExistingTarget;
+import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.guard.StepPrecondition;
+import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.GeneralStep;
+import jakarta.inject.Singleton;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Keeps the source of a MirrorMaker move while a moved group is idle and the destination deletes offsets sooner. Convoy
+ * renews them only until the run ends, so a job that was safe in the source could lose its position.
+ */
+@Singleton
+final class ExpiringOffsetsCheck implements StepPrecondition {
+
+    private static final String RETENTION = "offsets.retention.minutes";
+    private static final long DEFAULT_MINUTES = Duration.ofDays(7).toMinutes();
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
+
+    private final KafkaConnections connections;
+
+    ExpiringOffsetsCheck(KafkaConnections connections) {
+        this.connections = connections;
+    }
+
+    @Override
+    public Optional<Outcome> check(Position position, StepContext context) {
+        return position.findCurrentStep()
+                .filter(GeneralStep.RetireNodes.class::isInstance)
+                .flatMap(step -> TwoClusterRun.of(position.plan())
+                        .filter(run -> run.isMirrored() && TwoClusterRun.deletesBrokers(step, run.source())))
+                // A new cluster inherits the setting. After the proof, the source may have stopped.
+                .filter(run -> ExistingTarget.isAt(context.cluster(), run.destination())
+                        && !ClusterTeardownCheck.hasProof(run.source(), context.notes()))
+                .flatMap(run -> checkGroups(run, context));
+    }
+
+    private Optional<Outcome> checkGroups(TwoClusterRun run, StepContext context) {
+        TopicAndGroupAdmin destination = connections.getTopicAdminForSide(context, run.destination());
+        long minutes = readRetentionMinutes(destination);
+        long sourceMinutes = readRetentionMinutes(connections.getTopicAdminForSide(context, run.source()));
+        if (minutes >= sourceMinutes) {
+            return Optional.empty();
+        }
+        return StepObjections.raise(
+                KafkaCode.GROUPS_NOT_READY,
+                context,
+                "The offsets of idle groups may expire after the run, because " + RETENTION + " is " + minutes + " in "
+                        + run.destination() + " and " + sourceMinutes + " in " + run.source()
+                        + ". Let the groups read, or raise the setting",
+                new IdleMovedGroups(destination, context)
+                        .listNames().stream()
+                                .map(group -> GroupWaivers.toObjection(
+                                        group, "has not committed in " + run.destination() + " since it was moved"))
+                                .toList(),
+                POLL_INTERVAL);
+    }
+
+    /** Kafka's default is assumed if a managed service, or a lack of rights, hides the setting. */
+    private static long readRetentionMinutes(TopicAndGroupAdmin cluster) {
+        List<BrokerId> brokers = cluster.readLiveBrokers().ids().stream()
+                .limit(1)
+                .map(BrokerId::new)
+                .toList();
+        try {
+            return cluster.readBrokerConfigs(brokers).values().stream()
+                    .map(broker -> broker.runtime().effective().getOrDefault(RETENTION, ""))
+                    .filter(value -> !value.isEmpty())
+                    .mapToLong(Long::parseLong)
+                    .min()
+                    .orElse(DEFAULT_MINUTES);
+        } catch (UnreachableKafkaException e) {
+            if (e.isRefusal()) {
+                return DEFAULT_MINUTES;
+            }
+            throw e;
+        }
+    }
+}
