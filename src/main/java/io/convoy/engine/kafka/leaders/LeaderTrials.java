@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  *
  * <ol>
  * <li>While a partition is copied, its producers and groups are sampled.
- * <li>After the election, it keeps its old replicas until every client that was advancing has advanced again.
+ * <li>After the election, it keeps its old replicas until every busy client has advanced under that broker.
  * <li>If one has not, all partitions on trial get their original replicas back. That discards their copies, but a reordered list would not do: Kafka would elect a preferred new replica again by itself.
  * </ol>
  *
@@ -78,8 +78,10 @@ public record LeaderTrials(
         if (now.isBefore(batch.sampledAt().plus(SAMPLE_INTERVAL))) {
             return Optional.empty();
         }
-        Map<PartitionId, Boolean> partitions = new TreeMap<>();
-        listOnBothSides().forEach(partition -> partitions.put(partition.id(), hasNewLeader(partition)));
+        Map<PartitionId, Optional<BrokerId>> partitions = new TreeMap<>();
+        listOnBothSides()
+                .forEach(partition -> partitions.put(
+                        partition.id(), partition.replicas().leader().filter(this::isNew)));
         batch = batch.addSample(partitions, readPositions(batch.selectUnpassed(partitions.keySet())), now);
         context.notes().put(BATCH_NOTE, batch);
         return findFailure(batch).map(decided -> {

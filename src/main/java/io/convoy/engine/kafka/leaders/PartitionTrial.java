@@ -6,15 +6,19 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * Compares the clients of one partition before and after a new broker becomes its leader. It performs no I/O.
  *
  * @param since when the partition was first sampled, or first seen with its new leader
- * @param tracks all clients before the election; afterwards only those that were advancing
+ * @param tracks all clients before the election; afterwards only those that must advance
+ * @param dueOffset the end of the records that groups have had time to commit when the trial is overdue
  */
-record PartitionTrial(String topic, int partition, Stage stage, Instant since, List<Track> tracks) {
+record PartitionTrial(
+        String topic, int partition, Stage stage, Instant since, List<Track> tracks, Optional<Long> dueOffset) {
 
     /** The time for which clients are sampled before the election. It covers two automatic commits of a consumer. */
     static final Duration BASELINE = Duration.ofSeconds(12);
@@ -36,12 +40,34 @@ record PartitionTrial(String topic, int partition, Stage stage, Instant since, L
      * The samples of one client.
      *
      * @param changes the number of changes in this stage; before the election, only those without a long pause between them
+     * @param rate the writes before the election; empty for a group
      */
-    record Track(ClientPosition position, int changes, Instant changedAt) {
+    record Track(ClientPosition position, int changes, Instant changedAt, Optional<WriteRate> rate) {
+
+        Track(ClientPosition position, int changes, Instant changedAt) {
+            this(position, changes, changedAt, Optional.empty());
+        }
+
         Track advance(ClientPosition current, Stage stage, Instant now) {
-            return current.value() == position.value()
-                    ? this
-                    : new Track(current, stage == Stage.ELECTED || isRecent(now) ? changes + 1 : 1, now);
+            long distance = Math.abs(current.value() - position.value());
+            Optional<WriteRate> newRate = stage == Stage.BEFORE_ELECTION && position.kind() != Kind.GROUP
+                    ? Optional.of(rate.orElse(WriteRate.begin(now)).add(distance, now))
+                    : Optional.empty();
+            return distance == 0
+                    ? new Track(position, changes, changedAt, newRate)
+                    : new Track(current, stage == Stage.ELECTED || isRecent(now) ? changes + 1 : 1, now, newRate);
+        }
+
+        /** A group needs no rate, because the partition shows whether it has anything to read. */
+        boolean isExpectedToAdvance(Instant now) {
+            return changes >= 2
+                    && isRecent(now)
+                    && rate.map(writes -> writes.isImprobable(PATIENCE)).orElse(true);
+        }
+
+        /** A group's first commit may be for records from the old leader. */
+        boolean hasUsedNewLeader() {
+            return changes >= (position.kind() == Kind.GROUP ? 2 : 1);
         }
 
         boolean isRecent(Instant now) {
@@ -50,7 +76,7 @@ record PartitionTrial(String topic, int partition, Stage stage, Instant since, L
     }
 
     static PartitionTrial begin(PartitionId id, Instant now) {
-        return new PartitionTrial(id.topic(), id.partition(), Stage.BEFORE_ELECTION, now, List.of());
+        return new PartitionTrial(id.topic(), id.partition(), Stage.BEFORE_ELECTION, now, List.of(), Optional.empty());
     }
 
     PartitionId id() {
@@ -72,15 +98,43 @@ record PartitionTrial(String topic, int partition, Stage stage, Instant since, L
                     Stage.ELECTED,
                     now,
                     updated.stream()
-                            .filter(track ->
-                                    track.position.kind() == Kind.WRITES || (track.changes >= 2 && track.isRecent(now)))
+                            .filter(track -> track.position.kind() == Kind.WRITES || track.isExpectedToAdvance(now))
                             // The watermark of an idle partition counts as advanced. It is kept to tell whether groups
                             // have anything to read.
-                            .map(track ->
-                                    new Track(track.position, track.changes >= 2 && track.isRecent(now) ? 0 : 1, now))
-                            .toList());
+                            .map(track -> new Track(track.position, track.isExpectedToAdvance(now) ? 0 : 1, now))
+                            .toList(),
+                    findEnd(updated));
         }
-        return new PartitionTrial(topic, partition, stage, since, updated);
+        boolean leavesTimeToCommit = !now.plus(BASELINE).isAfter(since.plus(PATIENCE));
+        return new PartitionTrial(
+                topic, partition, stage, since, updated, leavesTimeToCommit ? findEnd(updated) : dueOffset);
+    }
+
+    private static Optional<Long> findEnd(List<Track> tracks) {
+        return tracks.stream()
+                .map(Track::position)
+                .filter(position -> position.kind() == Kind.WRITES)
+                .map(ClientPosition::value)
+                .findFirst();
+    }
+
+    /** Lists the clients that have used the new leader. The watermark is left out, because it depends on this partition's followers. */
+    List<ClientPosition> listProven() {
+        return tracks.stream()
+                .filter(track ->
+                        stage == Stage.ELECTED && track.position.kind() != Kind.WRITES && track.hasUsedNewLeader())
+                .map(Track::position)
+                .toList();
+    }
+
+    PartitionTrial withoutClients(Predicate<ClientPosition> isExempt) {
+        return new PartitionTrial(
+                topic,
+                partition,
+                stage,
+                since,
+                tracks.stream().filter(track -> !isExempt.test(track.position)).toList(),
+                dueOffset);
     }
 
     /**
@@ -91,7 +145,7 @@ record PartitionTrial(String topic, int partition, Stage stage, Instant since, L
         boolean haveAllAdvanced =
                 tracks.stream().allMatch(track -> hasAdvanced(track, now) || track.changedAt.equals(now));
         return stage == Stage.ELECTED && haveAllAdvanced && !listAwaited(now).isEmpty()
-                ? new PartitionTrial(topic, partition, stage, now, tracks)
+                ? new PartitionTrial(topic, partition, stage, now, tracks, dueOffset)
                 : this;
     }
 
@@ -115,19 +169,17 @@ record PartitionTrial(String topic, int partition, Stage stage, Instant since, L
     }
 
     private boolean hasAdvanced(Track track, Instant now) {
-        if (track.position.kind() != Kind.GROUP) {
-            return track.changes >= 1;
-        }
-        // A group's first commit may be for records from the old leader. The last offset may be a transaction's marker.
-        return track.changes >= 2
-                || (isOverdue(now)
-                        && tracks.stream()
-                                .map(Track::position)
-                                .anyMatch(
-                                        end -> end.kind() == Kind.WRITES && end.value() - track.position.value() <= 1));
+        return track.hasUsedNewLeader()
+                || (track.position.kind() == Kind.GROUP && isOverdue(now) && hasReadDueRecords(track.position.value()));
+    }
+
+    /** The last offset may be a transaction's marker. */
+    private boolean hasReadDueRecords(long committed) {
+        return dueOffset.filter(due -> committed >= due).isPresent()
+                || findEnd(tracks).filter(end -> end - committed <= 1).isPresent();
     }
 
     PartitionTrial pass() {
-        return new PartitionTrial(topic, partition, Stage.PASSED, since, List.of());
+        return new PartitionTrial(topic, partition, Stage.PASSED, since, List.of(), Optional.empty());
     }
 }

@@ -1,14 +1,17 @@
 package io.convoy.engine.kafka.leaders;
 
 import io.convoy.engine.kafka.leaders.PartitionTrial.Stage;
+import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.reassignment.ReassignmentScheduler;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -17,13 +20,13 @@ import java.util.stream.Collectors;
  *
  * @param size how many partitions may be on trial at a time. It starts with one for each new broker, and quadruples with each batch that passes.
  */
-record TrialBatch(int size, Instant sampledAt, List<PartitionTrial> trials) {
+record TrialBatch(int size, Instant sampledAt, List<PartitionTrial> trials, Optional<ReachedBrokers> reached) {
 
     private static final int GROWTH_PER_PASS = 3;
     private static final int MAX_SIZE = 500;
 
     static TrialBatch first(int newBrokers) {
-        return new TrialBatch(Math.max(1, newBrokers), Instant.EPOCH, List.of());
+        return new TrialBatch(Math.max(1, newBrokers), Instant.EPOCH, List.of(), Optional.empty());
     }
 
     /** Returns the partitions among these whose clients must be sampled. */
@@ -40,10 +43,12 @@ record TrialBatch(int size, Instant sampledAt, List<PartitionTrial> trials) {
     /**
      * Returns the batch after another sample.
      *
-     * @param partitions the partitions with replicas on both sides, and whether a new broker leads each
+     * @param partitions the partitions with replicas on both sides, each with its leader if that is a new broker
      */
     TrialBatch addSample(
-            Map<PartitionId, Boolean> partitions, Map<PartitionId, List<ClientPosition>> positions, Instant now) {
+            Map<PartitionId, Optional<BrokerId>> partitions,
+            Map<PartitionId, List<ClientPosition>> positions,
+            Instant now) {
         // After a pause, earlier samples no longer say who is advancing.
         boolean isContinuous = sampledAt.plus(PartitionTrial.PATIENCE).isAfter(now);
         // The scan of a large cluster also delays a sample, and can hide one of two commits.
@@ -51,19 +56,32 @@ record TrialBatch(int size, Instant sampledAt, List<PartitionTrial> trials) {
         Map<PartitionId, PartitionTrial> known = trials.stream()
                 .filter(trial -> isContinuous || trial.stage() != Stage.BEFORE_ELECTION)
                 .collect(Collectors.toMap(PartitionTrial::id, trial -> trial));
+        Map<BrokerId, List<ClientPosition>> proven = new HashMap<>();
+        List<PartitionTrial> samples = new ArrayList<>();
+        partitions.forEach((id, newLeader) -> {
+            PartitionTrial sample = known.getOrDefault(id, PartitionTrial.begin(id, now))
+                    .addSample(positions.getOrDefault(id, List.of()), newLeader.isPresent(), now);
+            samples.add(sample);
+            newLeader.ifPresent(broker ->
+                    proven.computeIfAbsent(broker, unused -> new ArrayList<>()).addAll(sample.listProven()));
+        });
+        ReachedBrokers reachedNow = reached.orElse(ReachedBrokers.NONE).with(proven);
+
         List<PartitionTrial> updated = new ArrayList<>();
         int passed = 0;
-        for (Map.Entry<PartitionId, Boolean> partition : partitions.entrySet()) {
-            PartitionTrial sampled = known.getOrDefault(
-                            partition.getKey(), PartitionTrial.begin(partition.getKey(), now))
-                    .addSample(positions.getOrDefault(partition.getKey(), List.of()), partition.getValue(), now);
+        for (PartitionTrial sample : samples) {
+            PartitionTrial sampled = partitions
+                    .getOrDefault(sample.id(), Optional.empty())
+                    .map(broker -> sample.withoutClients(client -> reachedNow.contains(client, broker)))
+                    .orElse(sample);
             PartitionTrial trial = isOnTime ? sampled : sampled.afterInterruption(now);
             boolean passes =
                     trial.stage() == Stage.ELECTED && trial.listAwaited(now).isEmpty();
             passed += passes ? 1 : 0;
             updated.add(passes ? trial.pass() : trial);
         }
-        return new TrialBatch(Math.min(MAX_SIZE, size + GROWTH_PER_PASS * passed), now, updated);
+        return new TrialBatch(
+                Math.min(MAX_SIZE, size + GROWTH_PER_PASS * passed), now, updated, Optional.of(reachedNow));
     }
 
     List<PartitionTrial> listOverdue() {

@@ -3,22 +3,30 @@ package io.convoy.engine.kafka.leaders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.engine.kafka.leaders.ClientPosition.Kind;
+import io.convoy.engine.kafka.model.BrokerId;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.reassignment.ReassignmentScheduler;
 import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.store.JsonNotes;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Samples one partition every two seconds. Its new leader is elected at second 14. */
 class TrialBatchTest {
 
     private static final PartitionId PARTITION = new PartitionId("clicks", 0);
+    private static final Optional<BrokerId> NEW_LEADER = Optional.of(new BrokerId(4));
     private static final int ELECTION = 14;
 
     @Test
@@ -142,9 +150,55 @@ class TrialBatchTest {
                 .isEmpty();
     }
 
+    @Test
+    void aClientIsTriedOnceForEachNewBroker() {
+        LongUnaryOperator steady = TrialBatchTest::advanceSteadily;
+        LongUnaryOperator stopping = TrialBatchTest::stopAtElection;
+        for (int broker : List.of(4, 5)) {
+            TrialBatch batch =
+                    sampleUntil(18, steady, steady, steady).addSample(Map.of(), Map.of(), Instant.ofEpochSecond(1020));
+            for (int second = 0; second <= 34; second += 2) {
+                batch = batch.addSample(
+                        Map.of(PARTITION, second >= ELECTION ? Optional.of(new BrokerId(broker)) : Optional.empty()),
+                        positionsAt(second, steady, stopping, stopping),
+                        Instant.ofEpochSecond(1022L + second));
+            }
+            assertThat(batch.listOverdue()).hasSize(broker == 4 ? 0 : 1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 5, 10, 30})
+    void clientsWhoseRecordsComeAtRandomTimesPass(int meanGapSeconds) {
+        Random random = new Random(meanGapSeconds);
+        assertThat(IntStream.range(0, Integer.getInteger("convoy.seeds", 2_000))
+                        .filter(partition -> failsByChance(random, meanGapSeconds))
+                        .count())
+                .isZero();
+    }
+
+    private static boolean failsByChance(Random random, int meanGapSeconds) {
+        long[] ends = new long[35];
+        for (double time = meanGapSeconds * random.nextExponential();
+                time < ends.length;
+                time += meanGapSeconds * random.nextExponential()) {
+            ends[(int) time]++;
+        }
+        Arrays.parallelPrefix(ends, Long::sum);
+        LongUnaryOperator written = second -> ends[(int) second];
+        TrialBatch batch = TrialBatch.first(1);
+        for (int second = 0; second < ends.length; second += 2) {
+            batch = batch.addSample(
+                    Map.of(PARTITION, second >= ELECTION ? NEW_LEADER : Optional.empty()),
+                    positionsAt(second, written, written, time -> written.applyAsLong(time / 5 * 5)),
+                    Instant.ofEpochSecond(1000L + second));
+        }
+        return !batch.listOverdue().isEmpty();
+    }
+
     private static TrialBatch addSample(TrialBatch batch, int second, LongUnaryOperator group) {
         return batch.addSample(
-                Map.of(PARTITION, true),
+                Map.of(PARTITION, NEW_LEADER),
                 positionsAt(second, TrialBatchTest::advanceSteadily, TrialBatchTest::advanceSteadily, group),
                 Instant.ofEpochSecond(1000L + second));
     }
@@ -163,7 +217,7 @@ class TrialBatchTest {
             notes.put(
                     new NoteKey<>("batch", TrialBatch.class),
                     batch.addSample(
-                            Map.of(PARTITION, second >= ELECTION),
+                            Map.of(PARTITION, second >= ELECTION ? NEW_LEADER : Optional.empty()),
                             positionsAt(second, writes, producer, group),
                             Instant.ofEpochSecond(1000L + second)));
             batch = notes.find(new NoteKey<>("batch", TrialBatch.class)).orElseThrow();
