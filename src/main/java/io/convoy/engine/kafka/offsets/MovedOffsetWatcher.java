@@ -33,12 +33,7 @@ final class MovedOffsetWatcher implements RunWatcher {
 
     @Override
     public Optional<Outcome> watch(Position position, StepContext context) {
-        observeBetweenPolls(position, context);
-        return Optional.empty();
-    }
 
-    @Override
-    public void observeBetweenPolls(Position position, StepContext context) {
         position.completedSteps(TwoClusterStep.TranslateGroups.class)
                 .findFirst()
                 .ifPresent(step -> {
@@ -50,5 +45,6 @@ final class MovedOffsetWatcher implements RunWatcher {
                                 .renewOffsets());
                     }
                 });
+        return Optional.empty();
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 public interface RunWatcher {
 
     /**
-     * Checks the cluster after every poll, and about once a minute while the run rests. It must only read the cluster;
+     * Checks the cluster after every poll, and about once a minute while the run rests. It must leave the cluster as it is;
      * work that changes it is a {@link BackgroundTask}. An implementation must be cheap when it does not
      * apply and must limit how often it reads the cluster. It keeps its observations in {@code context.notes()}, which
      * last for the whole run.

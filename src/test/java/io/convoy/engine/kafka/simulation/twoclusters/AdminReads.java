@@ -142,11 +142,15 @@ record AdminReads(RecordCluster cluster, ClusterLink link) {
     }
 
     private Config describeConfig(ConfigResource resource) {
-        return resource.type() == ConfigResource.Type.TOPIC
-                ? toTopicConfig(cluster.getTopic(resource.name()).overrides)
-                : new Config(toEntries(
-                        getRunningBroker(Integer.parseInt(resource.name())).settings,
-                        ConfigSource.STATIC_BROKER_CONFIG));
+        if (resource.type() == ConfigResource.Type.TOPIC) {
+            return toTopicConfig(cluster.getTopic(resource.name()).overrides);
+        }
+        List<ConfigEntry> entries = toEntries(
+                Map.of("offsets.retention.minutes", String.valueOf(cluster.offsetsRetention.toMinutes())),
+                ConfigSource.DEFAULT_CONFIG);
+        entries.addAll(toEntries(
+                getRunningBroker(Integer.parseInt(resource.name())).settings, ConfigSource.STATIC_BROKER_CONFIG));
+        return new Config(entries);
     }
 
     static Config toTopicConfig(Map<String, String> overrides) {

@@ -32,7 +32,7 @@ final class RecordCluster {
 
     String clusterId;
 
-    private final Duration offsetsRetention;
+    final Duration offsetsRetention;
     private long lastId;
 
     RecordCluster(String name, Duration offsetsRetention) {
