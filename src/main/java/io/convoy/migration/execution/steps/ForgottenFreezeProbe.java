@@ -4,7 +4,7 @@ import io.convoy.common.base.Texts;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.guard.ForgottenLeaseProbe;
 import io.convoy.migration.execution.run.Position;
-import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.migration.plan.model.StepTrait.Flag;
 import io.convoy.migration.schema.freeze.SchemaFreezes;
 import jakarta.inject.Singleton;
 import java.util.List;
@@ -21,7 +21,7 @@ final class ForgottenFreezeProbe implements ForgottenLeaseProbe {
 
     @Override
     public List<String> describeForgottenLeases(Cluster cluster, Position position) {
-        if (position.allSteps(CassandraStep.FreezeSchema.class).findAny().isEmpty()) {
+        if (!position.plan().outline().has(Flag.FREEZES_SCHEMA)) {
             return List.of();
         }
         List<String> nodes = freezes.listNodesFrozenWithoutOriginals(cluster);
