@@ -94,8 +94,7 @@ final class Simulation {
     }
 
     private Fault findFault(Event event) {
-        return faults.stream()
-                .flatMap(List::stream)
+        return Stream.concat(faults.stream().flatMap(List::stream), world.listScriptedFaults().stream())
                 .filter(fault -> fault.name().equals(event.fault()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("There is no such fault: " + event));

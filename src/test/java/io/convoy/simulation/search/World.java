@@ -19,6 +19,11 @@ public interface World extends LongMoveWorld {
     /** Lists the faults in families of related ones, such as those of machines. A repeated fault is more likely. */
     List<List<Fault>> listFaults(SimulatedConvoy convoy);
 
+    /** Lists the faults that only written scenarios have. The generator does not draw them. */
+    default List<Fault> listScriptedFaults() {
+        return List.of();
+    }
+
     /** Returns how often faults are aimed at a step, where an unremarkable one has the weight 1. */
     int weigh(Step step);
 

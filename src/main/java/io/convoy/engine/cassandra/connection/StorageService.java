@@ -71,6 +71,12 @@ public final class StorageService {
         return readStringAttribute("OperationMode");
     }
 
+    /** Returns whether the node is a normal member that accepts no CQL connections. */
+    public boolean isNativeTransportDisabled() {
+        return Boolean.FALSE.equals(readAttribute("NativeTransportRunning"))
+                && operationMode().equals("NORMAL");
+    }
+
     public String schemaVersion() {
         return readStringAttribute("SchemaVersion");
     }

@@ -183,8 +183,8 @@ record ReplicaRemoval(
         return DatacenterDependencies.keyspaceLoss(
                 keyspace,
                 leavingDatacenter,
-                "Writes to " + keyspace + " that " + leavingDatacenter + " has and " + remainingDatacenter + " lacks. "
-                        + reason);
+                "Writes to " + keyspace + " that " + leavingDatacenter + " has and " + remainingDatacenter
+                        + " lacks, if any. " + reason);
     }
 
     /**

@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.rows;
 
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +36,17 @@ record DataColumn(String name, int position, String writeTimeFunction, boolean l
     @Nullable
     ByteBuffer readValue(@Nullable RowValues row) {
         return row == null ? null : row.bytesAt(position);
+    }
+
+    /** A counter is the only single cell in which the later write does not win. */
+    boolean isCounter() {
+        return !lastWriteWins && writeTimeFunction.equals("writetime");
+    }
+
+    Optional<Long> readCounter(@Nullable RowValues row) {
+        return Optional.ofNullable(readValue(row))
+                .filter(value -> isCounter() && value.remaining() == Long.BYTES)
+                .map(value -> value.getLong(value.position()));
     }
 
     long readWriteTime(@Nullable RowValues row) {

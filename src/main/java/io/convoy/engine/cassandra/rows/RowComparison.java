@@ -4,6 +4,7 @@ import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.connection.UnreachableException;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -52,6 +53,24 @@ public final class RowComparison {
         return advance(previous, subrange, sources, now, deadlineNanos);
     }
 
+    /**
+     * Reads the first rows of a subrange from each of its replicas alone, which causes no read repair.
+     *
+     * @param writtenBefore later writes may still be in flight, and are left out
+     */
+    public ReplicaSample sampleReplicas(TokenSubrange subrange, List<CqlNode> replicas, Instant writtenBefore) {
+        return ReplicaSample.count(
+                layout,
+                replicas.stream()
+                        .map(replica -> new RowReader(replica.session(), layout).readFromOneReplica(subrange))
+                        .toList(),
+                writtenBefore);
+    }
+
+    public boolean hasCounters() {
+        return layout.regularColumns().stream().anyMatch(DataColumn::isCounter);
+    }
+
     /** The readers of the two datacenters. */
     record RowSources(RowSource left, RowSource right) {}
 
@@ -60,11 +79,14 @@ public final class RowComparison {
         SubrangeProgress progress = previous;
         try {
             progress = previous.withSuspects(recheckSuspects(previous.suspects(), sources, now));
+            if (progress.hasHitTombstoneLimit()) {
+                return progress;
+            }
             return progress.ended() || progress.isFull()
                     ? progress.withoutFailures()
                     : scanRows(progress, subrange, sources, now, deadlineNanos);
         } catch (UnreachableException e) {
-            return progress.withFailure(String.valueOf(e.getMessage()));
+            return progress.withFailure(ReadFailures.describe(e));
         }
     }
 
@@ -139,7 +161,10 @@ public final class RowComparison {
             }
             return scan.toFinalProgress();
         } catch (UnreachableException e) {
-            return scan.toPartialProgress().withFailure(String.valueOf(e.getMessage()));
+            // A page that had grown is first tried again in a smaller size.
+            return ReadFailures.isTombstoneLimit(e) && !scan.hasAdvanced()
+                    ? scan.toPartialProgress().withTombstoneLimit()
+                    : scan.toPartialProgress().withFailure(ReadFailures.describe(e));
         }
     }
 

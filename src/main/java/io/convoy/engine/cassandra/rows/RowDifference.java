@@ -23,7 +23,7 @@ record RowDifference(List<ColumnMismatch> mismatches) {
      * @param olderWriteTime the write time of the older version. It is {@link DataColumn#NEVER_WRITTEN} if write times
      *     cannot show that the lagging datacenter has caught up. Only equal values then resolve the mismatch.
      */
-    record ColumnMismatch(String signature, long newerWriteTime, long olderWriteTime) {}
+    record ColumnMismatch(String signature, long newerWriteTime, long olderWriteTime, ValueVersions versions) {}
 
     RowDifference {
         mismatches = mismatches.stream()
@@ -41,8 +41,14 @@ record RowDifference(List<ColumnMismatch> mismatches) {
         }
         if (mismatches.isEmpty() && !pair.staticRow() && (pair.left() == null) != (pair.right() == null)) {
             String side = pair.left() == null ? "right" : "left";
-            mismatches.add(
-                    new ColumnMismatch("the row itself:" + side, DataColumn.NEVER_WRITTEN, DataColumn.NEVER_WRITTEN));
+            mismatches.add(new ColumnMismatch(
+                    "the row itself:" + side,
+                    DataColumn.NEVER_WRITTEN,
+                    DataColumn.NEVER_WRITTEN,
+                    new ValueVersions(
+                            pair.left() == null
+                                    ? ValueVersions.Relation.ONLY_RIGHT
+                                    : ValueVersions.Relation.ONLY_LEFT)));
         }
         return mismatches.isEmpty() ? Optional.empty() : Optional.of(new RowDifference(mismatches));
     }
@@ -56,7 +62,10 @@ record RowDifference(List<ColumnMismatch> mismatches) {
         if (!column.lastWriteWins() || leftWriteTime == rightWriteTime) {
             String versions = describeVersion(column, left) + "|" + describeVersion(column, right);
             return new ColumnMismatch(
-                    column.name() + ":" + Digest.of(versions).brief(), newerWriteTime, DataColumn.NEVER_WRITTEN);
+                    column.name() + ":" + Digest.of(versions).brief(),
+                    newerWriteTime,
+                    DataColumn.NEVER_WRITTEN,
+                    ValueVersions.of(column, left, right));
         }
         String side = leftWriteTime < rightWriteTime ? "left" : "right";
         // The first argument is a signature by which a later read recognises the same mismatch. It contains the write
@@ -68,7 +77,8 @@ record RowDifference(List<ColumnMismatch> mismatches) {
                                 ? " lacks " + newerWriteTime
                                 : " has " + olderWriteTime),
                 newerWriteTime,
-                olderWriteTime);
+                olderWriteTime,
+                ValueVersions.of(column, left, right));
     }
 
     private static String describeVersion(DataColumn column, @Nullable RowValues row) {

@@ -2,11 +2,14 @@ package io.convoy.engine.cassandra.rows;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +22,7 @@ import java.util.stream.Stream;
  * @param failures the number of consecutive failed reads
  * @param lastFailure the reason for the latest failed read
  * @param suspects the rows that differed when they were last read
+ * @param tombstoneLimit whether the replicas refuse to scan on, because too many tombstones follow
  */
 public record SubrangeProgress(
         long token,
@@ -27,7 +31,8 @@ public record SubrangeProgress(
         boolean ended,
         int failures,
         @JsonProperty("trouble") String lastFailure,
-        Map<RowKey, SuspectRow> suspects) {
+        Map<RowKey, SuspectRow> suspects,
+        Optional<Boolean> tombstoneLimit) {
 
     /**
      * The number of suspect rows (rows that differed between the datacenters when last read) at which the scan pauses
@@ -42,9 +47,24 @@ public record SubrangeProgress(
     static final int MAX_CHANGING_ROWS = 500;
 
     private static final int MAX_FAILURES = 8;
+    private static final int LASTING_FAILURES = MAX_FAILURES + 2;
+
+    /** With this many pieces, at most 16 aborted scans narrow a subrange down to one token. */
+    private static final int PIECES_PER_SPLIT = 16;
 
     public SubrangeProgress {
         suspects = Collections.unmodifiableMap(new TreeMap<>(suspects));
+    }
+
+    SubrangeProgress(
+            long token,
+            Optional<RowKey> last,
+            long rows,
+            boolean ended,
+            int failures,
+            String lastFailure,
+            Map<RowKey, SuspectRow> suspects) {
+        this(token, last, rows, ended, failures, lastFailure, suspects, Optional.empty());
     }
 
     public static SubrangeProgress notStarted() {
@@ -52,17 +72,65 @@ public record SubrangeProgress(
     }
 
     SubrangeProgress withSuspects(Map<RowKey, SuspectRow> newSuspects) {
-        return new SubrangeProgress(token, last, rows, ended, failures, lastFailure, newSuspects);
+        return new SubrangeProgress(token, last, rows, ended, failures, lastFailure, newSuspects, tombstoneLimit);
     }
 
     /** Returns this progress with one more failed read. */
     public SubrangeProgress withFailure(String reason) {
-        return new SubrangeProgress(token, last, rows, ended, failures + 1, reason, suspects);
+        return new SubrangeProgress(token, last, rows, ended, failures + 1, reason, suspects, tombstoneLimit);
     }
 
     /** Resets the failure count, after a successful read or before the step is retried. */
     public SubrangeProgress withoutFailures() {
-        return new SubrangeProgress(token, last, rows, ended, 0, "", suspects);
+        return new SubrangeProgress(token, last, rows, ended, 0, "", suspects, tombstoneLimit);
+    }
+
+    SubrangeProgress withTombstoneLimit() {
+        return new SubrangeProgress(token, last, rows, ended, failures, lastFailure, suspects, Optional.of(true));
+    }
+
+    public boolean hasHitTombstoneLimit() {
+        return tombstoneLimit.orElse(false);
+    }
+
+    /** Returns the tokens that the scan has not finished, including that of its current partition. */
+    public TokenSubrange findUnread(TokenSubrange subrange) {
+        return last.isPresent() ? new TokenSubrange(token - 1, subrange.until()) : subrange;
+    }
+
+    /** Returns a range that contains every row that has not proved equal. */
+    public TokenSubrange findUncompared(TokenSubrange subrange) {
+        long start = suspects.values().stream()
+                .map(row -> row.token() - 1)
+                .reduce(findUnread(subrange).after(), Math::min);
+        return new TokenSubrange(start, subrange.until());
+    }
+
+    /** Splits the subrange into pieces that cover it. The first keeps what has been read, and ends with that partition. */
+    public Map<TokenSubrange, SubrangeProgress> split(TokenSubrange subrange) {
+        Map<TokenSubrange, SubrangeProgress> pieces = new LinkedHashMap<>();
+        long start = last.isPresent() ? token : subrange.after();
+        if (last.isPresent()) {
+            Map<RowKey, SuspectRow> own = new TreeMap<>(suspects);
+            own.values().removeIf(row -> row.token() > token);
+            pieces.put(
+                    new TokenSubrange(subrange.after(), token),
+                    new SubrangeProgress(token, last, rows, false, 0, "", own));
+        }
+        new TokenSubrange(start, subrange.until())
+                .split(PIECES_PER_SPLIT)
+                .forEach(piece -> pieces.put(piece, notStarted()));
+        return pieces;
+    }
+
+    /** Ends the scan, because the unread tokens have been proven without it. */
+    public SubrangeProgress withRestProven() {
+        return new SubrangeProgress(token, Optional.empty(), rows, true, 0, "", suspects);
+    }
+
+    /** Marks the subrange as one that {@linkplain #staysUnreadable stays unreadable}. It is scanned again later. */
+    public SubrangeProgress withLastingFailure(String reason) {
+        return new SubrangeProgress(token, last, rows, ended, LASTING_FAILURES, reason, suspects);
     }
 
     boolean isFull() {
@@ -114,20 +182,26 @@ public record SubrangeProgress(
      * write in flight.
      */
     public List<String> differingKeys() {
-        return describeKeys(true);
+        return describeKeys(SuspectRow::isDifferent, row -> "");
+    }
+
+    /** Like {@link #differingKeys}, with the direction of each difference between the named datacenters. */
+    public List<String> describeDifferences(String left, String right) {
+        return describeKeys(SuspectRow::isDifferent, row -> row.versions()
+                .map(versions -> ": " + versions.describe(left, right))
+                .orElse(""));
     }
 
     /** Returns the keys of the rows that change too often to determine whether they differ. */
     public List<String> constantlyChangingKeys() {
-        return describeKeys(false);
+        return describeKeys(SuspectRow::isConstantlyChanging, row -> "");
     }
 
-    private List<String> describeKeys(boolean differing) {
+    private List<String> describeKeys(Predicate<SuspectRow> selection, Function<SuspectRow, String> detail) {
         return suspects.entrySet().stream()
-                .filter(row -> differing
-                        ? row.getValue().isDifferent()
-                        : row.getValue().isConstantlyChanging())
-                .map(row -> "0x" + row.getKey() + " (" + row.getValue().columnName() + ")")
+                .filter(row -> selection.test(row.getValue()))
+                .map(row ->
+                        "0x" + row.getKey() + " (" + row.getValue().columnName() + detail.apply(row.getValue()) + ")")
                 .toList();
     }
 
@@ -135,17 +209,32 @@ public record SubrangeProgress(
         return ended ? 1 : last.isEmpty() ? 0 : subrange.fractionBefore(token);
     }
 
-    /** Returns the token of each differing row whose partition has, or has not, been repaired. */
+    /** Returns the token of each differing row whose partition has, or has not, had all its repairs. */
     public Stream<Long> listDifferingRowTokens(boolean wasReconciled) {
         return suspects.values().stream()
-                .filter(row -> row.isDifferent() && row.wasReconciled() == wasReconciled)
+                .filter(row ->
+                        row.isDifferent() && (row.wasReconciled() && !row.hasSecondRepairLeft()) == wasReconciled)
                 .map(SuspectRow::token);
     }
 
-    public SubrangeProgress afterReconciliation(Set<Long> tokens) {
+    /** Returns the tokens of the differing rows of which the right datacenter may have something that the left lacks. */
+    public Stream<Long> listTokensWhereRightMayLead() {
+        return suspects.values().stream()
+                .filter(row -> row.versions().filter(ValueVersions::isLeftAhead).isEmpty())
+                .map(SuspectRow::token);
+    }
+
+    public Stream<Long> listTokensForSecondRepair() {
+        return suspects.values().stream()
+                .filter(SuspectRow::hasSecondRepairLeft)
+                .map(SuspectRow::token);
+    }
+
+    public SubrangeProgress afterReconciliation(Set<Long> tokens, Set<Long> repairedAcross) {
         Map<RowKey, SuspectRow> updated = new TreeMap<>(suspects);
-        updated.replaceAll(
-                (key, row) -> row.isDifferent() && tokens.contains(row.token()) ? row.afterReconciliation() : row);
+        updated.replaceAll((key, row) -> row.isDifferent() && tokens.contains(row.token())
+                ? row.afterReconciliation(repairedAcross.contains(row.token()))
+                : row);
         return withSuspects(updated);
     }
 
@@ -159,6 +248,6 @@ public record SubrangeProgress(
 
     /** Returns whether the subrange has stayed unreadable in two further attempts. */
     public boolean staysUnreadable() {
-        return failures >= MAX_FAILURES + 2;
+        return failures >= LASTING_FAILURES;
     }
 }

@@ -26,6 +26,8 @@ import java.util.Optional;
  * @param lastConfirmedAt the time at which the mismatch was last counted
  * @param confirmations the number of counted reads that showed the same mismatch
  * @param reconciled whether its partition was repaired since this mismatch appeared
+ * @param secondRepairLeft whether its partition has had one successful repair across both datacenters
+ * @param versions the direction of the mismatch; earlier releases did not store it
  */
 record SuspectRow(
         long token,
@@ -34,7 +36,9 @@ record SuspectRow(
         Instant since,
         @JsonProperty("counted") Instant lastConfirmedAt,
         @JsonProperty("looks") int confirmations,
-        Optional<Boolean> reconciled) {
+        Optional<Boolean> reconciled,
+        Optional<Boolean> secondRepairLeft,
+        Optional<ValueVersions> versions) {
 
     /**
      * The time within which a write is assumed to reach every live replica, and thus the minimum interval between two
@@ -46,12 +50,30 @@ record SuspectRow(
     private static final Duration CONSTANT_CHANGE_THRESHOLD = Duration.ofMinutes(1);
 
     SuspectRow(long token, String mismatch, long newest, Instant since, Instant lastConfirmedAt, int confirmations) {
-        this(token, mismatch, newest, since, lastConfirmedAt, confirmations, Optional.empty());
+        this(
+                token,
+                mismatch,
+                newest,
+                since,
+                lastConfirmedAt,
+                confirmations,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     static SuspectRow of(long token, RowDifference difference, Instant now) {
+        RowDifference.ColumnMismatch oldest = difference.oldestMismatch();
         return new SuspectRow(
-                token, difference.oldestMismatch().signature(), difference.newestWriteTime(), now, now, 1);
+                token,
+                oldest.signature(),
+                difference.newestWriteTime(),
+                now,
+                now,
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.of(oldest.versions()));
     }
 
     /**
@@ -68,11 +90,22 @@ record SuspectRow(
 
     private SuspectRow withDifference(RowDifference difference, Instant now) {
         if (!difference.hasMismatch(mismatch)) {
-            return new SuspectRow(token, difference.oldestMismatch().signature(), newest, since, now, 1);
+            RowDifference.ColumnMismatch oldest = difference.oldestMismatch();
+            return new SuspectRow(
+                    token,
+                    oldest.signature(),
+                    newest,
+                    since,
+                    now,
+                    1,
+                    Optional.empty(),
+                    secondRepairLeft,
+                    Optional.of(oldest.versions()));
         }
         return Duration.between(lastConfirmedAt, now).compareTo(CONFIRMATION_INTERVAL) < 0
                 ? this
-                : new SuspectRow(token, mismatch, newest, since, now, confirmations + 1, reconciled);
+                : new SuspectRow(
+                        token, mismatch, newest, since, now, confirmations + 1, reconciled, secondRepairLeft, versions);
     }
 
     /** Returns the name of the differing column, or "the row itself", for messages. */
@@ -94,8 +127,21 @@ record SuspectRow(
     }
 
     /** Returns the row after the repair of its partition. One more read decides whether it still differs. */
-    SuspectRow afterReconciliation() {
-        return new SuspectRow(token, mismatch, newest, since, since, REQUIRED_CONFIRMATIONS - 1, Optional.of(true));
+    SuspectRow afterReconciliation(boolean wasRepairedAcross) {
+        return new SuspectRow(
+                token,
+                mismatch,
+                newest,
+                since,
+                since,
+                REQUIRED_CONFIRMATIONS - 1,
+                Optional.of(true),
+                Optional.of(wasRepairedAcross && !hasSecondRepairLeft()),
+                versions);
+    }
+
+    boolean hasSecondRepairLeft() {
+        return secondRepairLeft.orElse(false);
     }
 
     boolean wasReconciled() {

@@ -29,7 +29,7 @@ public record TokenSubrange(long after, long until) {
             }
         }
         return merged.stream()
-                .flatMap(subrange -> subrange.splitToMaxWidth().stream())
+                .flatMap(subrange -> subrange.splitToWidth(MAX_WIDTH).stream())
                 .toList();
     }
 
@@ -50,15 +50,34 @@ public record TokenSubrange(long after, long until) {
         return subranges;
     }
 
-    private List<TokenSubrange> splitToMaxWidth() {
+    private List<TokenSubrange> splitToWidth(long width) {
         List<TokenSubrange> parts = new ArrayList<>();
         long start = after;
-        while (Long.compareUnsigned(until - start, MAX_WIDTH) > 0) {
-            parts.add(new TokenSubrange(start, start + MAX_WIDTH));
-            start += MAX_WIDTH;
+        while (Long.compareUnsigned(until - start, width) > 0) {
+            parts.add(new TokenSubrange(start, start + width));
+            start += width;
         }
         parts.add(new TokenSubrange(start, until));
         return parts;
+    }
+
+    /** Returns whether the subrange has one token, and so, unless tokens collide, at most one partition. */
+    public boolean hasOneToken() {
+        return until - after == 1;
+    }
+
+    public String describe() {
+        return hasOneToken() ? "token " + until : "tokens (" + after + ", " + until + "]";
+    }
+
+    /** Returns the number of tokens. It cannot overflow in a subrange that {@link #of} has created. */
+    public long countTokens() {
+        return until - after;
+    }
+
+    /** Splits the subrange into at most this many pieces of about equal width. */
+    List<TokenSubrange> split(int pieces) {
+        return splitToWidth(Long.divideUnsigned(until - after - 1, pieces) + 1);
     }
 
     /** Returns the fraction of this subrange that lies before the token. */

@@ -1,6 +1,5 @@
 package io.convoy.engine.cassandra.verify;
 
-import io.convoy.common.base.Plurals;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.Effect;
@@ -108,7 +107,7 @@ record ComparisonReport(
     }
 
     /**
-     * Lists the tables that cannot be read or whose rows change too often to be compared, so that an operator can
+     * Lists the ranges that cannot be read and the tables whose rows change too often to be compared, so that an operator can
      * choose to skip them. The list is empty if rows are known to differ or a Merkle tree comparison has failed,
      * because the step would then fail even with these tables skipped.
      */
@@ -117,17 +116,27 @@ record ComparisonReport(
                 || !describeRowsByTable(SubrangeProgress::differingKeys).isEmpty()) {
             return List.of();
         }
-        Map<String, String> reasons = new TreeMap<>();
+        Map<String, Long> unreadableParts = memory.openParts().entrySet().stream()
+                .filter(part -> part.getValue().isUnreadable())
+                .collect(Collectors.groupingBy(part -> part.getKey().qualifiedTable(), Collectors.counting()));
+        Map<String, StepObjection> objections = new TreeMap<>();
         memory.openParts().forEach((part, progress) -> {
+            String table = part.qualifiedTable();
             if (progress.isUnreadable()) {
-                reasons.put(part.qualifiedTable(), "It cannot be read: " + progress.lastFailure());
+                String detail = "It cannot be read: " + progress.lastFailure();
+                // A table that fails in many places has a fault of its own.
+                StepObjection objection = unreadableParts.getOrDefault(table, 0L) > MAX_LISTED_ROWS
+                        ? StepObjection.waivable("table", table, detail)
+                        : part.withSubrange(progress.findUncompared(part.subrange()))
+                                .toObjection(detail);
+                objections.put(objection.name(), objection);
             } else if (!progress.constantlyChangingKeys().isEmpty()) {
-                reasons.putIfAbsent(part.qualifiedTable(), "Some of its rows change too often to be compared");
+                StepObjection objection =
+                        StepObjection.waivable("table", table, "Some of its rows change too often to be compared");
+                objections.putIfAbsent(objection.name(), objection);
             }
         });
-        return reasons.entrySet().stream()
-                .map(table -> StepObjection.waivable("table", table.getKey(), table.getValue()))
-                .toList();
+        return List.copyOf(objections.values());
     }
 
     /**
@@ -147,7 +156,8 @@ record ComparisonReport(
 
     private List<String> describeProblems() {
         List<String> problems = new ArrayList<>();
-        List<String> differingRows = describeRowsByTable(SubrangeProgress::differingKeys);
+        List<String> differingRows =
+                describeRowsByTable(progress -> progress.describeDifferences(step.source(), step.datacenter()));
         if (!differingRows.isEmpty()) {
             problems.add("A quorum of " + step.datacenter() + " reads different data than a quorum of " + step.source()
                     + ", and has for 20 s or longer: " + String.join("; ", differingRows) + ". Repair them, "
@@ -174,7 +184,7 @@ record ComparisonReport(
                 : "on a node that has them: " + String.join("; ", repairCommands);
     }
 
-    private static String formatRepairCommand(TablePart part, long token) {
+    static String formatRepairCommand(TablePart part, long token) {
         return "nodetool repair --full -st " + (token - 1) + " -et " + token + " " + part.keyspace() + " "
                 + part.table();
     }
@@ -343,10 +353,7 @@ record ComparisonReport(
         if (!differingRows.isEmpty()) {
             clauses.add("different so far: " + String.join("; ", differingRows));
         }
-        memory.reconciliation()
-                .ifPresent(repair -> clauses.add(
-                        "repairing " + Plurals.format(repair.tokens().size(), "partition") + " of " + repair.keyspace()
-                                + "." + repair.table() + ", whose replicas may have disagreed before the move"));
+        memory.reconciliation().ifPresent(repair -> clauses.add(repair.describe()));
         if (!memory.downSince().isEmpty()) {
             clauses.add("ranges on "
                     + String.join(", ", new TreeSet<>(memory.downSince().keySet()))

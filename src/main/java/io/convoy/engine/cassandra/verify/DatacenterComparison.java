@@ -10,7 +10,9 @@ import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.engine.cassandra.rows.RowComparison;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.engine.cassandra.rows.TokenSubrange;
+import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import java.time.Instant;
@@ -212,20 +214,31 @@ final class DatacenterComparison {
     }
 
     /** Advances the repair of whole replicas and of the partitions whose rows differ, with at most this many commands at once. */
-    void reconcilePartitions(int maxCommands, RunNotes notes, StreamGate streams) {
+    void reconcilePartitions(int maxCommands, RunNotes notes, StreamGate streams, CopyTrust trust) {
         scope.repair()
                 .flatMap(repair -> repair.advance(step, snapshot, trees, maxCommands, streams, executor))
                 .ifPresent(failures::add);
         PartitionReconciler reconciler = new PartitionReconciler(step, snapshot, notes, streams, executor);
-        if (reconciliation.isPresent()) {
-            Reconciliation current = reconciliation.get();
-            reconciliation = reconciler.advance(current, maxCommands);
-            if (reconciliation.isEmpty()) {
-                openParts.replaceAll((part, progress) ->
-                        current.covers(part) ? progress.afterReconciliation(current.tokens()) : progress);
-            }
+        reconciliation = reconciliation.flatMap(current -> reconciler.advance(current, maxCommands));
+        if (reconciliation.isPresent() && reconciliation.get().stage() == Reconciliation.Stage.ENDED) {
+            reconciler.applyResult(reconciliation.get(), openParts);
+            reconciliation = Optional.empty();
         }
-        reconciliation = reconciliation.or(() -> reconciler.selectNext(openParts));
+
+        closeEqualParts();
+        reconciliation = reconciliation.or(() -> reconciler.selectNext(openParts, trust));
+    }
+
+    /** Excludes the ranges that cannot be read and that an operator has waived. */
+    void skipWaivedRanges(StepContext context) {
+        openParts.forEach((part, progress) -> {
+            TablePart rest = part.withSubrange(progress.findUncompared(part.subrange()));
+            if (progress.isUnreadable()
+                    && StepObjections.isWaived(context, rest.toObjection("").name())) {
+                ComparisonRemarks.add(context.notes(), rest, ComparisonRemarks.Kind.WAIVED);
+                openParts.remove(part);
+            }
+        });
     }
 
     /** Excludes the matching tables from the row comparison. The predicate receives names as {@code keyspace.table}. */
@@ -320,6 +333,11 @@ final class DatacenterComparison {
                 .toList();
         NodeResponses.queryAll(
                 workers, worker -> compareQueuedParts(parts, comparisonsByTable, deadlineNanos), executor);
+        new TombstoneRanges(openParts).split();
+        closeEqualParts();
+    }
+
+    private void closeEqualParts() {
         List.copyOf(openParts.entrySet()).stream()
                 .filter(part -> part.getValue().isEqual())
                 .forEach(part -> closeEqualPart(part.getKey(), part.getValue().rows()));
@@ -371,7 +389,7 @@ final class DatacenterComparison {
                     comparison.get().advance(progress, part.subrange(), source, target, now, deadlineNanos);
             openParts.put(part, next);
             long reconciled = next.countReconciledSince(progress);
-            if (reconciled > 0) {
+            if (reconciled > 0 && !comparison.get().hasCounters()) {
                 reconciledRows.merge(part.qualifiedTable(), reconciled, Long::sum);
             }
         } catch (UnreachableException e) {

@@ -5,7 +5,9 @@ import io.convoy.engine.cassandra.baseline.UnprovenRanges;
 import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.model.TokenRange;
+import io.convoy.engine.cassandra.ring.SchemaReader;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
+import io.convoy.engine.cassandra.verify.Reconciliation.Cause;
 import io.convoy.engine.cassandra.verify.Reconciliation.Stage;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.StreamGate;
@@ -20,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Tells old inconsistencies from faults of the move, by repairing single partitions.
@@ -30,6 +33,12 @@ import java.util.stream.Collectors;
  *
  * <p>The loss of an old node removes the disagreement about rows that only that node had. After one, partitions
  * are therefore also repaired across both datacenters if the new replicas disagree.
+ *
+ * <p>A row that still differs after a repair across the datacenters gets a second one. Trees ignore a tombstone past
+ * {@code gc_grace_seconds}, so the first sends it only to the replicas with the deleted row, and that row to the others.
+ *
+ * <p>Counters have neither hints nor a preview, and a partition with too many tombstones cannot be read. Both are
+ * repaired across the datacenters as far as {@link CopyTrust} allows.
  */
 record PartitionReconciler(
         VerifyDatacenter step, RepairClusterSnapshot snapshot, RunNotes notes, StreamGate streams, Executor executor) {
@@ -41,7 +50,18 @@ record PartitionReconciler(
     private static final RepairSize SIZE = new RepairSize(0, 1);
 
     /** Selects the next partitions. There are none once so many repairs have not helped that the comparison fails. */
-    Optional<Reconciliation> selectNext(Map<TablePart, SubrangeProgress> parts) {
+    Optional<Reconciliation> selectNext(Map<TablePart, SubrangeProgress> parts, CopyTrust trust) {
+        List<TablePart> unreadable = new TombstoneRanges(parts).listPartitions();
+        if (!unreadable.isEmpty()) {
+            TablePart first = unreadable.get(0);
+            Set<Long> tokens = unreadable.stream()
+                    .filter(part -> part.qualifiedTable().equals(first.qualifiedTable()))
+                    .map(part -> part.subrange().until())
+                    .limit(MAX_TOKENS)
+                    .collect(Collectors.toSet());
+            return Optional.of(Reconciliation.start(
+                    first, Cause.TOMBSTONES, tokens, trust.isCopyFinished(first.keyspace()) ? tokens : Set.of()));
+        }
         if (parts.values().stream()
                         .flatMap(progress -> progress.listDifferingRowTokens(true))
                         .count()
@@ -52,21 +72,51 @@ record PartitionReconciler(
                 .filter(part ->
                         part.getValue().listDifferingRowTokens(false).findAny().isPresent())
                 .map(Map.Entry::getKey)
-                .filter(this::canReplicasDisagree)
+                .filter(part -> canReplicasDisagree(part) || isCounterTable(part.keyspace(), part.table()))
                 .findFirst()
-                .map(first -> new Reconciliation(
-                        first.keyspace(),
-                        first.table(),
-                        collectTokens(first, parts),
-                        Set.of(),
-                        Stage.PREVIEW_SOURCE,
-                        Optional.empty()));
+                .map(first -> isCounterTable(first.keyspace(), first.table())
+                        ? selectCounters(first, parts, trust)
+                        : selectRows(first, parts));
+    }
+
+    private static Reconciliation selectRows(TablePart first, Map<TablePart, SubrangeProgress> parts) {
+        Set<Long> tokens = collectTokens(first, parts);
+        return Reconciliation.start(
+                first,
+                Cause.ROWS,
+                tokens,
+                listOfSameTable(first, parts)
+                        .flatMap(SubrangeProgress::listTokensForSecondRepair)
+                        .filter(tokens::contains)
+                        .collect(Collectors.toSet()));
+    }
+
+    private static Stream<SubrangeProgress> listOfSameTable(TablePart first, Map<TablePart, SubrangeProgress> parts) {
+        return parts.entrySet().stream()
+                .filter(part -> part.getKey().qualifiedTable().equals(first.qualifiedTable()))
+                .map(Map.Entry::getValue);
+    }
+
+    private static Reconciliation selectCounters(
+            TablePart first, Map<TablePart, SubrangeProgress> parts, CopyTrust trust) {
+        Set<Long> tokens = collectTokens(first, parts);
+        if (trust.hasPassedComparison(first.keyspace())) {
+            return Reconciliation.start(first, Cause.COUNTERS, tokens, tokens);
+        }
+        Set<Long> missed = new HashSet<>(trust.canRepairMissedCounters(first.keyspace()) ? tokens : Set.of());
+        listOfSameTable(first, parts)
+                .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
+                .forEach(missed::remove);
+        return Reconciliation.start(first, Cause.COUNTERS, tokens, missed);
+    }
+
+    private boolean isCounterTable(String keyspace, String table) {
+        return SchemaReader.readCounterTables(snapshot.node(), keyspace).contains(table);
     }
 
     private static Set<Long> collectTokens(TablePart first, Map<TablePart, SubrangeProgress> parts) {
-        return parts.entrySet().stream()
-                .filter(part -> part.getKey().qualifiedTable().equals(first.qualifiedTable()))
-                .flatMap(part -> part.getValue().listDifferingRowTokens(false))
+        return listOfSameTable(first, parts)
+                .flatMap(progress -> progress.listDifferingRowTokens(false))
                 .distinct()
                 .limit(MAX_TOKENS)
                 .collect(Collectors.toSet());
@@ -81,7 +131,7 @@ record PartitionReconciler(
     }
 
     /**
-     * Polls and starts commands, and returns empty when the last stage has ended. A stage whose commands keep failing
+     * Polls and starts commands, and returns empty if the table has been dropped. A stage whose commands keep failing
      * ends too; its rows then still differ and are reported.
      */
     Optional<Reconciliation> advance(Reconciliation state, int maxCommands) {
@@ -90,29 +140,85 @@ record PartitionReconciler(
         if (keyspace.isEmpty()) {
             return Optional.empty();
         }
+        if (state.stage() == Stage.ENDED) {
+            return Optional.of(state);
+        }
+        if (state.listTokensOfStage().isEmpty()) {
+            return advance(state.toNextStage(), maxCommands);
+        }
         Set<String> datacenters =
                 switch (state.stage()) {
                     case PREVIEW_SOURCE, REPAIR_SOURCE -> Set.of(step.source());
-                    case REPAIR_BOTH -> Set.of(step.source(), step.datacenter());
+                    case REPAIR_BOTH, PREVIEW_BOTH, ENDED -> Set.of(step.source(), step.datacenter());
                     case PREVIEW_TARGET, REPAIR_TARGET -> Set.of(step.datacenter());
                 };
-        boolean isPreview = state.stage() == Stage.PREVIEW_SOURCE || state.stage() == Stage.PREVIEW_TARGET;
+        boolean isPreview = Set.of(Stage.PREVIEW_SOURCE, Stage.PREVIEW_TARGET, Stage.PREVIEW_BOTH)
+                .contains(state.stage());
         RepairLedger ledger = createLedger(keyspace.get(), state, snapshot.addressesIn(datacenters));
-        Set<Long> inconsistent = new HashSet<>(state.inconsistentInSource());
-        new RepairCommandRunner(
+        List<RepairCommandRunner.CompletedCommand> completed = new RepairCommandRunner(
                         snapshot.clusterConnections(),
                         executor,
                         isPreview ? RepairCommand.Kind.PREVIEW : RepairCommand.Kind.REPAIR,
                         datacenters,
                         List.of(state.table()))
-                .advance(List.of(ledger), snapshot.liveNodes(), maxCommands, streams).stream()
-                        .filter(completed -> isPreview)
-                        .flatMap(completed -> listDifferingRanges(completed, state.table()).stream())
-                        .forEach(range -> inconsistent.add(Long.valueOf(range.right())));
-        Reconciliation next = state.withProgress(ledger.toMemory(), inconsistent);
+                .advance(List.of(ledger), snapshot.liveNodes(), maxCommands, streams);
+        Reconciliation next = recordResults(state, ledger, completed);
         return ledger.isComplete() || ledger.findFinalFailure().isPresent()
-                ? next.toNextStage().flatMap(following -> advance(following, maxCommands))
+                ? advance(next.toNextStage(), maxCommands)
                 : Optional.of(next);
+    }
+
+    private Reconciliation recordResults(
+            Reconciliation state, RepairLedger ledger, List<RepairCommandRunner.CompletedCommand> commands) {
+        Reconciliation.Result before = state.resultSoFar();
+        Set<Long> across = new HashSet<>(state.acrossDatacenters());
+        Set<Long> repaired = new HashSet<>(before.repaired());
+        Set<Long> equalTrees = new HashSet<>(before.equalTrees());
+        for (RepairCommandRunner.CompletedCommand completed : commands) {
+            if (completed.statusText().equals(PreviewReport.NOTHING_TO_DO)) {
+                continue;
+            }
+            switch (state.stage()) {
+                case PREVIEW_SOURCE, PREVIEW_TARGET ->
+                    across.addAll(toTokens(listDifferingRanges(completed, state.table())));
+                case REPAIR_BOTH -> repaired.addAll(toTokens(completed.command().ranges()));
+                case PREVIEW_BOTH -> {
+                    // A preview calls a counter table in sync whatever its trees are.
+                    if (PreviewReport.parse(completed.statusText()).inSync()
+                            && !isCounterTable(state.keyspace(), state.table())) {
+                        equalTrees.addAll(toTokens(completed.command().ranges()));
+                    }
+                }
+                case REPAIR_SOURCE, REPAIR_TARGET, ENDED -> {}
+            }
+        }
+        return state.withProgress(
+                ledger.toMemory(),
+                across,
+                new Reconciliation.Result(repaired, equalTrees, before.failure().or(ledger::findFinalFailure)));
+    }
+
+    private static List<Long> toTokens(List<TokenRange> ranges) {
+        return ranges.stream().map(range -> Long.valueOf(range.right())).toList();
+    }
+
+    /** Updates the open parts after the last stage. */
+    void applyResult(Reconciliation ended, Map<TablePart, SubrangeProgress> parts) {
+        if (ended.hasCause(Cause.TOMBSTONES)) {
+            new TombstoneRanges(parts).applyResult(ended, notes);
+            return;
+        }
+        Set<Long> repaired = ended.resultSoFar().repaired();
+        parts.replaceAll((part, progress) ->
+                ended.covers(part) ? progress.afterReconciliation(ended.tokens(), repaired) : progress);
+        if (ended.hasCause(Cause.COUNTERS)) {
+            repaired.stream()
+                    .sorted()
+                    .forEach(token -> ComparisonRemarks.add(
+                            notes,
+                            TablePart.ofToken(ended.keyspace(), ended.table(), token),
+                            ComparisonRemarks.Kind.COUNTERS_REPAIRED));
+        }
     }
 
     private static List<TokenRange> listDifferingRanges(RepairCommandRunner.CompletedCommand completed, String table) {

@@ -1,24 +1,35 @@
 package io.convoy.engine.cassandra.verify;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.convoy.common.base.Plurals;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The stored state of the repair of some partitions of one table, whose rows differ between the datacenters.
+ * The stored state of the repair of some partitions of one table, whose rows differ or cannot be read.
  *
  * @param tokens the tokens of the partitions
- * @param inconsistentInSource those of them on which the source's replicas disagree with each other
+ * @param acrossDatacenters those of them that are repaired across both datacenters, and not within each
  * @param progress the commands of the current stage
+ * @param cause empty if an earlier release has stored the state, which knew only {@link Cause#ROWS}
  */
 record Reconciliation(
         String keyspace,
         String table,
         Set<Long> tokens,
-        Set<Long> inconsistentInSource,
+        @JsonProperty("inconsistentInSource") Set<Long> acrossDatacenters,
         Stage stage,
-        Optional<KeyspaceRepairProgress> progress) {
+        Optional<KeyspaceRepairProgress> progress,
+        Optional<Cause> cause,
+        Optional<Result> result) {
+
+    enum Cause {
+        ROWS,
+        COUNTERS,
+        TOMBSTONES
+    }
 
     /** The stages in their order. */
     enum Stage {
@@ -28,30 +39,73 @@ record Reconciliation(
         REPAIR_BOTH,
         /** Covers what a preview cannot see: counter tables, and every table of Cassandra 3.11. */
         REPAIR_SOURCE,
-        REPAIR_TARGET
+        REPAIR_TARGET,
+        /** Covers only partitions that cannot be read. */
+        PREVIEW_BOTH,
+        ENDED
+    }
+
+    /** What the commands across both datacenters have shown, by token. */
+    record Result(Set<Long> repaired, Set<Long> equalTrees, Optional<String> failure) {}
+
+    static Reconciliation start(TablePart part, Cause cause, Set<Long> tokens, Set<Long> acrossDatacenters) {
+        return new Reconciliation(
+                part.keyspace(),
+                part.table(),
+                tokens,
+                acrossDatacenters,
+                cause == Cause.ROWS ? Stage.PREVIEW_SOURCE : Stage.REPAIR_BOTH,
+                Optional.empty(),
+                Optional.of(cause),
+                Optional.empty());
+    }
+
+    boolean hasCause(Cause other) {
+        return cause.orElse(Cause.ROWS) == other;
+    }
+
+    Result resultSoFar() {
+        return result.orElse(new Result(Set.of(), Set.of(), Optional.empty()));
     }
 
     List<Long> listTokensOfStage() {
         return tokens.stream()
-                .filter(token -> stage == Stage.PREVIEW_SOURCE
-                        || stage == Stage.PREVIEW_TARGET
-                        || inconsistentInSource.contains(token) == (stage == Stage.REPAIR_BOTH))
+                .filter(token -> switch (stage) {
+                    case PREVIEW_SOURCE, PREVIEW_TARGET -> true;
+                    case REPAIR_BOTH -> acrossDatacenters.contains(token);
+                    case REPAIR_SOURCE, REPAIR_TARGET -> !acrossDatacenters.contains(token);
+                    case PREVIEW_BOTH -> hasCause(Cause.TOMBSTONES);
+                    case ENDED -> false;
+                })
                 .sorted()
                 .toList();
     }
 
-    Reconciliation withProgress(KeyspaceRepairProgress newProgress, Set<Long> inconsistent) {
-        return new Reconciliation(keyspace, table, tokens, inconsistent, stage, Optional.of(newProgress));
+    Reconciliation withProgress(KeyspaceRepairProgress newProgress, Set<Long> across, Result newResult) {
+        return new Reconciliation(
+                keyspace, table, tokens, across, stage, Optional.of(newProgress), cause, Optional.of(newResult));
     }
 
-    Optional<Reconciliation> toNextStage() {
-        return Stream.of(Stage.values())
-                .filter(next -> next.compareTo(stage) > 0)
+    Reconciliation toNextStage() {
+        Stage next = Stream.of(Stage.values())
+                .filter(other -> other.compareTo(stage) > 0)
                 .findFirst()
-                .map(next -> new Reconciliation(keyspace, table, tokens, inconsistentInSource, next, Optional.empty()));
+                .orElse(Stage.ENDED);
+        return new Reconciliation(keyspace, table, tokens, acrossDatacenters, next, Optional.empty(), cause, result);
     }
 
     boolean covers(TablePart part) {
         return part.keyspace().equals(keyspace) && part.table().equals(table);
+    }
+
+    String describe() {
+        String reason =
+                switch (cause.orElse(Cause.ROWS)) {
+                    case ROWS -> "whose replicas may have disagreed before the move";
+                    case COUNTERS -> "whose counters differ";
+                    case TOMBSTONES -> "with too many tombstones for a read";
+                };
+        return "repairing " + Plurals.format(tokens.size(), "partition") + " of " + keyspace + "." + table + ", "
+                + reason;
     }
 }

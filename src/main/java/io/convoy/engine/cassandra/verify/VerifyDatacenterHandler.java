@@ -81,13 +81,18 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         comparison.skipTables(table -> isWaived(context, table));
         memory.set(comparison.toMemory());
         long deadline = System.nanoTime() + POLL_BUDGET.toNanos();
-        comparison.compareRows(concurrencyLimit, deadline);
+        CopyTrust trust = new CopyTrust(step, scope, context);
+        if (new ReplicaSampler(step.source(), snapshot, context)
+                .sample(comparison.toMemory().openParts().keySet(), trust.listUncompared(), deadline)) {
+            comparison.compareRows(concurrencyLimit, deadline);
+        }
         memory.set(comparison.toMemory());
         OldInconsistencies.add(comparison.reconciledRows(), context);
         if (step.standstill().orElse(false)) {
             context.streams().skipGaps();
         }
-        comparison.reconcilePartitions(concurrencyLimit.concurrency(), context.notes(), context.streams());
+        comparison.reconcilePartitions(concurrencyLimit.concurrency(), context.notes(), context.streams(), trust);
+        comparison.skipWaivedRanges(context);
         memory.set(comparison.toMemory());
         ComparisonReport report = new ComparisonReport(
                 step,
@@ -100,11 +105,20 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
                 canContinueAtOnce(comparison, deadline, concurrencyLimit),
                 context.confirmation(),
                 "convoy answer " + context.cluster().name() + " " + context.step());
+        SingleReplicaRows singleReplicaRows = SingleReplicaRows.load(context.notes(), step.source());
+        Optional<String> sampled = singleReplicaRows.describe(trust.listUncompared());
+        if (sampled.isPresent() && outcome instanceof Outcome.Waiting waiting) {
+            outcome = waiting.withProgress(waiting.progress().prependDetail(sampled.get()));
+        }
         if (outcome instanceof Outcome.Done done) {
             scopes.recordSuccess(scope, comparison.toMemory().openParts().keySet());
             List<String> evidence = new ArrayList<>(done.evidence());
             describeWaivedTables(context, comparison).forEach(evidence::add);
             OldInconsistencies.load(context.notes()).describe().ifPresent(evidence::add);
+            singleReplicaRows.describe(step.keyspaces()).ifPresent(evidence::add);
+            step.keyspaces()
+                    .forEach(keyspace -> evidence.addAll(ComparisonRemarks.describe(context.notes(), keyspace)));
+            trust.recordPassedComparison();
             return new Outcome.Done(evidence);
         }
         if (outcome instanceof Outcome.Failed failed) {

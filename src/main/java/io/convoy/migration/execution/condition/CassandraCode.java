@@ -68,6 +68,12 @@ public enum CassandraCode implements ConditionCode {
             "Check the lost node",
             "Replace the node and repair its replacement. Convoy then proposes an amendment."),
 
+    NATIVE_TRANSPORT_DISABLED(
+            Effect.NEED_PERSON,
+            Concern.SCHEDULE,
+            "Enable CQL on the old nodes",
+            "Run `nodetool enablebinary` on the named nodes. Convoy needs CQL on them until their decommission."),
+
     NODE_MISPLACED(
             Effect.NEED_PERSON,
             Concern.CLIENTS_AND_DATA,

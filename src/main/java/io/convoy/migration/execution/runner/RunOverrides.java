@@ -114,7 +114,10 @@ public class RunOverrides {
     public Run waiveObjections(RunId id, Set<String> names, String reason, Actor actor) {
         Run run = lockActive(id);
         Position position = Position.of(run, plans.requirePlan(run));
-        List<StepObjection> waivable = listWaivable(id, position);
+        List<StepObjection> waivable = listWaivable(id, position).stream()
+                .flatMap(objection -> Stream.concat(Stream.of(objection), objection.findWider().stream()))
+                .distinct()
+                .toList();
         List<String> unknownNames = names.stream()
                 .filter(name -> !namesOf(waivable).contains(name))
                 .sorted()

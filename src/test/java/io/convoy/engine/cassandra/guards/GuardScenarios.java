@@ -113,21 +113,16 @@ public final class GuardScenarios {
         executeWrite(oldNode, "UPDATE tallies.t SET \"C0\" = \"C0\" + 1 WHERE id = 1", ConsistencyLevel.ALL);
         driver.completeStep(replicationHandler, new SetReplication("tallies", BOTH_DATACENTERS));
 
-        assertThat(driver.pollUntil(
-                        clock.wrap(comparisonHandler), comparisonStep("tallies", true), GuardScenarios::hasStopped))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("1 row of tallies.t"));
         Position withdrawal = new Position(buildPlan("tallies"), 3, Direction.FORWARD);
-        assertThat(listObjectionNames(pollUntil(withdrawal, GuardScenarios::hasStopped)))
-                .containsExactly("keyspace:tallies@dc_old");
-        assertThat(readReplication("tallies")).isEqualTo(BOTH_DATACENTERS);
-
-        Waiver.save(
-                driver.notes(),
-                new Waiver(StepObjection.waivable("table", "tallies.t", ""), "estimates", "test", Instant.now()));
         pollUntil(withdrawal, Outcome.Done.class::isInstance);
         assertThat(readReplication("tallies")).isEqualTo(BOTH_DATACENTERS.withoutDatacenter(OLD));
-        assertThat(driver.notes().listMeasurements().toString()).contains("Table tallies.t is waived");
+        assertThat(driver.notes().listMeasurements().toString()).contains("Table tallies.t, at token");
+        assertThat(rig.clusterConnections()
+                        .cqlNode(newNode)
+                        .queryRows("SELECT \"C0\" FROM tallies.t")
+                        .get(0)
+                        .getLong(0))
+                .isEqualTo(2);
     }
 
     public void createAKeyspaceThatNoStepMoves() {

@@ -1,13 +1,17 @@
 package io.convoy.engine.cassandra.nodes;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.convoy.engine.cassandra.baseline.InMemoryComparisonBaselines;
 import io.convoy.engine.cassandra.connection.CqlNode;
 import io.convoy.engine.cassandra.guards.FastClock;
 import io.convoy.engine.cassandra.guards.GuardScenarios;
 import io.convoy.engine.cassandra.preflight.CassandraRig;
+import io.convoy.engine.cassandra.rows.ReplicaSample;
 import io.convoy.engine.cassandra.rows.RowComparison;
 import io.convoy.engine.cassandra.rows.SubrangeProgress;
 import io.convoy.engine.cassandra.rows.TokenSubrange;
@@ -31,6 +35,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -148,8 +153,8 @@ class DatacenterComparisonIT {
 
             assertThat(outcome).isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
                     .contains("6 rows of busy.lines, with")
-                    .contains("1 row of busy.sums, with the key 0x0000001a/00000001 (hits")
-                    .contains("1 row of busy.marks, with the key 0x00001267")
+                    .doesNotContain("busy.sums")
+                    .contains("1 row of busy.marks, with the key 0x00001267 (the row itself: only in dc_old)")
                     .contains("rows of busy.by_amount, with"));
             assertThat(busy.writeCount()).isPositive();
         }
@@ -190,14 +195,86 @@ class DatacenterComparisonIT {
 
     @Test
     @Order(4)
-    void aCounterIsFoundThoughNothingElseDiffers() {
+    void aCounterIsFoundAndRepairedThoughNothingElseDiffers() {
         replicate(BusyTables.KEYSPACE, Map.of(OLD.datacenter(), 1));
         session.execute("UPDATE busy.sums SET hits = hits + 1 WHERE id = 27 AND day = 1");
         replicate(BusyTables.KEYSPACE, Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
 
-        assertThat(rig.pollUntil(new FastClock().wrap(handler()), COMPARISON, DatacenterComparisonIT::isOver))
-                .isInstanceOfSatisfying(Outcome.Failed.class, failed -> assertThat(failed.reason())
-                        .contains("1 row of busy.sums, with the key 0x0000001b/00000001 (hits"));
+        long token = session.execute("SELECT token(id) FROM busy.sums WHERE id = 27")
+                .all()
+                .get(0)
+                .getLong(0);
+        assertThat(rig.completeStep(new FastClock().wrap(handler()), COMPARISON))
+                .anyMatch(line -> line.contains("token " + token) && line.contains("counters differed"));
+    }
+
+    /** The lower limit saves writing 100,000 tombstones. */
+    @Test
+    @Order(4)
+    void aPartitionWithTooManyTombstonesIsRepairedAndComparedByItsTrees() {
+        session.execute("CREATE KEYSPACE feeds WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1}");
+        session.execute("CREATE TABLE feeds.t (id int, entry int, PRIMARY KEY (id, entry))");
+        rig.awaitSchemaAgreement(Duration.ofMinutes(1));
+        session.execute(
+                "DELETE FROM feeds.t WHERE id = 7 AND entry IN ?",
+                IntStream.range(0, 1_200).boxed().toList());
+        session.execute("INSERT INTO feeds.t (id, entry) VALUES (7, 5000)");
+        replicate("feeds", Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
+        IntStream.range(10, 30)
+                .forEach(id ->
+                        session.execute(SimpleStatement.newInstance("INSERT INTO feeds.t (id, entry) VALUES (?, 1)", id)
+                                .setConsistencyLevel(ConsistencyLevel.ALL)));
+        CqlNode left = rig.clusterConnections().cqlNode(OLD.addresses().get(0));
+        CqlNode right = rig.clusterConnections().cqlNode(NEW.addresses().get(0));
+        assertThat(RowComparison.of(left, "feeds", "t")
+                        .orElseThrow()
+                        .sampleReplicas(
+                                new TokenSubrange(Long.MIN_VALUE, Long.MAX_VALUE), List.of(left, right), Instant.now()))
+                .isEqualTo(new ReplicaSample(21, 1));
+        long token = session.execute("SELECT token(id) FROM feeds.t WHERE id = 7")
+                .all()
+                .get(0)
+                .getLong(0);
+
+        TestJmx.setAttribute(OLD.addresses().get(0), "StorageService", "TombstoneFailureThreshold", 1_000);
+        try {
+            assertThat(rig.completeStep(
+                            handler(), new VerifyDatacenter(NEW.datacenter(), OLD.datacenter(), List.of("feeds"))))
+                    .anyMatch(line -> line.startsWith("Table feeds.t, at token " + token + ":")
+                            && line.contains("equal Merkle trees"));
+            assertThat(rig.readIds("feeds.t", NEW.addresses().get(0), ConsistencyLevel.LOCAL_QUORUM))
+                    .hasSize(21);
+        } finally {
+            TestJmx.setAttribute(OLD.addresses().get(0), "StorageService", "TombstoneFailureThreshold", 100_000);
+            session.execute("DROP KEYSPACE feeds");
+        }
+    }
+
+    /** The simulated repairs rely on this. */
+    @Test
+    @Order(4)
+    void aRepairStreamsATombstonePastItsGracePeriod() {
+        session.execute("CREATE KEYSPACE purged WITH replication = {'class': 'NetworkTopologyStrategy', 'dc_old': 1}");
+        session.execute("CREATE TABLE purged.t (id int PRIMARY KEY) WITH gc_grace_seconds = 0");
+        rig.awaitSchemaAgreement(Duration.ofMinutes(1));
+        session.execute("DELETE FROM purged.t WHERE id = 1");
+        Instant purgeable = Instant.now().plusSeconds(2);
+        replicate("purged", Map.of(OLD.datacenter(), 1, NEW.datacenter(), 1));
+        session.execute(SimpleStatement.newInstance("INSERT INTO purged.t (id) VALUES (1) USING TIMESTAMP 1")
+                .setConsistencyLevel(ConsistencyLevel.ALL));
+        await().until(() -> Instant.now().isAfter(purgeable));
+        assertThat(rig.readIds("purged.t", NEW.addresses().get(0), ConsistencyLevel.LOCAL_QUORUM))
+                .containsExactly(1);
+
+        rig.completeStep(
+                new RepairKeyspaceHandler(rig.connections()),
+                new RepairKeyspace("purged", List.of(OLD.datacenter(), NEW.datacenter())));
+
+        assertThat(rig.readIds("purged.t", OLD.addresses().get(0), ConsistencyLevel.LOCAL_QUORUM))
+                .isEmpty();
+        assertThat(rig.readIds("purged.t", NEW.addresses().get(0), ConsistencyLevel.LOCAL_QUORUM))
+                .isEmpty();
+        session.execute("DROP KEYSPACE purged");
     }
 
     @Test
@@ -208,7 +285,7 @@ class DatacenterComparisonIT {
 
     @Test
     @Order(5)
-    void aMissedCounterUpdateStopsTheWithdrawalUntilItsTableIsWaived() {
+    void aMissedCounterUpdateIsRepairedBeforeTheWithdrawal() {
         guards().missACounterUpdateAfterTheComparison();
     }
 
@@ -240,6 +317,17 @@ class DatacenterComparisonIT {
     @Order(7)
     void aRollbackKeepsTheNewReplicasUntilTheOldOnesHaveEveryWrite() {
         guards().rollBackAfterTheOldNodeMissedWrites();
+    }
+
+    @Test
+    @Order(8)
+    void aDisabledNativeTransportIsSeenOverJmx() {
+        String node = NEW.addresses().get(0);
+        assertThat(rig.clusterConnections().storageService(node).isNativeTransportDisabled())
+                .isFalse();
+        TestJmx.invokeOperation(node, "stopNativeTransport");
+        assertThat(rig.clusterConnections().storageService(node).isNativeTransportDisabled())
+                .isTrue();
     }
 
     private static GuardScenarios guards() {

@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 class SuspectRowTest {
 
     private static final Instant NOON = Instant.parse("2026-11-20T12:00:00Z");
-    private static final RowDifference LOST =
-            new RowDifference(List.of(new ColumnMismatch("amount:right has 5", 10, 5)));
+    private static final RowDifference LOST = new RowDifference(List.of(
+            new ColumnMismatch("amount:right has 5", 10, 5, new ValueVersions(ValueVersions.Relation.LEFT_NEWER))));
 
     @Test
     void aRarelyPolledRowIsReportedAsDifferentAndNeverAsChanging() {

@@ -24,6 +24,7 @@ final class CassandraOperator {
     private static final Pattern TOKEN_REPAIR = Pattern.compile("nodetool repair --full -st (\\S+) -et (\\S+) (\\w+)");
     private static final Pattern FULL_REPAIR = Pattern.compile("nodetool repair --full (\\w+)");
     private static final Pattern CLIENT_OBJECTION = Pattern.compile("early-reads:\\w+|client:requests@\\S+Z");
+    private static final Pattern RANGE_OBJECTION = Pattern.compile("table:[\\w.]+@-?\\d+:-?\\d+");
     private static final Pattern REQUESTS = Pattern.compile("client:requests@(\\w+)/(\\S+Z)");
     private static final Duration RETRY_DELAY = Duration.ofMinutes(10);
     private static final Duration TIME_FOR_REMOVAL = Duration.ofHours(1);
@@ -44,7 +45,25 @@ final class CassandraOperator {
                 || moveClientsBack(message)
                 || repair(message)
                 || truncateAgain(message)
-                || waiveClients(message);
+                || waiveClients(message)
+                || enableBinary(message)
+                || waiveRanges(message);
+    }
+
+    private boolean enableBinary(String message) {
+        List<Server> named = ring.members.stream()
+                .filter(server -> message.contains("nodetool enablebinary") && message.contains(server.address))
+                .toList();
+        named.forEach(server -> {
+            record("runs enablebinary on " + server);
+            server.attributes.remove(Server.NATIVE_TRANSPORT);
+        });
+        return !named.isEmpty();
+    }
+
+    /** Waives a partition that can be neither read nor repaired. */
+    private boolean waiveRanges(String message) {
+        return message.contains("Its repair failed") && waive(RANGE_OBJECTION, message);
     }
 
     private boolean resetSettings(ResetRequest request) {
@@ -113,11 +132,12 @@ final class CassandraOperator {
         REQUESTS.matcher(message)
                 .results()
                 .forEach(claim -> requireRealRequests(claim.group(1), Instant.parse(claim.group(2))));
-        Set<String> names = CLIENT_OBJECTION
-                .matcher(message)
-                .results()
-                .map(MatchResult::group)
-                .collect(Collectors.toSet());
+        return waive(CLIENT_OBJECTION, message);
+    }
+
+    private boolean waive(Pattern objection, String message) {
+        Set<String> names =
+                objection.matcher(message).results().map(MatchResult::group).collect(Collectors.toSet());
         if (!names.isEmpty()) {
             record("waives " + names);
             convoy.submit(() -> convoy.get(RunOverrides.class)

@@ -162,7 +162,7 @@ final class Clients {
                 isLinkSlow);
     }
 
-    /** Writes a row unless the coordinator's datacenter lacks a quorum. Replicas that do not answer get a hint. */
+    /** Writes a row unless the coordinator's datacenter lacks a quorum. Replicas that do not answer get a hint, except for a counter. */
     void write(SampleRow row, Cell.Kind kind, Server coordinator, boolean isLinkSlow) {
         if (ring.listReplicas(row, coordinator.datacenter).stream()
                         .filter(replica -> replica.isUp)
@@ -174,7 +174,7 @@ final class Clients {
         for (Server replica : ring.listReplicas(row.table.keyspace(), row.token)) {
             if (ring.canReach(coordinator, replica) && (!isLinkSlow || replica.isNew() == coordinator.isNew())) {
                 cluster.rows.apply(row, replica, row.acknowledged);
-            } else {
+            } else if (!row.table.hasCounters()) {
                 cluster.hints.store(coordinator, replica, row, row.acknowledged);
             }
         }

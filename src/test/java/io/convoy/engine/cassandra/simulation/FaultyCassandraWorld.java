@@ -83,6 +83,11 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
                 repeat(List.of(strayClient)));
     }
 
+    @Override
+    public List<Fault> listScriptedFaults() {
+        return new ComparisonFaults(simulated).list();
+    }
+
     private static List<Fault> repeat(List<Fault> family) {
         return family.stream()
                 .flatMap(fault -> Collections.nCopies(FREQUENCIES.getOrDefault(fault.name(), 1), fault).stream())

@@ -80,6 +80,14 @@ final class Repairs {
                     command.number(), List.of("FAILED", "A replica is down, or a range or table is unknown"));
             return command.number();
         }
+        if (!isPaxosOnly
+                && "NONE".equals(options.get("previewKind"))
+                && spans.stream()
+                        .flatMap(span -> cluster.rows.listIn(keyspace, span))
+                        .anyMatch(row -> row.failsRepairs)) {
+            coordinator.repairs.put(command.number(), List.of("FAILED", "Stream failed"));
+            return command.number();
+        }
         coordinator.repairs.put(command.number(), List.of("IN_PROGRESS"));
         running.add(command);
         cluster.startedWorkAt = VirtualTime.now();
@@ -149,7 +157,7 @@ final class Repairs {
                 if (!isPreview) {
                     cluster.rows.repair(row, replicas);
                     streamedAt = VirtualTime.now();
-                } else {
+                } else if (!row.table.hasCounters()) {
                     leaves.computeIfAbsent(row.table.name(), key -> new ArrayList<>())
                             .add(new Span(row.token - width, row.token));
                 }

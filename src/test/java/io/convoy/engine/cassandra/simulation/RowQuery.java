@@ -1,15 +1,19 @@
 package io.convoy.engine.cassandra.simulation;
 
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.ExecutionInfo;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.servererrors.ReadFailureException;
+import com.google.common.net.InetAddresses;
 import io.convoy.Stubs;
 import io.convoy.simulation.VirtualTime;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,6 +23,8 @@ final class RowQuery implements Stubs.Behavior {
 
     private static final Pattern TABLE = Pattern.compile("FROM \"(\\w+)\"\\.\"(\\w+)\"");
     private static final int PAGE_BYTES = 1 << 20;
+    private static final int TOMBSTONE_FAILURE_THRESHOLD = 100_000;
+    private static final int READ_TOO_MANY_TOMBSTONES = 1;
 
     public interface Statement extends BoundStatement {
         AsyncResultSet executeOn(Object coordinator);
@@ -61,8 +67,26 @@ final class RowQuery implements Stubs.Behavior {
         // Convoy reads both datacenters at once, so each takes half of the time here.
         VirtualTime.spend(ClusterShape.ROUND_TRIP
                 .dividedBy(2)
-                .multipliedBy(isEmpty ? 1 : 1 + (long) (span.share() * table.bytes() / PAGE_BYTES)));
+                .multipliedBy(
+                        isEmpty || text.contains(" LIMIT ")
+                                ? 1
+                                : 1 + (long) (span.share() * table.bytes() / PAGE_BYTES)));
         cluster.wasRead = true;
+        if (cluster.rows
+                        .listIn(table.keyspace(), span)
+                        .filter(row -> !isEmpty && row.table.equals(table))
+                        .mapToInt(row -> row.tombstones)
+                        .sum()
+                > TOMBSTONE_FAILURE_THRESHOLD) {
+            throw new ReadFailureException(
+                    null,
+                    ConsistencyLevel.LOCAL_QUORUM,
+                    0,
+                    2,
+                    1,
+                    false,
+                    Map.of(InetAddresses.forString(coordinator.address), READ_TOO_MANY_TOMBSTONES));
+        }
         List<Row> rows = cluster.rows
                 .listIn(table.keyspace(), span)
                 .filter(row -> !isEmpty && row.table.equals(table))
@@ -86,6 +110,7 @@ final class RowQuery implements Stubs.Behavior {
         int required =
                 switch (level) {
                     case "ALL" -> replicas.size();
+                    case "LOCAL_ONE" -> 1;
                     case "LOCAL_QUORUM" -> cluster.ring.quorumOf(row, coordinator.datacenter);
                     default -> throw new AssertionError("The simulation has no consistency level " + level);
                 };

@@ -23,6 +23,11 @@ final class SampleRow {
     /** Whether the row began as a write that failed before the move, and reached no quorum. */
     boolean isFailedWrite;
 
+    /** The number of tombstones that a read of the partition scans before it reaches the row. */
+    int tombstones;
+
+    boolean failsRepairs;
+
     SampleRow(Table table, long token) {
         this.table = table;
         this.token = token;

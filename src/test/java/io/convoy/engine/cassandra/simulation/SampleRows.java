@@ -110,9 +110,14 @@ final class SampleRows {
         return newest;
     }
 
+    /** Two replicas whose trees differ exchange what their files hold, including a tombstone that the trees ignore. */
     void repair(SampleRow row, List<Server> replicas) {
-        Cell newest = findNewest(row, replicas);
-        replicas.forEach(replica -> store(row, replica, newest));
+        List<Map.Entry<Server, Cell>> streams = replicas.stream()
+                .flatMap(receiver -> replicas.stream()
+                        .filter(sender -> !row.validateOn(sender).equals(row.validateOn(receiver)))
+                        .map(sender -> Map.entry(receiver, row.readOn(sender))))
+                .toList();
+        streams.forEach(stream -> store(row, stream.getKey(), stream.getValue()));
     }
 
     private static Cell findNewest(SampleRow row, List<Server> replicas) {

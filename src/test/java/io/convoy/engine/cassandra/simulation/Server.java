@@ -24,6 +24,7 @@ final class Server {
     static final List<String> GUARDRAILS =
             List.of("DropTruncateTableEnabled", "DropKeyspaceEnabled", "AlterTableEnabled");
 
+    static final String NATIVE_TRANSPORT = "NativeTransportRunning";
     static final double DEFAULT_LIMIT = 24;
 
     private static final Map<String, String> SETTINGS = TestSettings.withAuthentication(

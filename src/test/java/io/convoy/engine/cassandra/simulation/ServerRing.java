@@ -29,6 +29,10 @@ final class ServerRing {
             return name.equals("locks");
         }
 
+        boolean hasCounters() {
+            return name.equals("tallies");
+        }
+
         boolean hasTtl() {
             return name.equals("sessions");
         }

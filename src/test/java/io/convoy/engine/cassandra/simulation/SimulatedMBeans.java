@@ -94,8 +94,11 @@ record SimulatedMBeans(SimulatedCluster cluster, String address) implements Stub
             case "ReleaseVersion" -> cluster.version;
             case "OperationMode" -> server.mode;
             case "SchemaVersion" -> ring.schemaVersion.toString();
-            case "HintedHandoffEnabled", "DropTruncateTableEnabled", "DropKeyspaceEnabled", "AlterTableEnabled" ->
-                server.attributes.getOrDefault(name, true);
+            case Server.NATIVE_TRANSPORT,
+                    "HintedHandoffEnabled",
+                    "DropTruncateTableEnabled",
+                    "DropKeyspaceEnabled",
+                    "AlterTableEnabled" -> server.attributes.getOrDefault(name, true);
             case "CurrentStreams" ->
                 server.rebuilds.stream()
                         .filter(rebuild -> !rebuild.call().isDone())

@@ -70,6 +70,7 @@ record SimulatedSession(SimulatedCluster cluster, String address) implements Stu
     private Server requireServer() {
         return cluster.findRunning(address)
                 .filter(server -> cluster.link.isOpen() && !server.mode.equals("DECOMMISSIONED"))
+                .filter(server -> !server.attributes.containsKey(Server.NATIVE_TRANSPORT))
                 .orElseThrow(NoNodeAvailableException::new);
     }
 

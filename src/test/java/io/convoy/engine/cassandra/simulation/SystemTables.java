@@ -94,12 +94,18 @@ record SystemTables(SimulatedCluster cluster, Server server) {
 
     private Map<String, Object> describeTable(Table table) {
         return Map.of(
-                "keyspace_name", table.keyspace(),
-                "table_name", table.name(),
-                "id", table.id(),
-                "flags", Set.of("compound"),
-                "gc_grace_seconds", (int) table.gcGrace().toSeconds(),
-                "mebibytes", (long) (table.bytes() * cluster.ring.shareOf(server, table.keyspace())) >> 20);
+                "keyspace_name",
+                table.keyspace(),
+                "table_name",
+                table.name(),
+                "id",
+                table.id(),
+                "flags",
+                table.hasCounters() ? Set.of("compound", "counter") : Set.of("compound"),
+                "gc_grace_seconds",
+                (int) table.gcGrace().toSeconds(),
+                "mebibytes",
+                (long) (table.bytes() * cluster.ring.shareOf(server, table.keyspace())) >> 20);
     }
 
     private static Map<String, Object> describeColumn(Table table, String name, String kind) {
@@ -115,7 +121,7 @@ record SystemTables(SimulatedCluster cluster, Server server) {
                 "position",
                 0,
                 "type",
-                "bigint",
+                table.hasCounters() && kind.equals("regular") ? "counter" : "bigint",
                 "clustering_order",
                 "none");
     }

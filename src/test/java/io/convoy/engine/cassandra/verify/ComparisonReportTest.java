@@ -70,7 +70,7 @@ class ComparisonReportTest {
         assertThat(outcome(unreadable, Optional.empty())).isInstanceOf(Outcome.Failed.class);
         assertThat(report(down).listUncomparableTables())
                 .extracting(StepObjection::name)
-                .containsExactly("table:shop.orders");
+                .containsExactly("table:shop.orders@-5:17");
     }
 
     @Test

@@ -1,0 +1,56 @@
+package io.convoy.engine.cassandra.verify;
+
+import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Decides whether a repair may copy data from the new datacenter to the old one. Until a keyspace has passed a
+ * comparison, its new replicas may hold rows that were truncated during the copy. Afterwards they get only writes.
+ */
+record CopyTrust(VerifyDatacenter step, ComparisonScope scope, StepContext context) {
+
+    private static final NoteKey<ComparedKeyspaces> KEY = new NoteKey<>("compared-keyspaces", ComparedKeyspaces.class);
+
+    record ComparedKeyspaces(Set<String> names) {}
+
+    /** Lists the step's keyspaces that have never passed a comparison. */
+    List<String> listUncompared() {
+        Set<String> compared = scope.previousStartedAt().isPresent() ? Set.copyOf(step.keyspaces()) : load();
+        return step.keyspaces().stream()
+                .filter(keyspace -> !compared.contains(keyspace))
+                .toList();
+    }
+
+    boolean hasPassedComparison(String keyspace) {
+        return !listUncompared().contains(keyspace);
+    }
+
+    /** A finished rebuild has checked for truncations. A rollback may have interrupted it. */
+    boolean isCopyFinished(String keyspace) {
+        return context.direction() == RunState.Direction.FORWARD || hasPassedComparison(keyspace);
+    }
+
+    /** A repair within a sample would hide a faulty copy, and leave the rest of it as it is. */
+    boolean canRepairMissedCounters(String keyspace) {
+        return isCopyFinished(keyspace) && !step.percent().orElse(Map.of()).containsKey(keyspace);
+    }
+
+    void recordPassedComparison() {
+        Set<String> names = new TreeSet<>(load());
+        names.addAll(step.keyspaces());
+        context.notes().put(KEY.child(step.datacenter()), new ComparedKeyspaces(names));
+    }
+
+    private Set<String> load() {
+        return context.notes()
+                .find(KEY.child(step.datacenter()))
+                .map(ComparedKeyspaces::names)
+                .orElse(Set.of());
+    }
+}
