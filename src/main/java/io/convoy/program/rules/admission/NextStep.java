@@ -1,6 +1,5 @@
 package io.convoy.program.rules.admission;
 
-import io.convoy.migration.plan.model.WorkInFlight;
 import java.time.Duration;
 
 /**
@@ -29,9 +28,5 @@ public record NextStep(
      */
     public NextStep inDowntime(boolean isUnderWay, Duration downtimeP90) {
         return new NextStep(false, isUnderWay, downtimeP90, rollback, beginsCutover);
-    }
-
-    WorkInFlight workInFlight() {
-        return started && !interruptible ? WorkInFlight.OPERATION : WorkInFlight.NONE;
     }
 }

@@ -1,7 +1,5 @@
 package io.convoy.program.rules.admission;
 
-import io.convoy.migration.execution.run.InterruptionCause;
-import io.convoy.migration.execution.run.PollMode;
 import io.convoy.program.rules.model.ProgramMember;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,9 +31,9 @@ public final class StepAdmission {
      */
     public static Optional<WithholdReason> findWithholdReason(
             ProgramMember member, List<Hold> holds, NextStep nextStep, Instant now) {
-        return InterruptionCause.SCHEDULE.selectMode(nextStep.workInFlight()) == PollMode.OBSERVE
-                ? findInterruption(member, holds, nextStep, now)
-                : Optional.empty();
+        return nextStep.started() && !nextStep.interruptible()
+                ? Optional.empty()
+                : findInterruption(member, holds, nextStep, now);
     }
 
     /** Returns why the step must start nothing new, whether or not it has work in flight. */

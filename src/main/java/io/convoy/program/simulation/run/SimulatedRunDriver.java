@@ -136,8 +136,9 @@ public final class SimulatedRunDriver {
                 && !begun
                 && !run.isRollingBack()
                 && !simulationState.progressOf(run.member).pastPointOfNoReturn();
-        Optional<WithholdReason> reason =
-                StepAdmission.findWithholdReason(run.member, simulationState.holds(), nextStep, eventQueue.now());
+        Optional<WithholdReason> reason = InterruptionCause.SCHEDULE.selectMode(run.workInFlight()) == PollMode.OBSERVE
+                ? StepAdmission.findInterruption(run.member, simulationState.holds(), nextStep, eventQueue.now())
+                : Optional.empty();
         return reason.isEmpty() && passesPointOfNoReturn
                 ? simulationState.admission().checkPointOfNoReturnLimits(run.member)
                 : reason;
