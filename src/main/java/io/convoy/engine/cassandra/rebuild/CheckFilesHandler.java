@@ -80,7 +80,13 @@ public final class CheckFilesHandler implements StepHandler<CheckFiles, CheckedF
             }
         });
         memory.set(new CheckedFiles(lastCheckedByHostId));
-        return decideOutcome(step, nodes, keyspaces, lastCheckedByHostId, statusByNode);
+        Outcome outcome = decideOutcome(step, nodes, keyspaces, lastCheckedByHostId, statusByNode);
+        boolean isAtWork = checksByCluster.getOrDefault(clusterConnections, Map.of()).entrySet().stream()
+                .anyMatch(check -> statusByNode.containsKey(check.getKey())
+                        && check.getValue().isAtWork());
+        return isAtWork && outcome instanceof Outcome.Waiting waiting
+                ? new Outcome.Waiting(waiting.progress().withAdvancedAt(context.now()), waiting.checkAgainAfter())
+                : outcome;
     }
 
     /** Advances the file checks on one rack at a time, so that the replicas in the other racks keep serving clients. */

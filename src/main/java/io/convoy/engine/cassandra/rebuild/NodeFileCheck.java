@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.rebuild;
 
 import io.convoy.engine.cassandra.connection.NodeCapabilities;
 import io.convoy.engine.cassandra.connection.UnreachableException;
+import java.time.Duration;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -21,11 +22,13 @@ import org.jspecify.annotations.Nullable;
 final class NodeFileCheck {
 
     private static final String CORRUPTION_EXCEPTION = "CorruptSSTableException";
+    private static final Duration LONGEST_CHECK = Duration.ofHours(12);
 
     private final Supplier<NodeCapabilities> node;
     private final BooleanSupplier isCheckRunning;
     private @Nullable Future<Integer> pendingResult;
     private String pendingKeyspace = "";
+    private long pendingSinceNanos;
 
     /**
      * Creates the check for one node.
@@ -71,6 +74,7 @@ final class NodeFileCheck {
                 }
                 pendingResult = node.get().startFileVerification(keyspace);
                 pendingKeyspace = keyspace;
+                pendingSinceNanos = System.nanoTime();
             }
             Future<Integer> result = pendingResult;
             try {
@@ -95,6 +99,13 @@ final class NodeFileCheck {
             keyspace = keyspaces.higher(lastChecked);
         }
         return new CheckStatus(lastChecked, Optional.empty());
+    }
+
+    /** Returns whether a keyspace is being verified. That can take hours, and reports no progress until it ends. */
+    synchronized boolean isAtWork() {
+        return pendingResult != null
+                && !pendingResult.isDone()
+                && System.nanoTime() - pendingSinceNanos < LONGEST_CHECK.toNanos();
     }
 
     private static CheckFailure classifyFailure(String keyspace, ExecutionException exception) {

@@ -14,7 +14,9 @@ import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Interruption;
 import io.convoy.migration.plan.model.ClientGate.Action;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,9 @@ import java.util.function.Consumer;
  * </ol>
  */
 final class ApplicationMover {
+
+    /** An application that has not been asked to stop loses nothing while a reader catches up. */
+    static final Duration EXPECTED_DELAY_WHILE_RUNNING = Duration.ofMinutes(15);
 
     private final CutoverPoll poll;
     private final ApplicationUse application;
@@ -117,9 +122,10 @@ final class ApplicationMover {
 
     /** Lists what has held the application up for longer than expected. */
     List<StepObjection> listOverdueObjections() {
-        return now.isBefore(dialogue.status().since().plus(AwaitLastRecordsHandler.EXPECTED_DELAY))
-                ? List.of()
-                : objections;
+        Instant due = move().stage() == Stage.PENDING && !move().isReturning()
+                ? move().since().plus(EXPECTED_DELAY_WHILE_RUNNING)
+                : dialogue.status().since().plus(AwaitLastRecordsHandler.EXPECTED_DELAY);
+        return now.isBefore(due) ? List.of() : objections;
     }
 
     /** Leaves an application that has not moved to the next step. */
@@ -137,6 +143,8 @@ final class ApplicationMover {
         }
         Optional<String> reason = findReasonToStay();
         if (reason.isPresent()) {
+            // The wait for its turn does not count as being held up.
+            poll.store(move().enter(Stage.PENDING, now.truncatedTo(ChronoUnit.MINUTES)));
             dialogue.waitFor(reason.get());
         } else if (passes(checks().checkBeforeAsking(), dialogue::waitFor)) {
             leavePending();

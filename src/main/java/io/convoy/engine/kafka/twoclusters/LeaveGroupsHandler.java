@@ -6,6 +6,8 @@ import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.NonConsumerGroup;
 import io.convoy.inventory.model.KafkaService;
+import io.convoy.migration.execution.condition.KafkaCode;
+import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
@@ -46,8 +48,19 @@ class LeaveGroupsHandler implements StatelessHandler<LeaveGroups> {
                         "Remove the addresses of " + step.datacenter() + " from the groups that still read there",
                         activeGroups,
                         POLL_INTERVAL)
+                .map(objection -> toPlannedTask((Outcome.NeedsOperator) objection))
                 .orElseGet(() -> GroupWaivers.completeStep(
                         List.of("No group has an active member in " + step.datacenter()), activeGroups));
+    }
+
+    /** The run has asked these groups to read both clusters, so their removal is the next task, and no fault. */
+    private static Outcome toPlannedTask(Outcome.NeedsOperator objection) {
+        return new Outcome.NeedsOperator(
+                KafkaCode.GROUPS_NOT_READY,
+                objection.progress(),
+                OperatorRequest.ofAction("Remove the old addresses from the consumers", List.of())
+                        .withObjectionsOf(objection.request()),
+                POLL_INTERVAL);
     }
 
     static Map<String, String> describeActiveGroups(List<GroupState> groups, List<NonConsumerGroup> nonConsumerGroups) {
