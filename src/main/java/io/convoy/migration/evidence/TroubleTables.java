@@ -5,6 +5,7 @@ import io.convoy.common.base.Plurals;
 import io.convoy.migration.execution.notes.Incident;
 import io.convoy.migration.execution.notes.LostNode;
 import io.convoy.migration.execution.notes.Measurement;
+import io.convoy.migration.execution.notes.RecordedWarning;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Step;
@@ -12,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the evidence's tables of what went wrong during a run. A run without trouble has neither. */
+/** Builds the evidence's tables of what went wrong during a run. A run without trouble has none. */
 final class TroubleTables {
 
     private TroubleTables() {}
@@ -37,6 +38,19 @@ final class TroubleTables {
                                     .toList(),
                             List.of(
                                     "Short faults, and errors that only the clients saw. Requests to the named nodes may have failed during each fault.")));
+        }
+        List<RecordedWarning> warnings = RecordedWarning.listIn(notes);
+        if (!warnings.isEmpty()) {
+            tables.add(new Measurement(
+                    "Warnings about clients and data",
+                    warnings.get(0).at(),
+                    "The first warning of each kind that Convoy showed during the run.",
+                    List.of("first shown", "code", "warning"),
+                    warnings.stream()
+                            .map(warning ->
+                                    List.of(DurationText.formatInstant(warning.at()), warning.code(), warning.text()))
+                            .toList(),
+                    List.of("Whether the harm occurred.")));
         }
         List<LostNode> lost = LostNode.listIn(notes);
         if (!lost.isEmpty()) {

@@ -7,6 +7,7 @@ import io.convoy.common.database.KeyedTasksFactory;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.migration.execution.notes.LostNode;
+import io.convoy.migration.execution.notes.LostServers;
 import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.store.JsonNotes;
@@ -118,6 +119,14 @@ class NetworkMonitor {
                 new NetworkDiagnosis(cluster, connectivity).findFaults(),
                 connectivity.isComplete(),
                 clock.instant());
+        if (!LostNode.listIn(notes).isEmpty()) {
+            notes.put(
+                    LostServers.KEY,
+                    new LostServers(observed.servers().stream()
+                            .filter(server -> !connectivity.servers().contains(server))
+                            .map(server -> server.host().name())
+                            .toList()));
+        }
         noteStore.save(run, notes);
     }
 }

@@ -11,12 +11,17 @@ import io.convoy.cli.commands.CliRunner;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.RunId;
 import io.convoy.common.base.StepId;
+import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.migration.execution.notes.CopyHistory;
+import io.convoy.migration.execution.notes.NoteKey;
 import io.convoy.migration.execution.notes.RestoredRecord;
+import io.convoy.migration.execution.run.Attempt;
+import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.JsonNotes;
 import io.convoy.migration.execution.store.NoteStore;
+import io.convoy.migration.execution.store.RunLogLine;
 import io.convoy.migration.execution.store.RunStore;
 import io.convoy.program.scheduling.PretendFleet;
 import io.quarkus.narayana.jta.QuarkusTransaction;
@@ -32,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -66,7 +72,7 @@ class OnCallTest {
                     kind: kafka
                     version: 3.9.2
                     owner: {team: shop, contact: shop@example.com}
-                    labels: {pretend: PT0S, pretend-failure: "<b>disk</b> full", runbook: "https://wiki.invalid/shop"}
+                    labels: {customer: %1$s, pretend: PT0S, pretend-failure: "<b>disk</b> full", runbook: "https://wiki.invalid/shop"}
                     datacenters: [{name: old, provider: lab, region: loopback, racks: [{name: r1, nodes: 3}]}]
                     target: {strategy: pretend}
                 """.formatted(name))
@@ -124,6 +130,12 @@ class OnCallTest {
                 .doesNotContain("<b>disk");
         assertThat(CliRunner.run("logs", name).out()).containsSubsequence("INFO", "WARN", "NEEDS_ATTENTION");
         assertThat(CliRunner.run("logs", name, "--copy-rates").out()).contains("4096");
+        assertThat(get("/ui/runs/" + id).asString()).contains("<code>STEP_FAILED</code>");
+        assertThat(get("/api/v1/runs/" + id).<Map<String, String>>path("conditions[0]"))
+                .containsEntry("code", "STEP_FAILED")
+                .containsKeys("subject", "text", "remedy");
+        assertThat(get("/api/v1/clusters/" + name + "/explain").<String>path("triage.dataAtRisk.verdict"))
+                .isEqualTo("UNKNOWN");
         assertThat(get("/api/v1/today").<String>path("items[0].remedy")).isEqualTo("RETRY_STEP");
         String log = "/api/v1/runs/" + id + "/log";
         assertThat(get(log + "?after=" + get(log + "?limit=1").path("next")).<List<Boolean>>path("items.warning"))
@@ -175,6 +187,81 @@ class OnCallTest {
         await().atMost(PATIENCE)
                 .until(() -> fleet.findRunState(new ClusterName(name)).equals(Optional.of(new RunState.RolledBack())));
         assertThat(RestoredRecord.awaitsComparison(notes.open(id))).isFalse();
+    }
+
+    @Test
+    void noResponseToATenantHasTheReasonOfAWiderHold() {
+        String marker = "outage-at-rival";
+        storeAsEarlierReleasesDid("Held (program) by ann: " + marker);
+        String token = TokensForTests.createToken("night", "operator@tenant:" + name);
+        given().contentType(ContentType.JSON)
+                .body(Map.of("reason", marker))
+                .put("/api/v1/holds/program")
+                .then()
+                .statusCode(200);
+        try {
+            retryAs("operator").then().statusCode(200);
+            await().atMost(PATIENCE).until(() -> get("/api/v1/runs/" + id)
+                    .path("conditions.text")
+                    .toString()
+                    .contains(marker));
+
+            assertThat(TokensForTests.withToken(token).get("/api/v1/runs/" + id).<List<String>>path("conditions.code"))
+                    .contains("HELD");
+            assertThat(listPathsOfRun())
+                    .hasSizeGreaterThan(30)
+                    .filteredOn(path ->
+                            TokensForTests.withToken(token).get(path).asString().contains(marker))
+                    .isEmpty();
+        } finally {
+            given().delete("/api/v1/holds/program");
+        }
+    }
+
+    private void storeAsEarlierReleasesDid(String hold) {
+        QuarkusTransaction.requiringNew().run(() -> {
+            Attempt attempt = runs.listAttempts(id).get(0);
+            Instant at = attempt.startedAt();
+            runs.saveAttempt(
+                    id,
+                    attempt.withProgress(Progress.unmeasured(hold), at)
+                            .withResult(Attempt.Result.DONE, List.of("Last seen: " + hold), at));
+            runs.appendLog(new RunLogLine(at, new ClusterName(name), id, attempt.step(), false, hold));
+            JsonNotes opened = notes.open(id);
+            opened.put(
+                    new NoteKey<>("application/status/shop", ApplicationStatus.class),
+                    new ApplicationStatus(
+                            "shop",
+                            attempt.step().value(),
+                            attempt.direction(),
+                            ApplicationStatus.State.ACCEPTED,
+                            at,
+                            0,
+                            Optional.empty(),
+                            hold,
+                            Optional.empty()));
+            notes.save(id, opened);
+        });
+    }
+
+    /** Lists the run's pages, and every GET of the API that needs no other id than the run's or the cluster's. */
+    private List<String> listPathsOfRun() {
+        Map<String, Map<String, Object>> routes = get("/q/openapi?format=json").path("paths");
+        return Stream.concat(
+                        routes.entrySet().stream()
+                                .filter(route -> route.getValue().containsKey("get")
+                                        && !route.getValue().toString().contains("text/event-stream"))
+                                .map(Map.Entry::getKey),
+                        Stream.of(
+                                "/ui",
+                                "/ui/runs",
+                                "/ui/runs/{id}",
+                                "/ui/runs/{id}/replay",
+                                "/ui/clusters/{name}",
+                                "/ui/applications"))
+                .map(path -> path.replace("{id}", id.toString()).replace("{name}", name))
+                .filter(path -> !path.contains("{"))
+                .toList();
     }
 
     private Response retryAs(String role) {

@@ -38,6 +38,12 @@ public enum MonitorCode implements ConditionCode {
             "Start the nodes",
             "Start the machine and its server. Only if it is gone for good, use `convoy node lost`."),
 
+    NODE_LOST(
+            Effect.WAIT,
+            Concern.UNKNOWN,
+            "Replace the lost node",
+            "Keep the other nodes running until the run has removed this one, or you have replaced it."),
+
     NO_LEADER(
             Effect.WARN,
             Concern.CLIENTS,

@@ -6,6 +6,7 @@ import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.notes.LegacyWindDownNotes;
+import io.convoy.migration.execution.notes.RecordedWarning;
 import io.convoy.migration.execution.notes.StepOverride;
 import io.convoy.migration.execution.notes.Tuning;
 import io.convoy.migration.execution.run.Attempt;
@@ -268,6 +269,7 @@ public class RunLedger {
         if (observation.hasOtherWarningsThan(found)) {
             store.writeState(observed, run.state(), run.changedAt());
         }
+        RecordedWarning.recordNew(observation.notes(), found, now);
         noteStore.save(run.id(), observation.notes());
         recordAuditEvents(run, observation.notes());
     }
@@ -299,6 +301,8 @@ public class RunLedger {
                 settlement.state(),
                 now);
         saveStepMemory(claimedStep, outcome);
+        RecordedWarning.recordNew(
+                claimedStep.notes(), claimedStep.run().conditions().list(), now);
         noteStore.save(claimedStep.run().id(), claimedStep.notes());
         boolean hasWoundDown =
                 settlement.attempt().isOpen() && claimedStep.windDown().mayRestAfter(outcome);

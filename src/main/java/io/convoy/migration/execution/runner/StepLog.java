@@ -1,13 +1,17 @@
 package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.RunId;
+import io.convoy.migration.execution.condition.Condition;
+import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.run.Attempt;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.store.RunLogLine;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +25,7 @@ final class StepLog {
     /** Returns the line for an outcome. A wait gets one only at growing intervals. */
     Optional<RunLogLine> describeOutcome(ClaimedStep claimedStep, Outcome outcome, Instant now) {
         return describe(claimedStep, outcome, now)
+                .map(message -> message + describeCodes(claimedStep, outcome))
                 .map(message -> new RunLogLine(
                         now,
                         claimedStep.run().cluster(),
@@ -28,6 +33,16 @@ final class StepLog {
                         claimedStep.plannedStep().id(),
                         outcome instanceof Outcome.PollFailed || outcome instanceof Outcome.Failed,
                         message));
+    }
+
+    private static String describeCodes(ClaimedStep claimedStep, Outcome outcome) {
+        List<String> codes = Stream.concat(
+                        outcome.conditions().stream(),
+                        claimedStep.run().conditions().listFrom(RunConditions.Source.WATCHERS).stream())
+                .map(Condition::code)
+                .distinct()
+                .toList();
+        return codes.isEmpty() ? "" : " " + codes;
     }
 
     static void writeToServerLog(RunLogLine line) {

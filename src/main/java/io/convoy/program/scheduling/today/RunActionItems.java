@@ -58,10 +58,7 @@ final class RunActionItems {
             return createItem(status, Remedy.ANSWER_GATE, "Answer the question of " + cluster, "answer");
         }
         if (status.request().isPresent()) {
-            String task = status.findCauseOfRequest()
-                    .filter(cause -> status.request().get().title().isEmpty())
-                    .map(cause -> cause.title() + " of " + cluster)
-                    .orElse(status.request().get().describeTask(cluster));
+            String task = status.request().get().describeTask(cluster);
             return switch (status.request().get().need()) {
                 case CORRECTION -> createItem(status, Remedy.REMOVE_OBSTACLE, task, "explain");
                 case ACTION -> createItem(status, Remedy.WORK_ON_NODES, task, "watch");

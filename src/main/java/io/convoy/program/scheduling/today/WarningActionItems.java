@@ -30,13 +30,16 @@ class WarningActionItems implements ActionItemSource {
 
     @Override
     public List<ActionItem> listItems(FleetStatus fleet) {
-        return fleet.activeRuns().stream().flatMap(this::listItemsOf).toList();
+        return fleet.activeRuns().stream()
+                .flatMap(status ->
+                        listItemsOf(status, noteStore.open(status.run().id())))
+                .toList();
     }
 
-    private Stream<ActionItem> listItemsOf(RunStatus status) {
+    static Stream<ActionItem> listItemsOf(RunStatus status, RunNotes notes) {
         Run run = status.run();
         String listedCode = status.findCauseOfRequest().map(Condition::code).orElse("");
-        RunNotes notes = noteStore.open(run.id());
+
         // The same items are shown to every caller who may read the run.
         return VisibleConditions.listReported(run, notes, Condition.Audience.CLUSTER).stream()
                 .filter(condition ->

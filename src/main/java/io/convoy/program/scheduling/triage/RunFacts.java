@@ -4,6 +4,7 @@ import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.MonitorCode;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.condition.ScheduleCode;
+import io.convoy.migration.execution.notes.LostServers;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.notes.Waiver;
@@ -49,6 +50,7 @@ record RunFacts(
                     .toCondition("The run has asked clients to stop, and they are not confirmed as started again.")
                     .withCertainty(Condition.Certainty.OBSERVED));
         }
+        notes.find(LostServers.KEY).map(LostServers::toConditions).ifPresent(found::addAll);
         latency.flatMap(LatencyTrend::findCondition).ifPresent(found::add);
         if (isHeldByCheck
                 && run.conditions().list().stream()

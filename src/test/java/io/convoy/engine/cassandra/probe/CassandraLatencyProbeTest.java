@@ -1,0 +1,31 @@
+package io.convoy.engine.cassandra.probe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.plan.model.CassandraStep;
+import io.convoy.migration.plan.model.ChangePlan;
+import io.convoy.migration.plan.model.SamplePlans;
+import io.convoy.migration.plan.model.Step;
+import io.convoy.migration.plan.model.Undo;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class CassandraLatencyProbeTest {
+
+    @Test
+    void aNewDatacenterCountsOnlyAfterItsFirstComparison() {
+        Step comparison = new CassandraStep.VerifyDatacenter(
+                "new", "old", List.of("shop"), Optional.empty(), Optional.empty(), Optional.empty());
+        ChangePlan plan = SamplePlans.of(
+                SamplePlans.step("010-verify", comparison, Undo.none("It only reads.")),
+                SamplePlans.step("020-verify-again", comparison, Undo.none("It only reads.")));
+
+        assertThat(CassandraLatencyProbe.listUnverifiedDatacenters(new Position(plan, 0, RunState.Direction.FORWARD)))
+                .containsExactly("new");
+        assertThat(CassandraLatencyProbe.listUnverifiedDatacenters(new Position(plan, 1, RunState.Direction.FORWARD)))
+                .isEmpty();
+    }
+}
