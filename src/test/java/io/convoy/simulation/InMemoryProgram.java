@@ -1,5 +1,6 @@
 package io.convoy.simulation;
 
+import io.convoy.Stubs;
 import io.convoy.audit.log.AuditLog;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
@@ -8,6 +9,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.inventory.store.MigratedClusterStore;
 import io.convoy.inventory.store.StoredCluster;
+import io.convoy.migration.execution.latency.LatencyStore;
 import io.convoy.migration.execution.store.AmendmentStore;
 import io.convoy.migration.execution.store.RunPlanSource;
 import io.convoy.program.rules.admission.ClusterProgress;
@@ -22,6 +24,7 @@ import io.convoy.program.rules.selection.DurationModel;
 import io.convoy.program.rules.selection.SchedulingSubject;
 import io.convoy.program.rules.windows.OpenTimes;
 import io.convoy.program.scheduling.admission.RosterCache;
+import io.convoy.program.scheduling.admission.StartCondition;
 import io.convoy.program.scheduling.store.HoldStore;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -50,6 +53,9 @@ final class InMemoryProgram {
         beans.put(InMemoryProgram.class, this);
         InMemoryAmendments amendments = new InMemoryAmendments();
         beans.standIn(AmendmentStore.class, amendments);
+        beans.standIn(LatencyStore.class, new HealthyLatencies());
+        // The program has no readiness controls.
+        beans.put(StartCondition.class, Stubs.create(StartCondition.class, (method, arguments) -> Optional.empty()));
         beans.put(RunPlanSource.class, run -> amendments.findPlan(run).orElseGet(() -> Objects.requireNonNull(world)
                 .plan()));
         Stream.of(

@@ -35,6 +35,7 @@ public final class OnVirtualTime implements InvocationInterceptor {
                     "io/convoy/engine/k8ssandra/client/PodHttpClient.send",
                     "io/convoy/engine/k8ssandra/simulation/SimulatedManagementApi"),
             Map.entry("java/lang/System.nanoTime", TIME),
+            Map.entry("java/util/concurrent/Executors.newCachedThreadPool", TIME),
             Map.entry("java/lang/System.currentTimeMillis", TIME),
             Map.entry("java/lang/Thread.sleep", TIME),
             Map.entry("java/util/Set.copyOf", STAND_INS),

@@ -33,6 +33,7 @@ import java.util.Optional;
 public final class SimulatedConvoy {
 
     public static final Actor OPERATOR = new Actor("operator");
+    public static final String HOLD_REASON = "outage at another tenant";
 
     private static final Duration LEASE_INTERVAL = Duration.ofMinutes(5);
     private static final Duration SERVERS_LEASE_INTERVAL = Duration.ofSeconds(3);
@@ -132,7 +133,7 @@ public final class SimulatedConvoy {
         Instant now = VirtualTime.now();
         get(HoldStore.class)
                 .save(new Hold(
-                        new HoldScope("program"), "incident", Optional.of(now.plus(time)), OPERATOR.name(), now));
+                        new HoldScope("program"), HOLD_REASON, Optional.of(now.plus(time)), OPERATOR.name(), now));
     }
 
     /** Kills the server between two polls. */

@@ -12,6 +12,7 @@ import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -82,6 +83,14 @@ public final class VirtualTime {
     /** Lets time pass within a call. Events that become due wait until the poll has ended. */
     public static void spend(Duration time) {
         nanos += time.toNanos();
+    }
+
+    public static ExecutorService newCachedThreadPool() {
+        return EXECUTOR;
+    }
+
+    public static ExecutorService newCachedThreadPool(ThreadFactory threads) {
+        return EXECUTOR;
     }
 
     public static <T> T join(CompletableFuture<T> future) {

@@ -13,7 +13,11 @@ public enum Invariant {
     /** When the faults end, the run ends, or names a remedy that works. */
     LIVENESS,
     /** A move without faults needs only answers. */
-    AUTONOMY;
+    AUTONOMY,
+    /** Triage never denies harm that the servers have shown for two minutes. */
+    TRIAGE,
+    /** A move without faults records no incident, and shows only its gates in {@code today}. */
+    QUIET;
 
     /** Describes a breach. The symptom is a stable name, by which the shrinker recognises the same failure. */
     public Violation violated(String symptom, String detail) {

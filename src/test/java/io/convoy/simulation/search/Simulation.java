@@ -54,6 +54,7 @@ final class Simulation {
     private final List<List<Fault>> faults;
     private final OnCallOperator operator;
     private final Trace trace;
+    private final OnCallInvariants onCall;
     private final Set<String> reachedSteps = new HashSet<>();
     private String step = "";
     private Instant steppedAt = VirtualTime.now();
@@ -74,6 +75,7 @@ final class Simulation {
                 .toList();
         this.operator = new OnCallOperator(convoy, world);
         this.trace = convoy.get(Trace.class);
+        this.onCall = new OnCallInvariants(world, convoy);
     }
 
     static Result run(Scenario scenario) {
@@ -128,6 +130,7 @@ final class Simulation {
                 trace.record(step + " " + convoy.state().word() + " "
                         + convoy.state().reason());
                 world.checkInvariants(convoy.isUp());
+                onCall.observe();
             });
             if (!convoy.state().isFinal() && position.isSameAs(convoy.position())) {
                 checkProgress(polls);
@@ -165,6 +168,7 @@ final class Simulation {
         hasHadFault = true;
         trace.record("FAULT " + event);
         findFault(event).action().accept(event.arguments());
+        onCall.noticeFault();
         move.wakeUp();
         VirtualTime.schedule(end, move::wakeUp);
     }

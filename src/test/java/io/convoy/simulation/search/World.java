@@ -7,6 +7,7 @@ import io.convoy.simulation.LongMoveWorld;
 import io.convoy.simulation.SimulatedConvoy;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** A simulated cluster with its clients, its faults and its invariants. It judges its own state, never Convoy's notes. */
 public interface World extends LongMoveWorld {
@@ -40,6 +41,14 @@ public interface World extends LongMoveWorld {
 
     /** Throws a {@link Violation} if an invariant is broken. It is called after every event and poll, so it must be cheap. */
     void checkInvariants(boolean isConvoyUp);
+
+    /** Returns whether an option builds in a fault, such as a firewall, that Convoy is right to report. */
+    default boolean hasBuiltInFault() {
+        return false;
+    }
+
+    /** Lists what harms clients or data now. It is called after every poll and fault. */
+    Stream<Harm> listHarms();
 
     /** Checks what must hold once the run has ended and its leases have had time to be restored. */
     void checkEnd(RunState end);

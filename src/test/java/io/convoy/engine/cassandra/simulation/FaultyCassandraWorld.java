@@ -10,6 +10,7 @@ import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Choice;
 import io.convoy.simulation.search.Fault;
+import io.convoy.simulation.search.Harm;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The world in which the simulator searches moves to a new datacenter. */
 final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
@@ -128,6 +130,23 @@ final class FaultyCassandraWorld extends BusyCassandraWorld implements World {
     public void checkInvariants(boolean isConvoyUp) {
         checkDataAndNodes();
         clusterInvariants.checkFreeze(isConvoyUp);
+    }
+
+    @Override
+    public Stream<Harm> listHarms() {
+        ServerRing servers = simulated.ring;
+        List<Server> replicas = servers.members.stream()
+                .filter(server -> servers.replicationOf("data1").replicasIn(server.datacenter) > 0)
+                .toList();
+        return Stream.concat(
+                replicas.stream()
+                        .filter(server -> !server.isUp
+                                || replicas.stream().anyMatch(peer -> peer.isUp && !servers.canReach(peer, server)))
+                        .map(server -> Harm.toServers(server + " is down or cut off")),
+                simulated.clients.listApplications().stream()
+                        .filter(application -> !application.isRunning)
+                        .map(application ->
+                                Harm.toClients("the clients of " + application.datacenter + " are stopped")));
     }
 
     @Override

@@ -50,6 +50,13 @@ record SystemTables(SimulatedCluster cluster, Server server) {
                 cluster.hints
                         .listTargetsOf(server)
                         .map(target -> Map.of("address", "/" + target, "dc", target.datacenter));
+            case "system_views.internode_outbound" ->
+                ring.members.stream()
+                        .map(peer -> Map.of(
+                                "address",
+                                InetAddresses.forString(peer.address),
+                                "active_connections",
+                                ring.canReach(server, peer) ? 1L : 0L));
             case "system_views.streaming" -> server.rebuilds.stream().map(this::describeRebuild);
             case "system_views.repairs" ->
                 cluster.repairs

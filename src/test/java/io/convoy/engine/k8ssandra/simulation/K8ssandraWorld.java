@@ -14,6 +14,7 @@ import io.convoy.simulation.Beans;
 import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.search.ConvoyFaults;
 import io.convoy.simulation.search.Fault;
+import io.convoy.simulation.search.Harm;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,6 +120,11 @@ final class K8ssandraWorld implements World {
     public void checkInvariants(boolean isConvoyUp) {
         invariants.check(server.orElseThrow().state());
         cassandra.checkInvariants(isConvoyUp);
+    }
+
+    @Override
+    public Stream<Harm> listHarms() {
+        return cassandra.listHarms();
     }
 
     @Override

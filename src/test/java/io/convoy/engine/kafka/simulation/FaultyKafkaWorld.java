@@ -15,6 +15,7 @@ import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Fault;
+import io.convoy.simulation.search.Harm;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /** A small shared cluster with records, clients, faults and invariants, for the simulator's search. */
 final class FaultyKafkaWorld implements World {
@@ -182,6 +184,22 @@ final class FaultyKafkaWorld implements World {
     @Override
     public void checkInvariants(boolean isConvoyUp) {
         invariants.check();
+    }
+
+    @Override
+    public boolean hasBuiltInFault() {
+        return clients.all.stream().anyMatch(client -> !client.reachesNewBrokers);
+    }
+
+    @Override
+    public Stream<Harm> listHarms() {
+        return kafka.listPartitions()
+                .flatMap(partition -> partition.replicas.stream()
+                        .filter(broker ->
+                                !partition.adding.contains(broker) && !kafka.areConnected(partition.leader, broker)))
+                .distinct()
+                .map(broker ->
+                        Harm.toServers("a replica on broker " + broker + " is down, or has no leader to follow"));
     }
 
     @Override

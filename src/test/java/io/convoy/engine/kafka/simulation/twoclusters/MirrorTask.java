@@ -92,6 +92,16 @@ final class MirrorTask {
         return hasCopied;
     }
 
+    boolean hasBacklog() {
+        return source.listLogs().stream().anyMatch(log -> {
+            long position = positions.getOrDefault(log.id, log.end);
+            long limit = log.findLimit(IsolationLevel.READ_COMMITTED);
+            return log.isInRange(position)
+                    && position < limit
+                    && !log.read(position, limit, IsolationLevel.READ_COMMITTED).isEmpty();
+        });
+    }
+
     void endTransaction() {
         destination.listLogs().forEach(log -> log.endTransaction(producerId));
     }

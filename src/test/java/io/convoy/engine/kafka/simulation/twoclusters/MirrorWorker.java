@@ -51,6 +51,11 @@ final class MirrorWorker {
         }
     }
 
+    /** Returns whether a worker that should run has stopped copying, although the source has records for it. */
+    boolean isStalled() {
+        return task != null && findMachine().isPresent() && !canCopy() && source.isAvailable() && task.hasBacklog();
+    }
+
     /** Kills the process in the middle of a transaction. */
     void crash() {
         abortBatch();

@@ -28,6 +28,7 @@ import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.StandIns;
 import io.convoy.simulation.VirtualTime;
 import io.convoy.simulation.search.Fault;
+import io.convoy.simulation.search.Harm;
 import io.convoy.simulation.search.World;
 import java.time.Duration;
 import java.util.List;
@@ -187,6 +188,17 @@ final class TwoKafkaWorld implements World {
     public void checkInvariants(boolean isConvoyUp) {
         records.throwIfBroken();
         protection.throwIfBroken();
+    }
+
+    /** The simulated worker copies nothing during its lag, so a long lag is a stall. */
+    @Override
+    public boolean hasBuiltInFault() {
+        return estate.options.isMirrored() && estate.options.mirrorLag().toMinutes() > 0;
+    }
+
+    @Override
+    public Stream<Harm> listHarms() {
+        return estate.clients.stream().flatMap(client -> new ClientHarms(estate, client).list());
     }
 
     @Override
