@@ -15,7 +15,7 @@ import java.util.TreeSet;
  */
 record CopyTrust(VerifyDatacenter step, ComparisonScope scope, StepContext context) {
 
-    private static final NoteKey<ComparedKeyspaces> KEY = new NoteKey<>("compared-keyspaces", ComparedKeyspaces.class);
+    static final NoteKey<ComparedKeyspaces> KEY = new NoteKey<>("compared-keyspaces", ComparedKeyspaces.class);
 
     record ComparedKeyspaces(Set<String> names) {}
 

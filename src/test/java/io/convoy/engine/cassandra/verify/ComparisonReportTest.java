@@ -71,6 +71,9 @@ class ComparisonReportTest {
         assertThat(report(down).listUncomparableTables())
                 .extracting(StepObjection::name)
                 .containsExactly("table:shop.orders@-5:17");
+        assertThat(report(down).listUncomparableTables().get(0).findWider())
+                .map(StepObjection::name)
+                .contains("table:shop.orders");
     }
 
     @Test

@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +118,19 @@ class PartitionReconcilerTest {
         Ring members = Ring.of(nodes);
         UnprovenRanges.observe(
                 notes, NodeHintCounts.takeSnapshot(nodes, members.addresses(), NOON, connections.executor()), members);
+    }
+
+    @Test
+    void aCounterThatMayBeAheadOnTheNewSideReachesTheOldOneOnlyAfterAPassedComparison() {
+        ring.hasCounters = true;
+        connections.reconnect(ring, ring.newNode, ReadFaults.none());
+        ComparisonMemory start = memory.get().orElseThrow();
+        assertThat(pollAndListRepairedDatacenters(NOON)).containsExactly(OLD, NEW);
+
+        ring.repairs.clear();
+        memory.set(start);
+        notes.put(CopyTrust.KEY.child(NEW), new CopyTrust.ComparedKeyspaces(Set.of("shop")));
+        assertThat(pollAndListRepairedDatacenters(NOON)).containsExactly("dc_new,dc_old");
     }
 
     private List<String> pollAndListRepairedDatacenters(Instant now) {
