@@ -19,6 +19,9 @@ final class CallSizer {
     /** A shorter call consists mostly of overhead, so it can only show that the rate is higher than assumed. */
     private static final Duration SHORTEST_MEASUREMENT = Duration.ofSeconds(5);
 
+    /** No call is sized below what streams in the shortest measurement at the initial rate, or below this if that is less. */
+    private static final long MIN_CALL_BYTES = 64L << 20;
+
     private static final long DEFAULT_SOURCE_RATE =
             WorkRates.DEFAULT.streamingRate().bytes();
 
@@ -33,17 +36,19 @@ final class CallSizer {
      * @param sourceRate the bytes per second that the plan allows each source
      */
     synchronized long sizeNextCall(String target, Duration callTime, Optional<Long> sourceRate, Instant now) {
-        double rate = ratesByNode.getOrDefault(
-                target, (double) sourceRate.orElse(DEFAULT_SOURCE_RATE) / INITIAL_RATE_DIVISOR);
+        double initialRate = (double) sourceRate.orElse(DEFAULT_SOURCE_RATE) / INITIAL_RATE_DIVISOR;
+        double minBytes = Math.min(MIN_CALL_BYTES, initialRate * SHORTEST_MEASUREMENT.toSeconds());
+        double rate = ratesByNode.getOrDefault(target, initialRate);
         StartedCall previous = startedByNode.remove(target);
         if (previous != null && previous.bytes() > 0) {
             Duration elapsed = Duration.between(previous.startedAt(), now);
-            rate = elapsed.compareTo(SHORTEST_MEASUREMENT) < 0
-                    ? Math.max(rate, previous.bytes() / SHORTEST_MEASUREMENT.toSeconds())
-                    : previous.bytes() * 1000 / elapsed.toMillis();
+            double measuredRate =
+                    previous.bytes() * 1000 / Math.max(elapsed.toMillis(), SHORTEST_MEASUREMENT.toMillis());
+            boolean isMostlyOverhead = elapsed.compareTo(SHORTEST_MEASUREMENT) < 0 || previous.bytes() < minBytes;
+            rate = isMostlyOverhead ? Math.max(rate, measuredRate) : measuredRate;
             ratesByNode.put(target, rate);
         }
-        return Math.max(1, (long) (rate * callTime.toMillis() / 1000));
+        return Math.max(1, (long) Math.max(minBytes, rate * callTime.toMillis() / 1000));
     }
 
     synchronized void recordStart(String target, double bytes, Instant now) {

@@ -88,6 +88,7 @@ final class NodeRebuildRunner {
 
     private NodeRebuildReport runCalls(Supplier<Optional<RebuildCall>> nextCall, Instant now, long deadline) {
         boolean failureRechecked = false;
+        boolean hasStartedCall = false;
         while (true) {
             // Check whether the JMX rebuild call has returned before reading the node's streams. This order guarantees
             // that, if the call has returned, the streams already reflect its result.
@@ -97,12 +98,14 @@ final class NodeRebuildRunner {
             List<StreamPlan> runningStreams =
                     rebuildStreams.stream().filter(StreamPlan::isRunning).toList();
             if (currentCall.isEmpty()) {
-                currentCall = runningStreams.isEmpty() && !isPast(deadline)
+                // Slow reads may use up the budget, so the first call starts regardless of it.
+                currentCall = runningStreams.isEmpty() && (!hasStartedCall || !isPast(deadline))
                         ? nextCall.get().map(call -> startCall(call, now))
                         : Optional.empty();
                 if (currentCall.isEmpty()) {
                     return new NodeRebuildReport(currentCall, completedCalls, runningStreams, Optional.empty());
                 }
+                hasStartedCall = true;
                 continue;
             }
             OpenRebuildCall activeCall = currentCall.get();

@@ -66,7 +66,14 @@ record RebuildPollResult(
                 .orElse(progressWithBacklog);
     }
 
+    /** A node that has ended a call without starting another is not left idle. */
     private Duration nextPollDelay() {
+        if (reports.results().values().stream()
+                .anyMatch(report -> !report.completedCalls().isEmpty()
+                        && report.openCall().isEmpty()
+                        && report.failure().isEmpty())) {
+            return Duration.ZERO;
+        }
         boolean anyCallCompleted = reports.results().values().stream()
                 .anyMatch(report -> !report.completedCalls().isEmpty());
         return (anyCallCompleted ? POLL_INTERVAL : POLL_INTERVAL.multipliedBy(2))

@@ -32,6 +32,20 @@ class CallSizerTest {
         assertThat(sizeCall("b", 3_600)).isEqualTo(100 * 60);
     }
 
+    @Test
+    void theOverheadOfASmallKeyspaceDoesNotShrinkTheNextCall() {
+        sizer.recordStart("a", 10, START);
+
+        assertThat(sizeCall("a", 20)).isEqualTo(100 * 60);
+    }
+
+    @Test
+    void aSlowNodeStillGetsTheMinimumSize() {
+        sizer.recordStart("a", 600, START);
+
+        assertThat(sizeCall("a", 600)).isEqualTo(100 * 5);
+    }
+
     private long sizeCall(String node, int second) {
         return sizer.sizeNextCall(node, Duration.ofMinutes(1), Optional.of(400L), START.plusSeconds(second));
     }
