@@ -40,7 +40,7 @@ import java.util.TreeMap;
  * <li>Every other node must answer and see the node down.
  * <li>The remaining replicas must have every write that a quorum acknowledged, and still form a quorum. Otherwise the node stays in the ring, where the guards name the possible loss.
  * <li>{@code removenode} fills each new replica from only one old replica, and succeeds even if that stream fails.
- * Those keyspaces are therefore repaired before a quorum of the datacenter is trusted again.
+ * The {@link MovedRanges} are therefore repaired before a quorum of the datacenter is trusted again.
  * </ol>
  */
 @Singleton
@@ -94,6 +94,7 @@ final class LostNodeRemoval implements StepPreparation {
                                 .filter(other -> !lost.contains(other))
                                 .map(Peer::address)
                                 .toList(),
+                        keyspaces,
                         context);
             }
         }
@@ -144,7 +145,8 @@ final class LostNodeRemoval implements StepPreparation {
         return Optional.of(toRepair);
     }
 
-    private Optional<Outcome> remove(LostMember member, List<String> others, StepContext context) {
+    private Optional<Outcome> remove(
+            LostMember member, List<String> others, Map<String, Replication> keyspaces, StepContext context) {
         ClusterConnections cluster = connections.forCluster(context.cluster());
         NodeResponses<List<String>> views = NodeResponses.queryAll(
                 others, address -> cluster.storageService(address).liveNodes(), connections.executor());
@@ -160,6 +162,10 @@ final class LostNodeRemoval implements StepPreparation {
                     POLL_INTERVAL));
         }
         if (!LostMember.listIn(context.notes()).contains(member)) {
+            context.notes()
+                    .put(
+                            MovedRanges.KEY.child(member.address()),
+                            MovedRanges.read(member, keyspaces, cluster.storageService(others.get(0))::readRanges));
             member.saveTo(context.notes());
             context.notes().remove(REPAIR_NOTE);
             return Optional.of(Outcome.waiting(
@@ -191,9 +197,14 @@ final class LostNodeRemoval implements StepPreparation {
 
     private Outcome repairNext(LostMember member, Map<String, Replication> keyspaces, StepContext context) {
         String keyspace = member.keyspacesToRepair().get(0);
+        MovedRanges moved =
+                context.notes().find(MovedRanges.KEY.child(member.address())).orElse(new MovedRanges(Map.of()));
         Outcome outcome = Optional.ofNullable(keyspaces.get(keyspace))
                 .map(replication -> NestedStep.poll(
-                        repairs, planRepair(keyspace, replication, member.datacenter()), context, REPAIR_NOTE))
+                        repairs.restrictTo(moved.select(replication.replicasIn(member.datacenter()))),
+                        planRepair(keyspace, replication, member.datacenter()),
+                        context,
+                        REPAIR_NOTE))
                 .orElseGet(Outcome::done);
         if (!(outcome instanceof Outcome.Done)) {
             return outcome;

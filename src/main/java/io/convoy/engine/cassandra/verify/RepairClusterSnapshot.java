@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -91,19 +92,25 @@ record RepairClusterSnapshot(
      * object that tracks their progress.
      *
      * @param coordinators the nodes that may coordinate the commands, from one or all of the datacenters
+     * @param isSelected the ranges to cover, which must be the same for all users of the command cache
      * @param previousRepair the progress that the previous poll stored
      */
     RepairLedger createLedger(
             Keyspace keyspace,
             List<String> datacenters,
             Set<String> coordinators,
+            Predicate<TokenRange> isSelected,
             Optional<KeyspaceRepairProgress> previousRepair) {
-        return createLedger(
-                new LedgerPlanner(
-                        this, keyspace, addressesIn(datacenters), coordinators, PartSelection.ALL, Optional.empty()),
-                keyspace.tables().size(),
-                () -> 1,
-                previousRepair);
+        String queriedNode = selectLiveNode(coordinators);
+        TokenRangeCache.CachedRanges cachedRanges = readAgreedRanges(keyspace, queriedNode);
+        return new LedgerPlanner(
+                        this, keyspace, addressesIn(datacenters), coordinators, PartSelection.ALL, Optional.empty())
+                .plan(
+                        cachedRanges.ranges().stream()
+                                .filter(owned -> isSelected.test(owned.range()))
+                                .toList(),
+                        () -> estimateRepairSize(keyspace.tables().size(), cachedRanges, queriedNode),
+                        previousRepair);
     }
 
     /** Reads the ranges for a planner, and returns its ledger for commands that cover this number of tables, with this share of the data. */

@@ -5,6 +5,7 @@ import io.convoy.engine.cassandra.baseline.NodeHintCounts;
 import io.convoy.engine.cassandra.baseline.RepairBaseline;
 import io.convoy.engine.cassandra.connection.CassandraConnections;
 import io.convoy.engine.cassandra.model.Keyspace;
+import io.convoy.engine.cassandra.model.TokenRange;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StepContext;
@@ -12,11 +13,13 @@ import io.convoy.migration.execution.run.StepHandler;
 import io.convoy.migration.execution.run.StepMemory;
 import io.convoy.migration.plan.model.CassandraStep.RepairKeyspace;
 import io.convoy.migration.plan.model.Replication;
+import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Runs a full repair of every range of a keyspace between the replicas in the step's datacenters. The repair is split
@@ -32,15 +35,27 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
     private static final Duration DOWN_NODE_POLL_INTERVAL = Duration.ofSeconds(5);
 
     private final CassandraConnections connections;
+    private final Predicate<TokenRange> isSelected;
     private final RepairCommandCache commandCache = new RepairCommandCache();
 
+    @Inject
     public RepairKeyspaceHandler(CassandraConnections connections) {
+        this(connections, range -> true);
+    }
+
+    private RepairKeyspaceHandler(CassandraConnections connections, Predicate<TokenRange> isSelected) {
+        this.isSelected = isSelected;
         this.connections = connections;
     }
 
     @Override
     public Outcome advance(RepairKeyspace step, StepContext context, StepMemory<KeyspaceRepairProgress> memory) {
         return advance(step, List.of(), context, memory);
+    }
+
+    /** Returns a handler for one poll that repairs only these ranges. They must be the same for as long as it has memory. */
+    public StepHandler<RepairKeyspace, KeyspaceRepairProgress> restrictTo(Predicate<TokenRange> ranges) {
+        return new RepairKeyspaceHandler(connections, ranges);
     }
 
     /** Advances the repair of the given tables only; an empty list means all tables. */
@@ -65,7 +80,8 @@ public final class RepairKeyspaceHandler implements StepHandler<RepairKeyspace, 
         }
         Set<String> coordinators =
                 snapshot.addressesIn(step.coordinator().map(List::of).orElse(datacenters));
-        RepairLedger ledger = snapshot.createLedger(keyspace.get(), datacenters, coordinators, memory.get());
+        RepairLedger ledger =
+                snapshot.createLedger(keyspace.get(), datacenters, coordinators, isSelected, memory.get());
         boolean recordsBaseline =
                 tables.isEmpty() && keyspace.get().replication().strategy().equals(Replication.SIMPLE);
         if (recordsBaseline && memory.get().isEmpty()) {
