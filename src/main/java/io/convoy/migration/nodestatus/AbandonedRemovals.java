@@ -1,6 +1,7 @@
 package io.convoy.migration.nodestatus;
 
 import io.convoy.inventory.model.Cluster;
+import io.convoy.inventory.model.ClusterKind;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.RunStore;
 import jakarta.enterprise.context.ApplicationScoped;
@@ -19,7 +20,9 @@ class AbandonedRemovals {
 
     /** Asks the cluster, because the record of a restored run does not show how far it went. */
     Optional<String> findSchemaObstacle(Cluster cluster, StatusProbe probe) {
-        return isAbandoned(cluster) ? probe.findUnfinishedRemoval(cluster) : Optional.empty();
+        return (cluster.kind() == ClusterKind.CASSANDRA && !probe.isSimulation() && isAbandoned(cluster))
+                ? probe.findUnfinishedRemoval(cluster)
+                : Optional.empty();
     }
 
     @Transactional
