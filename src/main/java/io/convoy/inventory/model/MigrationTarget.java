@@ -54,7 +54,10 @@ public record MigrationTarget(
     /** The placeholder strategy that lets Convoy choose a strategy after it has inspected the Kafka cluster. */
     public static final String PROPOSED_KAFKA = "kafka-proposed";
 
-    private static final Duration DEFAULT_LONGEST_FREEZE = Duration.ofHours(2);
+    /** The lowest value of the longest freeze and of the longest downtime. */
+    public static final Duration SHORTEST_BOUND = Duration.ofSeconds(30);
+
+    public static final Duration DEFAULT_LONGEST_FREEZE = Duration.ofHours(2);
 
     public MigrationTarget {
         ValueSyntax.requireIdentifier(strategy);

@@ -83,6 +83,29 @@ class TuneCommandTest {
     }
 
     @Test
+    void theLongestFreezeChangesApartFromTheRate() {
+        put(Map.of("throttle", "5MiB", "longestFreeze", "3h"))
+                .then()
+                .statusCode(200)
+                .body("longestFreeze", equalTo("PT3H"));
+        assertThat(CliRunner.run("tune", cluster, "--longest-freeze", "30m").out())
+                .contains("5MiB", "30 min");
+        given().header("Sec-Fetch-Site", "same-origin")
+                .redirects()
+                .follow(false)
+                .formParams("longestFreeze", "45m", "reason", "few jobs")
+                .post("/ui" + run + "/tune")
+                .then()
+                .statusCode(303);
+        for (String time : List.of("", "soon", "29s", "-1h", "9999d", "9".repeat(40) + "h")) {
+            put(Map.of("longestFreeze", time)).then().statusCode(422);
+        }
+        put(Map.of("throttle", "fast", "longestFreeze", "1h")).then().statusCode(422);
+
+        assertThat(given().get("/ui" + run).asString()).contains("Now: 45 min", "5MiB a second");
+    }
+
+    @Test
     void anInvalidRateOrAnEndedRunIsRefused() {
         for (Object rate : List.of("", "fast", "50MB", 0, -1, 50, 1.5, "9PiB", "9".repeat(40), List.of(1), true)) {
             assertThat(put(Map.of("throttle", rate))

@@ -3,6 +3,7 @@ package io.convoy.engine.cassandra.rebuild;
 import io.convoy.engine.cassandra.model.OwnedRange;
 import io.convoy.engine.cassandra.preflight.WorkRates;
 import io.convoy.migration.execution.notes.NoteKey;
+import io.convoy.migration.execution.notes.TunedFreeze;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.RebuildDatacenter;
 import java.util.List;
@@ -37,7 +38,11 @@ record RangeSplit(int sectors) {
                     .orElse(WorkRates.DEFAULT.streamingRate().bytes());
             long pieceBytes = Math.max(
                     MIN_PIECE_BYTES,
-                    rate / PIECES_PER_FREEZE * step.longestFreeze().get().toSeconds());
+                    rate
+                            / PIECES_PER_FREEZE
+                            * TunedFreeze.findIn(context.notes())
+                                    .orElse(step.longestFreeze().get())
+                                    .toSeconds());
             RangeSplit split =
                     new RangeSplit((int) Math.min(MAX_SECTORS, 1 + largestKeyspaceBytes.getAsDouble() / pieceBytes));
             context.notes().put(key, split);

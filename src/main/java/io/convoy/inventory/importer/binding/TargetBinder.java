@@ -77,8 +77,6 @@ final class TargetBinder {
      */
     private static final Duration MIN_QUIET_PERIOD = Duration.ofSeconds(10);
 
-    private static final Duration SHORTEST_BOUND = Duration.ofSeconds(30);
-
     private final ProblemCollector problems;
     private final DatacenterBinder datacenterBinder;
 
@@ -174,7 +172,7 @@ final class TargetBinder {
                 throw new IllegalArgumentException(
                         "'" + key + "' is for cassandra clusters, and this one is of kind kafka");
             }
-            return ValueSyntax.parseDuration(text, SHORTEST_BOUND);
+            return ValueSyntax.parseDuration(text, MigrationTarget.SHORTEST_BOUND);
         });
     }
 

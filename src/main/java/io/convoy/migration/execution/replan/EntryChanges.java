@@ -47,8 +47,8 @@ public final class EntryChanges {
         return fields.isEmpty()
                 ? Optional.empty()
                 : Optional.of("an amendment cannot change " + Texts.abbreviateList(fields, 5)
-                        + (fields.contains("target.throttle")
-                                ? " (convoy tune changes the rate of a running move)"
+                        + ((fields.contains("target.throttle") || fields.contains("target.longestFreeze"))
+                                ? " (convoy tune changes the rate and the longest freeze of a running move)"
                                 : ""));
     }
 

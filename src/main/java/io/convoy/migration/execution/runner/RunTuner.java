@@ -2,10 +2,13 @@ package io.convoy.migration.execution.runner;
 
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.ByteSize;
+import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Refusal;
 import io.convoy.common.base.RunId;
+import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.inventory.model.SimulatedClusters;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.notes.TunedFreeze;
 import io.convoy.migration.execution.notes.Tuning;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.store.JsonNotes;
@@ -17,13 +20,15 @@ import io.convoy.migration.plan.model.StepTrait;
 import jakarta.enterprise.context.ApplicationScoped;
 import jakarta.transaction.Transactional;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Changes the throttle of a run without changing its plan. The steps apply it in their next poll, under the same
- * leases as the planned throttle.
+ * Changes the throttle or the longest freeze of a run without changing its plan. The steps apply them in their next poll,
+ * a throttle under the same
+ * leases as the planned one.
  */
 @ApplicationScoped
 public class RunTuner {
@@ -57,8 +62,10 @@ public class RunTuner {
      *
      * @param throttle empty if only the nodes' own limits apply
      * @param source {@code operator}, {@code window} or {@code plan}
+     * @param longestFreeze empty if the run freezes no schema
      */
-    public record RunThrottle(Optional<Long> throttle, String source, Optional<Long> planned) {
+    public record RunThrottle(
+            Optional<Long> throttle, String source, Optional<Long> planned, Optional<Duration> longestFreeze) {
 
         public String describe() {
             return throttle.map(rate -> new ByteSize(rate) + " a second per node, set by the " + source)
@@ -118,15 +125,59 @@ public class RunTuner {
         return after;
     }
 
+    /** Replaces the plan's longest freeze for the rest of the run. */
+    @Transactional
+    public RunThrottle tuneFreeze(RunId id, Duration longestFreeze, String reason, Actor actor) {
+        Run run = commands.lockAndRead(id);
+        ChangePlan plan = requireTunablePlan(run);
+        JsonNotes notes = noteStore.open(id);
+        Duration before = findLongestFreeze(plan, notes)
+                .orElseThrow(() -> Refusal.conflict("The run of " + run.cluster() + " freezes no schema"));
+        if (!before.equals(longestFreeze)) {
+            new TunedFreeze(longestFreeze).saveTo(notes);
+            noteStore.save(id, notes);
+            String text = DurationText.format(longestFreeze);
+            policies.recordAudit(
+                    actor,
+                    "run.tuned",
+                    run,
+                    Map.of(
+                            "longestFreeze",
+                            text,
+                            "throttle",
+                            readThrottle(run, plan, notes).describe(),
+                            "before",
+                            DurationText.format(before),
+                            "reason",
+                            reason,
+                            "comment",
+                            "Longest freeze: " + text + (reason.isEmpty() ? "" : ". " + reason)));
+        }
+        return readThrottle(run, plan, notes);
+    }
+
+    private static Optional<Duration> findLongestFreeze(ChangePlan plan, RunNotes notes) {
+        if (!plan.outline().has(StepTrait.Flag.FREEZES_SCHEMA)) {
+            return Optional.empty();
+        }
+        return TunedFreeze.findIn(notes)
+                .or(() -> plan.outline().stream(StepTrait.LeavesGaps.class)
+                        .map(StepTrait.LeavesGaps::longestFreeze)
+                        .findFirst())
+                .or(() -> Optional.of(MigrationTarget.DEFAULT_LONGEST_FREEZE));
+    }
+
     private RunThrottle readThrottle(Run run, ChangePlan plan, RunNotes notes) {
         Optional<Long> planned =
                 listPlannedThrottles(plan).flatMap(Optional::stream).findFirst();
+        Optional<Duration> longestFreeze = findLongestFreeze(plan, notes);
         Optional<Long> ofOperator = Tuning.findSetBy(notes, Tuning.Source.OPERATOR);
         if (ofOperator.isPresent()) {
-            return new RunThrottle(ofOperator, "operator", planned);
+            return new RunThrottle(ofOperator, "operator", planned, longestFreeze);
         }
         Optional<Long> ofWindow = policies.findWindowThrottle(run, clock.instant());
-        return new RunThrottle(ofWindow.or(() -> planned), ofWindow.isPresent() ? "window" : "plan", planned);
+        return new RunThrottle(
+                ofWindow.or(() -> planned), ofWindow.isPresent() ? "window" : "plan", planned, longestFreeze);
     }
 
     private ChangePlan requireTunablePlan(Run run) {

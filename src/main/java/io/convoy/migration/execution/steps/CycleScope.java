@@ -6,11 +6,14 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.migration.execution.notes.FreezeCycle;
 import io.convoy.migration.execution.notes.RunNotes;
+import io.convoy.migration.execution.notes.TunedFreeze;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -35,7 +38,8 @@ record CycleScope(
                 context.run(),
                 context.notes(),
                 isFrozen ? context.step() : FreezeCycle.REPAIRS,
-                SchemaWindows.findLongestFreeze(position)
+                TunedFreeze.findIn(context.notes())
+                        .or(() -> SchemaWindows.findLongestFreeze(position))
                         .orElseGet(() -> MigrationTarget.longestFreezeOf(context.cluster())),
                 isFrozen && position.plan().outline().isFrozenBefore(position.step() - 1),
                 context.now());
@@ -50,12 +54,16 @@ record CycleScope(
         return FreezeCycle.find(notes, name);
     }
 
-    /** Saves the cycle, and renews its lease if it needs one. Whole minutes spare most polls a write. */
+    /** Saves the cycle with a renewed lease if it needs one, and shortens a freeze whose bound has been lowered. */
     void save(FreezeCycle cycle) {
-        (usesGuardrails() || cycle.phase() == FreezeCycle.Phase.GAP
-                        ? cycle
-                        : cycle.withLeaseUntil(now.plus(FreezeCycle.LEASE_TIME).truncatedTo(ChronoUnit.MINUTES)))
-                .saveTo(notes, name);
+        if (cycle.phase() == FreezeCycle.Phase.GAP) {
+            cycle.saveTo(notes, name);
+            return;
+        }
+        FreezeCycle bounded = cycle.withUntil(Collections.min(List.of(cycle.until(), now.plus(longestFreeze))));
+        // Whole minutes spare most polls a write.
+        Instant leaseEnd = now.plus(FreezeCycle.LEASE_TIME).truncatedTo(ChronoUnit.MINUTES);
+        (usesGuardrails() ? bounded : bounded.withLeaseUntil(leaseEnd)).saveTo(notes, name);
     }
 
     Duration findCallTime() {

@@ -15,7 +15,7 @@ import java.util.Optional;
 import org.eclipse.microprofile.openapi.annotations.Operation;
 import org.jspecify.annotations.Nullable;
 
-/** Shows and changes the copy rate of a run. */
+/** Shows and changes the copy rate and the longest freeze of a run. */
 @Path("/api/v1/runs/{id}/tuning")
 @Blocking
 class TuningResource {
@@ -28,9 +28,16 @@ class TuningResource {
         this.tuning = tuning;
     }
 
-    /** A new throttle per second and node: a number of bytes, or a size such as {@code 50MiB}. */
+    /**
+     * The values to change; at least one is needed.
+     *
+     * @param throttle per second and node: a number of bytes, or a size such as {@code 50MiB}
+     * @param longestFreeze a length of time such as {@code 30m}
+     */
     public record TuningRequest(
-            @Nullable Object throttle, @Nullable String reason) {}
+            @Nullable Object throttle,
+            @Nullable String longestFreeze,
+            @Nullable String reason) {}
 
     @GET
     @RequiresPermission(Permission.FLEET_READ)
@@ -41,13 +48,16 @@ class TuningResource {
 
     @PUT
     @RequiresPermission(Permission.MOVE_START)
-    @Operation(summary = "Change a run's throttle at once, without an approval")
+    @Operation(summary = "Change a run's throttle or longest freeze at once, without an approval")
     public RunTuner.RunThrottle setTuning(@PathParam("id") String id, @Nullable TuningRequest request) {
-        TuningRequest requestOrEmpty = request == null ? new TuningRequest(null, null) : request;
-        return tuning.tune(
-                RunId.parse(id),
-                Optional.of(Objects.toString(requestOrEmpty.throttle(), "")),
-                Objects.requireNonNullElse(requestOrEmpty.reason(), ""));
+        TuningRequest requestOrEmpty = request == null ? new TuningRequest(null, null, null) : request;
+        Optional<String> throttle =
+                Optional.ofNullable(requestOrEmpty.throttle()).map(Object::toString);
+        String reason = Objects.requireNonNullElse(requestOrEmpty.reason(), "");
+        String longestFreeze = requestOrEmpty.longestFreeze();
+        return longestFreeze == null
+                ? tuning.tune(RunId.parse(id), Optional.of(throttle.orElse("")), reason)
+                : tuning.tuneFreeze(RunId.parse(id), longestFreeze, throttle, reason);
     }
 
     @DELETE

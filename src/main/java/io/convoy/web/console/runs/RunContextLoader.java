@@ -1,5 +1,6 @@
 package io.convoy.web.console.runs;
 
+import io.convoy.common.base.DurationText;
 import io.convoy.common.base.StepId;
 import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.store.InventoryStore;
@@ -55,13 +56,15 @@ class RunContextLoader {
      * @param whoMayAnswer describes who may answer the question that the run asks an operator; empty if it asks none
      * @param mayAnswer whether the user may answer the questions of this cluster's runs
      * @param throttle describes the run's throttle; empty if it cannot have one
+     * @param longestFreeze empty if the run has none that can be changed
      */
     record RunContext(
             @Nullable MoveDrawing drawing,
             List<ActionButton> buttons,
             String whoMayAnswer,
             boolean mayAnswer,
-            String throttle) {}
+            String throttle,
+            String longestFreeze) {}
 
     RunStatus loadStatus(Run run) {
         return statuses.readRun(run);
@@ -70,12 +73,13 @@ class RunContextLoader {
     RunContext loadContext(RunPageView view) {
         Run run = view.run();
         if (run.state().isFinal()) {
-            return new RunContext(null, listClusterButtons(run), "", false, "");
+            return new RunContext(null, listClusterButtons(run), "", false, "", "");
         }
         List<Progress.Part> parts = Optional.ofNullable(view.currentStep())
                 .map(RunStepRow::progress)
                 .map(Progress::parts)
                 .orElse(List.of());
+        Optional<RunTuner.RunThrottle> tuning = tuner.findThrottle(run);
         return new RunContext(
                 inventory
                         .find(run.cluster())
@@ -87,7 +91,10 @@ class RunContextLoader {
                         .map(question -> answerers.describe(run, StepId.parse(question.step())))
                         .orElse(""),
                 permissions.hasPermission(Permission.GATE_ANSWER, run.cluster()),
-                tuner.findThrottle(run).map(RunTuner.RunThrottle::describe).orElse(""));
+                tuning.map(RunTuner.RunThrottle::describe).orElse(""),
+                tuning.flatMap(RunTuner.RunThrottle::longestFreeze)
+                        .map(DurationText::format)
+                        .orElse(""));
     }
 
     private List<ActionButton> listClusterButtons(Run run) {
