@@ -10,6 +10,7 @@ import io.convoy.common.base.Refusal;
 import io.convoy.common.base.RunId;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.notes.FreezeCycle;
+import io.convoy.migration.execution.notes.TunedFreeze;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState.Direction;
@@ -19,6 +20,7 @@ import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.PlannedStep;
 import io.convoy.migration.schema.freeze.FakeGuard;
 import io.convoy.migration.schema.freeze.SchemaFreezes;
+import io.convoy.migration.schema.freeze.StreamActivity;
 import io.convoy.migration.schema.permits.Permit;
 import io.convoy.migration.schema.permits.SchemaPermission;
 import io.convoy.migration.schema.permits.SchemaPermits;
@@ -30,6 +32,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 
 @QuarkusTest
@@ -52,6 +55,9 @@ class OpenPermitsPreconditionTest {
 
     @Inject
     FakeGuard guard;
+
+    @Inject
+    RunStreams streams;
 
     private final ChangePlan plan = SchemaWindowsTest.read("demo");
     private final JsonNotes notes = JsonNotes.empty();
@@ -120,24 +126,95 @@ class OpenPermitsPreconditionTest {
         assertThat(check("rebuild-dc_new")).get().asString().contains("is over");
     }
 
-    /** Begins a gap as the rebuild's handler would, and advances to its earliest end. */
+    @Test
+    void theCopyContinuesWhileANodeIsDownAndPausesAfterItsReturn() {
+        guard.addNode(cluster.name(), "node-of-" + cluster.name(), true);
+        guard.setActivity(cluster.name(), new StreamActivity(false, false, false));
+        assertThat(mayStream("rebuild-dc_new")).isTrue();
+        now = readCycle().until();
+        assertThat(mayStream("rebuild-dc_new")).isFalse();
+        assertThat(mayStream("rebuild-dc_new")).isTrue();
+
+        now = readCycle().until();
+        guard.setActivity(cluster.name(), new StreamActivity(true, false, true));
+        assertThat(mayStream("rebuild-dc_new")).isFalse();
+        assertThat(readCycle().phase()).as("while a repair runs").isEqualTo(FreezeCycle.Phase.FROZEN);
+        guard.setActivity(cluster.name(), StreamActivity.QUIET);
+        assertThat(mayStream("rebuild-dc_new")).isFalse();
+        assertThat(readCycle().phase()).isEqualTo(FreezeCycle.Phase.GAP);
+        freezes.release(cluster, run);
+    }
+
+    @Test
+    void aTunedBoundReplacesThePlans() {
+        guard.addNode(cluster.name(), "node-of-" + cluster.name(), true);
+        new TunedFreeze(Duration.ofMinutes(10)).saveTo(notes);
+
+        assertThat(check("rebuild-dc_new")).isEmpty();
+
+        assertThat(readCycle().until()).isBeforeOrEqualTo(now.plus(Duration.ofMinutes(10)));
+        freezes.release(cluster, run);
+    }
+
+    @Test
+    void aRepairOutsideTheFreezePausesOnlyForARefusedJob() {
+        guard.setActivity(cluster.name(), StreamActivity.QUIET);
+        assertThat(mayStream("repair-system_auth"))
+                .as("before its lease is stored")
+                .isFalse();
+        assertThat(countMinutesOfRepair(200)).isEqualTo(200);
+
+        refuseTheJob();
+
+        assertThat(countMinutesOfRepair(120)).isLessThan(120);
+        assertThat(mayStream("repair-system_auth")).isFalse();
+        assertThat(FreezeCycle.find(notes, FreezeCycle.REPAIRS).orElseThrow().isLeasedAt(now))
+                .isFalse();
+    }
+
+    private int countMinutesOfRepair(int limit) {
+        int minutes = 0;
+        while (minutes < limit && mayStream("repair-system_auth")) {
+            minutes += 2;
+            now = now.plus(Duration.ofMinutes(2));
+        }
+        return minutes;
+    }
+
+    /** Polls a step whose streams end at once. */
+    private boolean mayStream(String name) {
+        PlannedStep step = findStep(name);
+        AtomicBoolean isAllowed = new AtomicBoolean();
+        streams.supervise(positionOf(step), contextOf(step), context -> {
+            isAllowed.set(context.streams().requestStart().isPresent());
+            context.streams().reportRunning(false);
+            return Outcome.waiting("streaming", Duration.ofSeconds(1));
+        });
+        return isAllowed.get();
+    }
+
+    /** Begins a gap as the end of a poll would, and advances to its earliest end. */
     private void beginGapAfterARefusal() {
         guard.addNode(cluster.name(), "node-of-" + cluster.name(), true);
         assertThat(check("rebuild-dc_new")).isEmpty();
         freezes.enforce(cluster, run);
         assertThat(guard.allowsDrops(cluster.name())).isFalse();
-        assertThatExceptionOfType(Refusal.class)
-                .isThrownBy(() -> waitingJobs.requireAllowed(
-                        SchemaPermission.refusedUntilGap("frozen", Duration.ofSeconds(30)),
-                        cluster.name(),
-                        JOB,
-                        Optional.of("drop")));
+        refuseTheJob();
 
         FreezeCycle gap = readCycle()
                 .beginGap(
                         Duration.ofHours(2), OptionalDouble.empty(), readCycle().until());
         gap.saveTo(notes, findStep("rebuild-dc_new").id());
         now = gap.until();
+    }
+
+    private void refuseTheJob() {
+        assertThatExceptionOfType(Refusal.class)
+                .isThrownBy(() -> waitingJobs.requireAllowed(
+                        SchemaPermission.refusedUntilGap("frozen", Duration.ofSeconds(30)),
+                        cluster.name(),
+                        JOB,
+                        Optional.of("drop")));
     }
 
     private FreezeCycle readCycle() {
@@ -153,8 +230,14 @@ class OpenPermitsPreconditionTest {
 
     private Optional<Outcome> check(String name) {
         PlannedStep step = findStep(name);
-        return precondition.check(
-                new Position(plan, plan.steps().indexOf(step), Direction.FORWARD),
-                new StepContext(run, step.id(), Direction.FORWARD, cluster, 1, now, now, Optional.empty(), notes));
+        return precondition.check(positionOf(step), contextOf(step));
+    }
+
+    private Position positionOf(PlannedStep step) {
+        return new Position(plan, plan.steps().indexOf(step), Direction.FORWARD);
+    }
+
+    private StepContext contextOf(PlannedStep step) {
+        return new StepContext(run, step.id(), Direction.FORWARD, cluster, 1, now, now, Optional.empty(), notes);
     }
 }
