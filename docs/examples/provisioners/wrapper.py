@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Answers Convoy's provisioner protocol at once and runs the slow work in the background.
 
-usage: wrapper.py BACKEND look|provide|stop|retire < order.json
+usage: wrapper.py BACKEND look|provide|stop|retire|seeds < order.json
 
-BACKEND is a directory beside this file. Its program `run provide|stop|retire` reads the order from standard input,
+BACKEND is a directory beside this file. Its program `run VERB` reads the order from standard input,
 may take as long as it needs, must be safe to repeat, and exits with 0 when the work is done.
 
-Each node has at most one job at a time. The job's result is kept on disk, so the answers survive a restart of Convoy.
+Each node has at most one job at a time, and one more for its seeds. A job's result is kept on disk, so the answers
+survive a restart of Convoy.
 The verb `probe` is passed on to probe.py.
 """
 
@@ -35,14 +36,19 @@ OPEN, REFUSED, UNREACHABLE = "open", "refused", "unreachable"
 class Node:
     """One node of an order, with the files that describe its last job."""
 
-    def __init__(self, order):
+    def __init__(self, order, verb):
         self.order = order
         self.address = order.get("address")
         self.mark = order.get("mark")
         self.is_new = bool(order.get("files"))
-        self.digest = hashlib.sha256(json.dumps(order.get("files"), sort_keys=True).encode()).hexdigest()
+        content = order["settings"] if verb == "seeds" else order.get("files")
+        self.digest = hashlib.sha256(json.dumps(content, sort_keys=True).encode()).hexdigest()
         self.directory = STATE_DIR / quote(f"{order['cluster']}_{order['node']}", safe="")
         self.directory.mkdir(parents=True, exist_ok=True, mode=0o700)
+        if verb == "seeds":
+            # This job says nothing about the node's state, so it must not replace the record of the last one that does.
+            self.directory /= "seeds"
+            self.directory.mkdir(exist_ok=True)
         self.log = self.directory / "job.log"
 
     def last_job(self):
@@ -95,6 +101,8 @@ def look(node, job):
     """Only a finished `retire` makes a node absent, or that it is a new node for which no job has ever run."""
     if job and not job["succeeded"]:
         return node.answer("failed", describe_failure(node, job))
+    if job.get("verb") == "seeds":
+        return node.answer("present")
     if job.get("verb") == "retire":
         if node.has_open_port():
             return node.answer(
@@ -117,6 +125,8 @@ def is_fulfilled(node, job, verb):
     if job and not job["succeeded"]:
         return False
     done = job.get("verb")
+    if verb == "seeds":
+        return job.get("digest") == node.digest
     if verb == "provide":
         # A running server that this provisioner has never touched keeps its configuration.
         has_files = not job or (done == "provide" and job["digest"] == node.digest)
@@ -181,6 +191,8 @@ def run_backend(node, backend, verb):
 
 def await_ports(node, verb):
     """Returns what went wrong, or None. A service manager reports success before the server is ready or gone."""
+    if verb == "seeds":
+        return None
     deadline = time.monotonic() + PORT_TIMEOUT_SECONDS
     while node.probe_service() != OPEN if verb == "provide" else node.has_open_port():
         if time.monotonic() > deadline:
@@ -193,12 +205,12 @@ def await_ports(node, verb):
 def main():
     if sys.argv[2:] == ["probe"]:
         os.execv(sys.executable, [sys.executable, HERE / "probe.py"])
-    if len(sys.argv) != 3 or sys.argv[2] not in ("look", "provide", "stop", "retire"):
-        sys.exit("usage: wrapper.py BACKEND look|provide|stop|retire < order.json")
+    if len(sys.argv) != 3 or sys.argv[2] not in ("look", "provide", "stop", "retire", "seeds"):
+        sys.exit("usage: wrapper.py BACKEND look|provide|stop|retire|seeds < order.json")
     backend = HERE / sys.argv[1] / "run"
     if not os.access(backend, os.X_OK):
         sys.exit(f"{backend} is not an executable file")
-    node = Node(json.load(sys.stdin))
+    node = Node(json.load(sys.stdin), sys.argv[2])
     if re.fullmatch(r"[A-Za-z0-9:][A-Za-z0-9:._-]*", node.address or ""):
         answer = decide(node, backend, sys.argv[2])
     else:

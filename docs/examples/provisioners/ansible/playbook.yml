@@ -12,8 +12,8 @@
   tasks:
     - name: Refuse an unknown verb
       ansible.builtin.fail:
-        msg: Pass -e verb=provide, verb=stop or verb=retire.
-      when: verb | default('') not in ['provide', 'stop', 'retire']
+        msg: Pass -e verb=provide, verb=stop, verb=retire or verb=seeds.
+      when: verb | default('') not in ['provide', 'stop', 'retire', 'seeds']
 
     - name: Provide the node
       when: verb == 'provide'
@@ -55,6 +55,13 @@
             argv: [sh, -ec, "{{ service.start }}"]
             chdir: "{{ service.config_dir }}"
           changed_when: true
+
+    - name: Replace the seeds
+      ansible.builtin.command:
+        argv: [sh, -s, "{{ convoy_order.settings.seeds }}", "{{ service.config_dir }}/cassandra.yaml"]
+        stdin: "{{ lookup('ansible.builtin.file', playbook_dir + '/../set-seeds.sh') }}"
+      changed_when: true
+      when: verb == 'seeds'
 
     - name: Check that site.yml names this node's data directories
       ansible.builtin.command:

@@ -130,6 +130,21 @@ class ExampleProvisionersIT {
     }
 
     @Test
+    void newSeedsChangeOneLineAndNotTheNodesState() throws IOException {
+        String yaml = "# seeds: a list\nseed_provider:\n  - parameters:\n      - seeds: \"LIST\"\nnum_tokens: 4\n";
+        Path file = Files.createDirectories(host().resolve("conf")).resolve("cassandra.yaml");
+        Files.writeString(file, yaml.replace("LIST", "127.72.1.1:7000"));
+        ObjectNode order = oldNode(ADDRESS);
+        order.putObject("settings").put("seeds", "127.72.5.1,127.72.5.2");
+        saveOrder(order);
+
+        assertThat(stateAfter("shell", "seeds")).isEqualTo("present");
+
+        assertThat(file).hasContent(yaml.replace("LIST", "127.72.5.1,127.72.5.2"));
+        assertThat(stateAfter("shell", "look")).isEqualTo("stopped");
+    }
+
+    @Test
     void aFailedJobIsReportedWithItsLogAndThenRepeated() throws IOException {
         saveOrder(newNode());
 

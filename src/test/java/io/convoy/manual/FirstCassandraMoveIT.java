@@ -2,7 +2,6 @@ package io.convoy.manual;
 
 import static io.convoy.manual.ShopClients.SHOP_SCRIPT;
 
-import io.convoy.cli.demo.SeedEditor;
 import io.convoy.lab.nodes.TestLab;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -102,7 +101,6 @@ class FirstCassandraMoveIT {
         String pointOfNoReturn = run.awaitStep("-point-of-no-return");
         strays.assertLateJobStopsThePointOfNoReturn(OLD_NODES.get(0));
         softly.assertThat(page.runThrough("convoy explain")).contains(pointOfNoReturn);
-        NEW_NODES.forEach(node -> SeedEditor.addSeeds(host(node).resolve("conf/cassandra.yaml"), NEW_NODES));
         shell.replaceExampleValue("290-point-of-no-return", pointOfNoReturn);
         softly.assertThat(page.runThrough("convoy answer")).contains("orders: SUCCEEDED");
 

@@ -9,6 +9,7 @@ import io.convoy.migration.plan.model.GeneralStep.ProvisionNodes;
 import io.convoy.migration.plan.model.GeneralStep.RetireNodes;
 import io.convoy.migration.plan.model.PlannedNode;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -123,6 +124,17 @@ public record NodeOrder(
                 step.version(),
                 settings,
                 NodePorts.mergePorts(NodePorts.fromInventory(cluster, step.software(), node), ports));
+    }
+
+    /** Creates the description that a provisioner needs to replace a Cassandra node's seeds. */
+    public static NodeOrder ofSeeds(
+            Cluster cluster, String datacenter, String version, PlannedNode node, List<String> seeds) {
+        return of(
+                cluster,
+                new ProvisionNodes(datacenter, "cassandra", version, List.of(node), Map.of()),
+                node,
+                Map.of("seeds", String.join(",", seeds)),
+                Map.of());
     }
 
     /** Returns the order for a node whose data this run keeps. */

@@ -48,6 +48,9 @@ public interface ProvisionSettings {
 
         /** Whether the program knows the verb {@code probe}, which tests connections between machines. */
         Optional<Boolean> probe();
+
+        /** Whether the program knows the verb {@code seeds}, which updates a Cassandra node's seeds. */
+        Optional<Boolean> seeds();
     }
 
     /** The timeout for one call of a provisioning program. */

@@ -38,6 +38,11 @@ public interface Provisioner {
         return false;
     }
 
+    /** Returns the part that updates seeds, if this provisioner has one. */
+    default Optional<SeedUpdater> findSeedUpdater() {
+        return Optional.empty();
+    }
+
     /** Returns the part that tests connections, if this provisioner has one. */
     default Optional<LinkProber> findLinkProber() {
         return Optional.empty();

@@ -10,6 +10,7 @@ import io.convoy.engine.cassandra.model.NodeFeature;
 import io.convoy.engine.cassandra.ring.Peer;
 import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.engine.cassandra.settings.EffectiveSettings;
+import io.convoy.inventory.model.NodeDirectory;
 import io.convoy.migration.execution.condition.CassandraCode;
 import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -19,6 +20,9 @@ import io.convoy.migration.execution.run.Progress;
 import io.convoy.migration.execution.run.StatelessHandler;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.CheckSeeds;
+import io.convoy.migration.provision.NodeOrder;
+import io.convoy.migration.provision.ProvisionerSelector;
+import io.convoy.migration.provision.SeedUpdater;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,7 +46,8 @@ import java.util.stream.Stream;
  * the operator. Two harmless cases are only listed as follow-up tasks in the run's report: stale seeds next to valid
  * ones, and {@code auto_bootstrap: false}, which matters only at a node's first start.
  *
- * <p>{@link StayingSeedsPrecondition} makes the same check before the first old node leaves.
+ * <p>{@link StayingSeedsPrecondition} makes the same check before the first old node leaves. A provisioner that can update
+ * seeds is asked to do so then.
  */
 @Singleton
 final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
@@ -53,6 +58,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
     private static final int SEEDS_PER_DATACENTER = 3;
 
     private final CassandraConnections connections;
+    private final ProvisionerSelector provisioners;
 
     /**
      * The startup settings of one node.
@@ -69,7 +75,8 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
      */
     record SeedClearance(Optional<String> acceptance) {}
 
-    CheckSeedsHandler(CassandraConnections connections) {
+    CheckSeedsHandler(CassandraConnections connections, ProvisionerSelector provisioners) {
+        this.provisioners = provisioners;
         this.connections = connections;
     }
 
@@ -92,7 +99,7 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                 new OperatorAcceptance(reason, acceptance.command()));
     }
 
-    /** Returns the request to the operator while a node outside these datacenters has seeds only in them. */
+    /** Returns the step's outcome while a node outside these datacenters has seeds only in them. */
     Optional<Outcome> checkBeforeDeparture(Set<String> leavingDatacenters, StepContext context) {
         if (context.notes().find(CLEARANCE_KEY).isPresent()) {
             return Optional.empty();
@@ -103,12 +110,10 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
             List<Peer> staying = Ring.of(clusterConnections).peers().stream()
                     .filter(peer -> !leavingDatacenters.contains(peer.datacenter()))
                     .toList();
-            request = requestStayingSeeds(
-                    staying,
-                    reportsSeeds(clusterConnections, staying)
-                            ? readAll(clusterConnections, staying).results()
-                            : Map.of(),
-                    OperatorAcceptance.of(context).command());
+            Map<String, StartupSettings> settings = reportsSeeds(clusterConnections, staying)
+                    ? readAll(clusterConnections, staying).results()
+                    : Map.of();
+            request = updateOrRequestSeeds(staying, settings, clusterConnections.directory(), context);
         }
         if (request.isEmpty()) {
             context.notes().put(CLEARANCE_KEY, new SeedClearance(context.confirmation()));
@@ -116,14 +121,40 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
         return request;
     }
 
-    /** Asks for new seeds on each staying node that has no staying seed, or whose seeds could not be read. */
-    static Optional<Outcome> requestStayingSeeds(
-            List<Peer> staying, Map<String, StartupSettings> settingsByNode, String acceptCommand) {
+    private Optional<Outcome> updateOrRequestSeeds(
+            List<Peer> staying, Map<String, StartupSettings> settings, NodeDirectory directory, StepContext context) {
+        Optional<SeedUpdater> updater =
+                provisioners.provisionerFor(context.cluster()).findSeedUpdater();
+        String acceptCommand = OperatorAcceptance.of(context).command();
+        if (updater.isEmpty()) {
+            return requestStayingSeeds(staying, settings, Optional.empty(), acceptCommand);
+        }
+        List<String> seeds = suggestSeeds(staying);
+        List<NodeOrder> orders = listWithoutStayingSeed(staying, settings).stream()
+                .map(peer -> SeedUpdates.createOrder(peer, seeds, directory, context.cluster()))
+                .toList();
+        SeedUpdates updates = new SeedUpdates(updater.get(), context);
+        return updates.advance(orders)
+                .or(() -> requestStayingSeeds(staying, settings, updates.describeFirstFailure(orders), acceptCommand));
+    }
+
+    private static List<Peer> listWithoutStayingSeed(List<Peer> staying, Map<String, StartupSettings> settingsByNode) {
         List<String> addresses = staying.stream().map(Peer::address).toList();
-        String nodes = addresses.stream()
-                .filter(address -> Optional.ofNullable(settingsByNode.get(address))
+        return staying.stream()
+                .filter(peer -> Optional.ofNullable(settingsByNode.get(peer.address()))
                         .filter(settings -> !Collections.disjoint(settings.seeds(), addresses))
                         .isEmpty())
+                .toList();
+    }
+
+    /** Asks for new seeds on each staying node that has no staying seed, or whose seeds could not be read. */
+    static Optional<Outcome> requestStayingSeeds(
+            List<Peer> staying,
+            Map<String, StartupSettings> settingsByNode,
+            Optional<String> updateFailure,
+            String acceptCommand) {
+        String nodes = listWithoutStayingSeed(staying, settingsByNode).stream()
+                .map(Peer::address)
                 .collect(Collectors.joining(", "));
         if (nodes.isEmpty()) {
             return Optional.empty();
@@ -136,7 +167,10 @@ final class CheckSeedsHandler implements StatelessHandler<CheckSeeds> {
                         "Does each of these nodes have a seed that stays?",
                         List.of(
                                 "On " + nodes + ", " + describeSeedChange(staying)
-                                        + ". Convoy has the nodes reload the list, and continues by itself.",
+                                        + ". Convoy has the nodes reload the list, and continues by itself."
+                                        + updateFailure
+                                                .map(failure -> " " + failure)
+                                                .orElse(""),
                                 "Convoy cannot see the change on Cassandra 3.11, on a node that does not answer, or on"
                                         + " a node that is its own single seed until it restarts. To continue anyway: "
                                         + acceptCommand)),

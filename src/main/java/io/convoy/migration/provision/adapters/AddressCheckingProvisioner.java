@@ -6,6 +6,7 @@ import io.convoy.migration.provision.LinkProber;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
+import io.convoy.migration.provision.SeedUpdater;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -46,6 +47,13 @@ record AddressCheckingProvisioner(Provisioner provisioner, Cluster cluster, Addr
     @Override
     public Optional<LinkProber> findLinkProber() {
         return provisioner.findLinkProber();
+    }
+
+    @Override
+    public Optional<SeedUpdater> findSeedUpdater() {
+        return provisioner
+                .findSeedUpdater()
+                .map(updater -> order -> sendUnless(findStopConflict(order), order, updater::updateSeeds));
     }
 
     private Optional<String> findStartConflict(NodeOrder order) {

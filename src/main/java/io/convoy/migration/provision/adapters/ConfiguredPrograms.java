@@ -56,10 +56,12 @@ final class ConfiguredPrograms {
                         ProgramEnvironment.fromEntries(
                                 readList(key + "environment").orElse(List.of()), serverEnvironment),
                         readDuration(key + "timeout").orElse(defaultTimeout),
-                        config.getOptionalValue(key + "probe", Boolean.class).orElse(false)))
+                        config.getOptionalValue(key + "probe", Boolean.class).orElse(false),
+                        config.getOptionalValue(key + "seeds", Boolean.class).orElse(false)))
                 .or(() -> readList(PREFIX + "command")
                         .filter(any -> name.equals(DEFAULT_PROGRAM_NAME))
-                        .map(command -> new ProvisionerProgram(command, inheritedEnvironment(), defaultTimeout, false)))
+                        .map(command ->
+                                new ProvisionerProgram(command, inheritedEnvironment(), defaultTimeout, false, false)))
                 .orElseThrow(() ->
                         missingProgram(name, name.equals(DEFAULT_PROGRAM_NAME) ? PREFIX + "command" : key + "command"));
     }

@@ -14,6 +14,7 @@ import io.convoy.migration.provision.LinkProber;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
+import io.convoy.migration.provision.SeedUpdater;
 import io.convoy.migration.provision.files.OrderDocument;
 import java.io.IOException;
 import java.time.Duration;
@@ -31,8 +32,14 @@ import java.util.stream.Stream;
  * @param command the program with its fixed arguments
  * @param timeout the limit for one call
  * @param canProbe whether the program knows the verb {@code probe}. An older program might mistake it for another.
+ * @param canUpdateSeeds likewise for the verb {@code seeds}
  */
-record ProvisionerProgram(List<String> command, ProgramEnvironment environment, Duration timeout, boolean canProbe)
+record ProvisionerProgram(
+        List<String> command,
+        ProgramEnvironment environment,
+        Duration timeout,
+        boolean canProbe,
+        boolean canUpdateSeeds)
         implements Provisioner {
 
     static final ObjectMapper JSON =
@@ -64,6 +71,16 @@ record ProvisionerProgram(List<String> command, ProgramEnvironment environment, 
     @Override
     public Optional<LinkProber> findLinkProber() {
         return canProbe ? Optional.of(new ProgramLinkProber(this)) : Optional.empty();
+    }
+
+    @Override
+    public Optional<SeedUpdater> findSeedUpdater() {
+        return canUpdateSeeds ? Optional.of(this::updateSeeds) : Optional.empty();
+    }
+
+    @NeedsNoProof("The protocol requires this verb to change only the seeds.")
+    private ProvisionState updateSeeds(NodeOrder order) {
+        return call("seeds", OrderDocument.of(order).withoutFiles());
     }
 
     ProcessResult run(String verb, Record input) throws IOException, InterruptedException {

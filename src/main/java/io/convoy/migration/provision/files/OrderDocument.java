@@ -53,6 +53,12 @@ public record OrderDocument(
                 order.mark());
     }
 
+    /** Returns a copy for changing single settings, whose files would be incomplete. */
+    public OrderDocument withoutFiles() {
+        return new OrderDocument(
+                cluster, node, placement, address, software, version, settings, ports, secrets, Map.of(), mark);
+    }
+
     /** Returns a copy without configuration, for stopping or deleting the node. */
     public OrderDocument withoutConfiguration() {
         Map<String, String> idSetting = new TreeMap<>(settings);

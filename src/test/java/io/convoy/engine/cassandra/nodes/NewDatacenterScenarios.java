@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import io.convoy.Stubs;
 import io.convoy.cli.demo.SeedEditor;
 import io.convoy.common.base.StepId;
 import io.convoy.engine.cassandra.connection.StorageService;
@@ -29,6 +30,8 @@ import io.convoy.migration.plan.model.CassandraStep.CheckOwnership;
 import io.convoy.migration.plan.model.CassandraStep.CheckSeeds;
 import io.convoy.migration.plan.model.CassandraStep.ExtendRoles;
 import io.convoy.migration.plan.model.CassandraStep.RestrictRoles;
+import io.convoy.migration.provision.Provisioner;
+import io.convoy.migration.provision.ProvisionerSelector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -108,7 +111,7 @@ final class NewDatacenterScenarios {
     }
 
     void addSeedsThatStay() {
-        CheckSeedsHandler handler = new CheckSeedsHandler(rig.connections());
+        CheckSeedsHandler handler = createSeedCheck();
         StepContext context = new StepContext(
                 StepDriver.RUN,
                 new StepId("decommission"),
@@ -130,8 +133,16 @@ final class NewDatacenterScenarios {
                 .until(() -> handler.checkBeforeDeparture(Set.of(OLD), context), Optional::isEmpty);
     }
 
+    /** Its provisioner has none of the optional abilities. */
+    private CheckSeedsHandler createSeedCheck() {
+        return new CheckSeedsHandler(
+                rig.connections(),
+                new ProvisionerSelector(
+                        () -> Stubs.create(Provisioner.class, (method, arguments) -> Optional.empty())));
+    }
+
     void checkSeeds() {
-        assertThat(rig.completeStep(new CheckSeedsHandler(rig.connections()), new CheckSeeds()))
+        assertThat(rig.completeStep(createSeedCheck(), new CheckSeeds()))
                 .contains("Of 6 nodes that answered, each has a seed that is in the ring")
                 .noneMatch(line -> line.contains("have left"));
     }

@@ -158,14 +158,15 @@ class NewNodeChecksTest {
         StartupSettings bothSides = new StartupSettings(Set.of("127.0.1.1", "127.0.2.1"), false);
 
         assertThat(List.of(Map.of("127.0.2.1", bothSides, "127.0.2.2", oldSeed), Map.of("127.0.2.1", bothSides)))
-                .allSatisfy(seeds -> assertThat(CheckSeedsHandler.requestStayingSeeds(staying, seeds, "answer"))
+                .allSatisfy(seeds -> assertThat(
+                                CheckSeedsHandler.requestStayingSeeds(staying, seeds, Optional.empty(), "answer"))
                         .get()
                         .isInstanceOfSatisfying(Outcome.NeedsOperator.class, asking -> assertThat(List.of(
                                         asking.request().title().orElseThrow(),
                                         asking.request().describeQuestion()))
                                 .allMatch(text -> text.contains("seed"))));
         assertThat(CheckSeedsHandler.requestStayingSeeds(
-                        staying, Map.of("127.0.2.1", bothSides, "127.0.2.2", bothSides), "answer"))
+                        staying, Map.of("127.0.2.1", bothSides, "127.0.2.2", bothSides), Optional.empty(), "answer"))
                 .isEmpty();
     }
 

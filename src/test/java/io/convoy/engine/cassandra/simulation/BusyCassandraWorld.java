@@ -79,7 +79,7 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
         simulated.version = cluster.profile().version();
         createOldDatacenters(shape);
         data.load(simulated);
-        Provisioner provisioner = new SimulatedProvisioner(simulated);
+        Provisioner provisioner = new SimulatedProvisioner(simulated, /* canUpdateSeeds= */ seed % 5 == 0);
         beans.putPerProcess(
                 CassandraConnections.class,
                 () -> new SimulatedConnections(

@@ -1,8 +1,10 @@
 package io.convoy.engine.cassandra.simulation;
 
+import io.convoy.migration.provision.CassandraSeeds;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
 import io.convoy.migration.provision.Provisioner;
+import io.convoy.migration.provision.SeedUpdater;
 import io.convoy.simulation.VirtualTime;
 import java.time.Duration;
 import java.util.HashMap;
@@ -10,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -21,11 +24,13 @@ final class SimulatedProvisioner implements Provisioner {
     private static final ProvisionState UNREACHABLE = new ProvisionState.Failed("The provider does not answer");
 
     private final SimulatedCluster cluster;
+    private final boolean canUpdateSeeds;
     private final Map<String, String> assigned = new HashMap<>();
     private final Set<String> ordered = new HashSet<>();
     private final Set<String> starting = new HashSet<>();
 
-    SimulatedProvisioner(SimulatedCluster cluster) {
+    SimulatedProvisioner(SimulatedCluster cluster, boolean canUpdateSeeds) {
+        this.canUpdateSeeds = canUpdateSeeds;
         this.cluster = cluster;
     }
 
@@ -98,6 +103,16 @@ final class SimulatedProvisioner implements Provisioner {
             cluster.stop(server);
             cluster.ring.machines.remove(server.address);
         });
+    }
+
+    @Override
+    public Optional<SeedUpdater> findSeedUpdater() {
+        return canUpdateSeeds ? Optional.of(this::updateSeeds) : Optional.empty();
+    }
+
+    private ProvisionState updateSeeds(NodeOrder order) {
+        List<String> seeds = CassandraSeeds.parseHosts(order.settings().getOrDefault("seeds", ""));
+        return change("updates the seeds of", order, server -> server.seeds = seeds);
     }
 
     private ProvisionState change(String verb, NodeOrder order, Consumer<Server> action) {

@@ -134,6 +134,26 @@ class ProvisionerProgramTest {
     }
 
     @Test
+    void onlyAProgramThatDeclaresItIsAskedToUpdateSeeds() throws IOException {
+        String program = "/bin/cat > \"$0.$1\"; echo '{\"state\": \"present\"}'";
+        assertThat(named(program).findSeedUpdater()).isEmpty();
+
+        server.put(NAMED + "SEEDS", "true");
+        NodeOrder order = new NodeOrder(
+                ORDER.cluster(),
+                "orders-1",
+                ORDER.placement(),
+                ORDER.address(),
+                "cassandra",
+                "5.0.9",
+                Map.of("seeds", "127.0.2.1"));
+
+        assertThat(named(program).findSeedUpdater().orElseThrow().updateSeeds(order))
+                .isInstanceOf(ProvisionState.Present.class);
+        assertThat(directory.resolve("script.seeds")).content().contains("\"seeds\":\"127.0.2.1\"", "\"files\":{}");
+    }
+
+    @Test
     void theCheckPassesACorrectProgram() throws IOException {
         assertThat(checkLifecycle(CORRECT)).as("%s", report).isTrue();
     }
