@@ -162,7 +162,7 @@ final class AftercareWalkthrough implements AutoCloseable {
         softly.assertThat(awaitItem("seeds", item -> hasState(item, "OPEN") || hasState(item, "DONE"))
                         .path("detail")
                         .asText())
-                .contains("old seeds");
+                .contains("Every seed is in the ring");
         softly.assertThat(awaitItem("superuser", item -> hasState(item, "OPEN"))
                         .path("detail")
                         .asText())

@@ -33,7 +33,8 @@ class TuneCommandTest {
 
     @BeforeEach
     void startARun() {
-        ClusterName name = fleet.importAndApprove(1, Duration.ofHours(1)).get(0);
+        ClusterName name =
+                fleet.withFullPlans().importAndApprove(1, Duration.ofHours(1)).get(0);
         cluster = name.value();
         run = "/runs/"
                 + PretendFleet.inTransaction(() -> fleet.startRun(name, "one")).id();

@@ -37,7 +37,7 @@ public class PretendFleet {
               - name: %s
                 kind: %s
                 version: 4.1.10
-                labels: {pretend: %s}
+                labels: {pretend: %s%s}
                 datacenters: [{name: old, provider: lab, region: %s, racks: [{name: r1, nodes: 3}]}]
                 target: {strategy: %s}
             """;
@@ -50,6 +50,7 @@ public class PretendFleet {
     private final RunStore store;
     private final Clock clock;
     private String kind = "cassandra";
+    private String furtherLabels = "";
     private String strategy = SimulatedClusters.STRATEGY;
 
     PretendFleet(InventoryImporter imports, PlanService plans, RunService runs, RunStore store, Clock clock) {
@@ -67,6 +68,12 @@ public class PretendFleet {
     public PretendFleet asRealMigrations() {
         kind = "kafka";
         strategy = StandInPlanner.STRATEGY;
+        return this;
+    }
+
+    /** Gives the clusters that are imported from now on the steps of a real move, including its schema freeze. */
+    public PretendFleet withFullPlans() {
+        furtherLabels = ", pretend-steps: full";
         return this;
     }
 
@@ -89,7 +96,8 @@ public class PretendFleet {
     private void importEntries(List<ClusterName> clusters, Duration duration) {
         StringBuilder file =
                 new StringBuilder("apiVersion: convoy/v1\nkind: Inventory\nfleet: " + name + "\nclusters:\n");
-        clusters.forEach(cluster -> file.append(CLUSTER_TEMPLATE.formatted(cluster, kind, duration, name, strategy)));
+        clusters.forEach(cluster ->
+                file.append(CLUSTER_TEMPLATE.formatted(cluster, kind, duration, furtherLabels, name, strategy)));
         imports.importFleet(ANN, ImportFormat.YAML, file.toString().getBytes(StandardCharsets.UTF_8), Optional.empty());
     }
 

@@ -9,4 +9,7 @@ import java.util.function.Function;
 public interface StreamSupervisor {
 
     Outcome supervise(Position position, StepContext context, Function<StepContext, Outcome> poll);
+
+    /** Lets jobs get permits again once the repairs of a run that rests have ended. */
+    default void observe(Position position, StepContext context) {}
 }

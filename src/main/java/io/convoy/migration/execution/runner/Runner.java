@@ -107,8 +107,11 @@ public class Runner {
     public void observe(RunId id) {
         ledger.findDueObservation(id, clock.instant()).ifPresent(observation -> inventory
                 .find(observation.run().cluster())
-                .flatMap(cluster ->
-                        watchers.observe(observation.position(), observation.toContext(cluster, clock.instant())))
+                .flatMap(cluster -> {
+                    StepContext context = observation.toContext(cluster, clock.instant());
+                    streams.observe(observation.position(), context);
+                    return watchers.observe(observation.position(), context);
+                })
                 .ifPresent(
                         findings -> ledger.settleObservation(observation, findings.listConditions(), clock.instant())));
     }

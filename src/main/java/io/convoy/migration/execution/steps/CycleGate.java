@@ -69,16 +69,21 @@ final class CycleGate implements StreamGate {
             return false;
         }
         if (!scope.usesGuardrails() && !isRequested) {
-            scope.findCycle()
-                    .filter(cycle -> cycle.isLeasedAt(scope.now()))
-                    .filter(cycle -> isReported || gaps.readActivity(scope).isQuiet())
-                    .ifPresent(cycle -> cycle.withLeaseUntil(scope.now()).saveTo(scope.notes(), scope.name()));
+            endUnusedLease();
             return false;
         }
         Optional<FreezeCycle> next =
                 findFrozenCycle().filter(this::isGapDue).flatMap(cycle -> endFreeze(cycle, copied, prepareGap));
         next.ifPresent(scope::save);
         return next.isPresent();
+    }
+
+    /** Ends the lease if its repairs have ended. Without their owner's report, the nodes decide. */
+    void endUnusedLease() {
+        scope.findCycle()
+                .filter(cycle -> cycle.isLeasedAt(scope.now()))
+                .filter(cycle -> isReported || gaps.readActivity(scope).isQuiet())
+                .ifPresent(cycle -> cycle.withLeaseUntil(scope.now()).saveTo(scope.notes(), scope.name()));
     }
 
     /** A poll that has not reached the streams leaves the latest of them time to appear on the nodes. */

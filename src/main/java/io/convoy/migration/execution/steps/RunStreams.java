@@ -26,6 +26,13 @@ class RunStreams implements StreamSupervisor {
     }
 
     @Override
+    public void observe(Position position, StepContext context) {
+        if (context.cluster().kind() == ClusterKind.CASSANDRA) {
+            new CycleGate(gaps, CycleScope.of(position, context)).endUnusedLease();
+        }
+    }
+
+    @Override
     public Outcome supervise(Position position, StepContext context, Function<StepContext, Outcome> poll) {
         if (context.cluster().kind() != ClusterKind.CASSANDRA) {
             return poll.apply(context);

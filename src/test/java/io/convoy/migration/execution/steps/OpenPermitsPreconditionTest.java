@@ -30,6 +30,7 @@ import io.quarkus.test.junit.QuarkusTest;
 import jakarta.inject.Inject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -57,7 +58,7 @@ class OpenPermitsPreconditionTest {
     FakeGuard guard;
 
     @Inject
-    RunStreams streams;
+    FreezeGaps gaps;
 
     private final ChangePlan plan = SchemaWindowsTest.read("demo");
     private final JsonNotes notes = JsonNotes.empty();
@@ -172,6 +173,22 @@ class OpenPermitsPreconditionTest {
                 .isFalse();
     }
 
+    @Test
+    void aRestingRunEndsItsLeaseWhenNoNodeRepairs() {
+        PlannedStep step = findStep("repair-system_auth");
+        assertThat(mayStream("repair-system_auth")).isFalse();
+        for (boolean isRepairing : List.of(true, false)) {
+            guard.setActivity(cluster.name(), new StreamActivity(true, false, isRepairing));
+
+            new RunStreams(gaps, List.of()).observe(positionOf(step), contextOf(step));
+
+            assertThat(FreezeCycle.find(notes, FreezeCycle.REPAIRS)
+                            .orElseThrow()
+                            .isLeasedAt(now))
+                    .isEqualTo(isRepairing);
+        }
+    }
+
     private int countMinutesOfRepair(int limit) {
         int minutes = 0;
         while (minutes < limit && mayStream("repair-system_auth")) {
@@ -185,7 +202,7 @@ class OpenPermitsPreconditionTest {
     private boolean mayStream(String name) {
         PlannedStep step = findStep(name);
         AtomicBoolean isAllowed = new AtomicBoolean();
-        streams.supervise(positionOf(step), contextOf(step), context -> {
+        new RunStreams(gaps, List.of()).supervise(positionOf(step), contextOf(step), context -> {
             isAllowed.set(context.streams().requestStart().isPresent());
             context.streams().reportRunning(false);
             return Outcome.waiting("streaming", Duration.ofSeconds(1));
