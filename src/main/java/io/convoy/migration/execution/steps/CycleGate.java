@@ -69,7 +69,7 @@ final class CycleGate implements StreamGate {
             return false;
         }
         if (!scope.usesGuardrails() && !isRequested) {
-            endUnusedLease();
+            settleLease();
             return false;
         }
         Optional<FreezeCycle> next =
@@ -78,12 +78,15 @@ final class CycleGate implements StreamGate {
         return next.isPresent();
     }
 
-    /** Ends the lease if its repairs have ended. Without their owner's report, the nodes decide. */
-    void endUnusedLease() {
-        scope.findCycle()
-                .filter(cycle -> cycle.isLeasedAt(scope.now()))
-                .filter(cycle -> isReported || gaps.readActivity(scope).isQuiet())
-                .ifPresent(cycle -> cycle.withLeaseUntil(scope.now()).saveTo(scope.notes(), scope.name()));
+    /** Ends the lease if its repairs have ended. Without their owner's report the nodes decide, until the gap is due. */
+    void settleLease() {
+        scope.findCycle().filter(cycle -> cycle.isLeasedAt(scope.now())).ifPresent(cycle -> {
+            if (isReported || gaps.readActivity(scope).isQuiet()) {
+                cycle.withLeaseUntil(scope.now()).saveTo(scope.notes(), scope.name());
+            } else if (scope.now().isBefore(cycle.until())) {
+                scope.save(cycle);
+            }
+        });
     }
 
     /** A poll that has not reached the streams leaves the latest of them time to appear on the nodes. */

@@ -28,7 +28,7 @@ class RunStreams implements StreamSupervisor {
     @Override
     public void observe(Position position, StepContext context) {
         if (context.cluster().kind() == ClusterKind.CASSANDRA) {
-            new CycleGate(gaps, CycleScope.of(position, context)).endUnusedLease();
+            new CycleGate(gaps, CycleScope.of(position, context)).settleLease();
         }
     }
 

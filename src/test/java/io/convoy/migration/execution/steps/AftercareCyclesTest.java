@@ -45,14 +45,14 @@ class AftercareCyclesTest {
 
     @BeforeEach
     void endARun() {
-        RunRig rig = rigs.startRun(name -> {
-            cluster = name;
-            return RunRig.plan(
-                    name,
-                    List.of(SamplePlans.step(
-                            "010-release", new CassandraStep.ReleaseSchema(), Undo.none("It changes no data."))));
-        });
+        RunRig rig = rigs.startRun(name -> RunRig.plan(
+                name,
+                List.of(SamplePlans.step(
+                        "010-release", new CassandraStep.ReleaseSchema(), Undo.none("It changes no data.")))));
         run = rig.run;
+        cluster = RunRig.inTransaction(() -> rig.store.findRun(rig.run))
+                .orElseThrow()
+                .cluster();
         rig.endAndCheckHistory();
     }
 
