@@ -2,6 +2,7 @@ package io.convoy.program.scheduling.triage;
 
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.MonitorCode;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.condition.RunConditions;
 import io.convoy.migration.execution.condition.ScheduleCode;
 import io.convoy.migration.execution.notes.LostServers;
@@ -71,6 +72,12 @@ record RunFacts(
             found.add(MonitorCode.UNCLASSIFIED.toCondition(currentStep().findReason(state())));
         }
         return found;
+    }
+
+    /** A question stays in the step's report until its next poll, which a pause or a hold can delay for days. */
+    boolean isAnswered(Condition condition) {
+        return (condition.hasCode(RunCode.ANSWER_AWAITED) || condition.hasCode(RunCode.POINT_OF_NO_RETURN))
+                && currentStep().answeredAt().isPresent();
     }
 
     private boolean areClientsDown() {

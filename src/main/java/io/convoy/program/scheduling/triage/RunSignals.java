@@ -34,7 +34,9 @@ public final class RunSignals {
 
     RunSignals(RunFacts facts, Condition.Audience reader) {
         this.facts = facts;
-        this.conditions = VisibleConditions.list(facts.run(), facts.notes(), facts.deriveConditions(), reader);
+        this.conditions = VisibleConditions.list(facts.run(), facts.notes(), facts.deriveConditions(), reader).stream()
+                .filter(condition -> !facts.isAnswered(condition))
+                .toList();
         this.haveServersPassed = NetworkStatus.hasPassedRecently(facts.notes(), facts.now());
     }
 

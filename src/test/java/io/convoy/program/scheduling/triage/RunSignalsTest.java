@@ -18,6 +18,7 @@ import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.store.JsonNotes;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RunSignalsTest {
@@ -76,6 +77,15 @@ class RunSignalsTest {
     void partitionsWithoutALeaderAffectClients() {
         rig.findFaults(20, fault(NetworkFault.Kind.SITES_CUT_OFF), fault(NetworkFault.Kind.NO_LEADER));
         assertThat(rig.assess()).containsExactly(YES, POSSIBLY, NO);
+    }
+
+    @Test
+    void aStoredAnswerNeedsNoPerson() {
+        rig.report(List.of(RunCode.POINT_OF_NO_RETURN.toCondition("Waits to be confirmed")));
+        assertThat(rig.read(Condition.Audience.FLEET).conditions()).hasSize(1);
+
+        rig.answeredAt = Optional.of(NOW);
+        assertThat(rig.read(Condition.Audience.FLEET).conditions()).isEmpty();
     }
 
     @Test

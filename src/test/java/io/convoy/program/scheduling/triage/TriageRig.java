@@ -38,6 +38,7 @@ public final class TriageRig {
     RunConditions reported = RunConditions.NONE.withReport(RunConditions.Source.WATCHERS, List.of(), NOW);
     LatencySample sample = new LatencySample(NOW, HEALTHY);
     boolean isHeldByCheck;
+    Optional<Instant> answeredAt = Optional.empty();
     private final ClientConditions engine;
 
     public TriageRig(RunNotes notes, ClientConditions engine) {
@@ -70,7 +71,8 @@ public final class TriageRig {
                 .map(id -> new StepReport(
                         RunRig.step(id, new GeneralStep.Gate(id), Undo.none("It stays.")),
                         RunReport.StepStatus.UNDER_WAY,
-                        List.of(Attempt.begin(new StepId(id), RunState.Direction.FORWARD, 1, 0, NOW))))
+                        List.of(Attempt.begin(new StepId(id), RunState.Direction.FORWARD, 1, 0, NOW)),
+                        answeredAt))
                 .toList();
         Run run = new Run(
                 RunId.random(),
