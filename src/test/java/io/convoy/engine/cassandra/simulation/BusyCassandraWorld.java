@@ -51,6 +51,7 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
     final DataInvariants dataInvariants;
 
     private final ServerRing ring;
+    private final boolean canUpdateSeeds;
     private final Cluster cluster;
 
     private ChangePlan plan;
@@ -79,7 +80,8 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
         simulated.version = cluster.profile().version();
         createOldDatacenters(shape);
         data.load(simulated);
-        Provisioner provisioner = new SimulatedProvisioner(simulated, /* canUpdateSeeds= */ seed % 5 == 0);
+        canUpdateSeeds = seed % 5 == 0;
+        Provisioner provisioner = new SimulatedProvisioner(simulated, canUpdateSeeds);
         beans.putPerProcess(
                 CassandraConnections.class,
                 () -> new SimulatedConnections(
@@ -169,15 +171,23 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
 
     @Override
     public void act(Position position) {
-        List<String> seeds = ring.members.stream()
-                .filter(Server::isNew)
-                .map(Server::toString)
-                .limit(3)
-                .toList();
         position.findClientGate()
-                .ifPresentOrElse(
-                        gate -> moveClients(gate.action(), position),
-                        () -> ring.members.forEach(server -> server.seeds = seeds));
+                .ifPresentOrElse(gate -> moveClients(gate.action(), position), () -> editSeeds(position));
+    }
+
+    /** An operator whose provisioner can update the seeds edits them only when Convoy asks for it. */
+    private void editSeeds(Position position) {
+        boolean isAsked = position.currentSteps().stream()
+                .anyMatch(step ->
+                        step instanceof CassandraStep.DecommissionNode || step instanceof CassandraStep.CheckSeeds);
+        if (isAsked || !canUpdateSeeds) {
+            List<String> seeds = ring.members.stream()
+                    .filter(Server::isNew)
+                    .map(Server::toString)
+                    .limit(3)
+                    .toList();
+            ring.members.forEach(server -> server.seeds = seeds);
+        }
     }
 
     private void moveClients(ClientGate.Action action, Position position) {
