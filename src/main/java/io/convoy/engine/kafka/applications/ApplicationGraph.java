@@ -62,6 +62,13 @@ public final class ApplicationGraph {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
+    /** Returns whether the application writes topics, but none whose growth could only be its own. */
+    boolean sharesAllWrites(ApplicationUse application) {
+        Set<String> own = new HashSet<>(application.writes());
+        select(other -> !other.equals(application)).forEach(other -> own.removeAll(other.writes()));
+        return own.isEmpty() && !application.writes().isEmpty();
+    }
+
     /** Returns false for an application whose instances can change clusters one by one. */
     public boolean needsStop(ApplicationUse application) {
         return application.isWriter()

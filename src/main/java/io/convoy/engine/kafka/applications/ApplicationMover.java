@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.applications;
 
 import io.convoy.engine.kafka.applications.ApplicationMove.Stage;
+import io.convoy.engine.kafka.applications.OffsetProgress.Trend;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.offsets.GroupMove;
 import io.convoy.engine.kafka.offsets.MirrorRoute;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Advances one application as far as one poll allows. The way back has the same stages, with the clusters exchanged.
@@ -32,6 +34,7 @@ import java.util.function.Consumer;
  * <li>Its owner is asked to stop it, and its groups must be empty.
  * <li>Its unit must have stopped, the last records of their ordered topics must have arrived, and its offsets are moved.
  * <li>Its owner is asked to start it. Its groups must read their topics there, and it must have left the other cluster.
+ * <li>In the destination, its commits must advance and its topics must grow, as far as their {@link Pace} promises that.
  * </ol>
  */
 final class ApplicationMover {
@@ -62,9 +65,7 @@ final class ApplicationMover {
     }
 
     void advance() {
-        if (move().stage() == Stage.PROVEN) {
-            repeatProof();
-        }
+
         if (!move().isReturning() && !move().hasReached(Stage.STOPPED)) {
             poll.store(move().withClients(
                             poll.findPatterns(application),
@@ -197,35 +198,76 @@ final class ApplicationMover {
             LastRecords records = checks.lastRecords();
             Set<String> ordered = checks.listOrderedTopics();
             records.describeArrival(ordered).ifPresent(line -> poll.store(move().withEvidence(line)));
+            observeProgress(false);
             poll.store(move().release(records.sumEnds(ordered), now));
         }
     }
 
     private void awaitStart() {
-
-        if (askToStart().isPresent()
+        boolean isStarted = askToStart().isPresent();
+        Optional<ApplicationProgress> progress = observeProgress(isStarted);
+        if (isStarted
                 && passes(checks().checkArrival(), dialogue::observe)
-                && passes(moveOffsets(), dialogue::observe)) {
+                && passes(moveOffsets(), dialogue::observe)
+                && progress.map(this::passesProgress).orElse(true)) {
             poll.store(move().enter(Stage.PROVEN, now));
-            reportArrival();
+            reportArrival(progress);
         }
     }
 
-    private void repeatProof() {
+    private boolean passesProgress(ApplicationProgress progress) {
+        Trend trend = progress.judge(poll.context());
+        if (trend == Trend.AWAITED) {
+            dialogue.observe(progress.describe(trend, checks().to()));
+            return false;
+        }
+        return passes(
+                trend == Trend.STALLED ? List.of(progress.toObjection(checks().to())) : List.of(), dialogue::observe);
+    }
+
+    void repeatProof() {
+        if (move().stage() != Stage.PROVEN) {
+            return;
+        }
+        Optional<ApplicationProgress> progress = observeProgress(true);
+        ApplicationStatus.State shown = dialogue.status().state();
         if (move().isReturning() && poll.step().scope() != Scope.BACK) {
             poll.store(ApplicationMove.pending(application.name(), move().returns() + 1, now));
-        } else if (!checks().findRelapses().isEmpty() || !moveOffsets().isEmpty()) {
+        } else if (!checks().findRelapses().isEmpty()
+                || !moveOffsets().isEmpty()
+                || progress.filter(seen -> seen.judge(poll.context()) == Trend.STALLED)
+                        .isPresent()) {
             poll.store(move().enter(Stage.RELEASED, now));
-        } else if (!dialogue.status().state().isDone()) {
-            reportArrival();
+        } else if (!shown.isDone()
+                || progress.filter(seen -> isProvenBy(seen) != (shown == ApplicationStatus.State.PROVEN))
+                        .isPresent()) {
+            reportArrival(progress);
         }
     }
 
-    private void reportArrival() {
-        List<String> evidence = checks().describeArrival();
+    /** Progress is not observed on the way back, to the cluster in which the application has worked before. */
+    private Optional<ApplicationProgress> observeProgress(boolean isStarted) {
+        return move().isReturning() ? Optional.empty() : Optional.of(poll.observeProgress(application, isStarted));
+    }
+
+    private boolean isProvenBy(ApplicationProgress progress) {
+        return progress.judge(poll.context()) == Trend.ADVANCING
+                && !poll.graph().sharesAllWrites(application);
+    }
+
+    private void reportArrival(Optional<ApplicationProgress> progress) {
+        List<String> evidence = new ArrayList<>(checks().describeArrival());
+        progress.ifPresent(seen -> Stream.of(Trend.values())
+                .map(trend -> seen.describe(trend, checks().to()))
+                .filter(line -> !line.isEmpty())
+                .forEach(evidence::add));
+        String claim = "Its owner says that it uses " + checks().to();
         if (evidence.isEmpty()) {
-            dialogue.markAccepted("Its owner says that it uses " + checks().to()
-                    + "; it has no active group or topic of its own that would show it");
+            dialogue.markAccepted(claim + "; it has no active group or topic of its own that would show it");
+        } else if (progress.isPresent() && !isProvenBy(progress.get())) {
+            dialogue.markAccepted(claim
+                    + (poll.graph().sharesAllWrites(application) ? "; other applications write its topics too. " : ". ")
+                    + String.join(". ", evidence));
         } else {
             dialogue.markProven(String.join(". ", evidence));
         }

@@ -2,6 +2,7 @@ package io.convoy.engine.kafka.applications;
 
 import io.convoy.engine.kafka.connection.LogReader;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
+import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.offsets.GroupMove;
@@ -19,6 +20,9 @@ interface ClusterPair {
 
     /** Returns the same snapshot throughout the poll. */
     ConsumptionSnapshot readConsumption(String datacenter);
+
+    /** Reads the groups again, with the offsets that this poll has committed. */
+    List<GroupState> readCurrentGroups(String datacenter);
 
     LogReader openLogs(String datacenter);
 

@@ -35,6 +35,7 @@ final class CutoverPoll {
     private final Map<String, ApplicationMove> moves = new TreeMap<>();
     private final Map<String, ClientPatterns> patterns;
     private final ApplicationGraph graph;
+    private final ProgressReader progress;
     private final List<Application> declared;
     private final List<StepObjection> removals = new ArrayList<>();
 
@@ -43,6 +44,7 @@ final class CutoverPoll {
         this.context = context;
         this.clusters = clusters;
         this.declared = declared;
+        this.progress = new ProgressReader(step, clusters, context);
         this.patterns = ApplicationResolver.indexPatterns(declared);
         Map<String, Set<String>> movedGroups = new TreeMap<>();
         Map<String, GroupState> groups = new TreeMap<>();
@@ -142,6 +144,12 @@ final class CutoverPoll {
                 context.notes());
     }
 
+    /** Returns what a released application has done in the destination, up to this poll. */
+    ApplicationProgress observeProgress(ApplicationUse application, boolean isStarted) {
+        return progress.observe(
+                progress.track(application, moveOf(application), listAbandonedTopics(application), isStarted));
+    }
+
     boolean hasWebhook(ApplicationUse application) {
         return declared.stream()
                 .anyMatch(entry -> entry.name().equals(application.name())
@@ -153,7 +161,10 @@ final class CutoverPoll {
         graph.listUnit(application).stream()
                 .map(this::moveOf)
                 .filter(move -> !move.isReturning() && !move.isInSource())
-                .forEach(move -> store(move.turnBack(context.now())));
+                .forEach(move -> {
+                    store(move.turnBack(context.now()));
+                    ApplicationProgress.remove(context.notes(), move.name());
+                });
     }
 
     Optional<Interruption> findGateClosure() {

@@ -8,6 +8,7 @@ import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.connection.TopicLogs;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
+import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.offsets.ContentSampler;
@@ -49,6 +50,11 @@ final class LiveClusterPair implements ClusterPair {
     @Override
     public ConsumptionSnapshot readConsumption(String datacenter) {
         return snapshots.computeIfAbsent(datacenter, side -> admin(side).readConsumption());
+    }
+
+    @Override
+    public List<GroupState> readCurrentGroups(String datacenter) {
+        return admin(datacenter).listConsumerGroups();
     }
 
     /** A consumer would wait at an open transaction and delay the other applications, so that case is recognised first. */

@@ -75,20 +75,23 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 context,
                 clusterFactory.apply(context),
                 catalog.listFor(context.cluster().name()));
-        poll.listVanished().forEach(name -> ApplicationCutover.of(context, name)
-                .markAccepted("No longer an application of this cluster"));
+        for (String name : poll.listVanished()) {
+            ApplicationCutover.of(context, name).markAccepted("No longer an application of this cluster");
+            ApplicationProgress.remove(context.notes(), name);
+        }
+        ProgressWatcher.observeSource(poll.clusters().readConsumption(step.source()), context);
         List<ApplicationMover> movers = poll.graph().applications().stream()
                 .map(application -> new ApplicationMover(poll, application))
                 .toList();
         // Requests come first, so that no writer is released in the poll in which one of its readers turns back.
         movers.forEach(ApplicationMover::takeGoBackRequest);
         if (step.scope() != Scope.BACK) {
-            movers.forEach(ApplicationMover::advance);
+            advanceAll(movers);
         } else if (ignoresDestination(poll)) {
             movers.forEach(ApplicationMover::returnWithoutDestination);
         } else {
             try {
-                movers.forEach(ApplicationMover::advance);
+                advanceAll(movers);
                 return summarize(poll, movers);
             } catch (UnreachableKafkaException e) {
                 return StepObjections.raise(
@@ -102,6 +105,12 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
             }
         }
         return summarize(poll, movers);
+    }
+
+    /** Proofs are repeated first, so that no writer is released on an earlier poll's proof of its readers. */
+    private static void advanceAll(List<ApplicationMover> movers) {
+        movers.forEach(ApplicationMover::repeatProof);
+        movers.forEach(ApplicationMover::advance);
     }
 
     private static boolean ignoresDestination(CutoverPoll poll) {

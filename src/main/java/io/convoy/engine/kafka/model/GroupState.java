@@ -19,6 +19,10 @@ public record GroupState(String name, int members, Set<PartitionId> assigned, Ma
         committed = java.util.Collections.unmodifiableMap(new TreeMap<>(committed));
     }
 
+    public long sumCommittedOffsets() {
+        return committed.values().stream().mapToLong(Long::longValue).sum();
+    }
+
     public boolean hasMembers() {
         return members > 0;
     }

@@ -12,7 +12,13 @@ public enum KafkaCode implements ConditionCode {
             Effect.NEED_PERSON,
             Concern.CLIENTS,
             "Release the waiting applications",
-            "Let the named groups catch up or leave the wrong cluster, and stop other producers of the named topics. After a waiver, records may be skipped, repeated or reordered."),
+            "Let the named groups catch up or leave the wrong cluster, stop other producers of the named topics, and have applications without progress repaired or sent back. After a waiver, records may be skipped, repeated or reordered."),
+
+    APPLICATION_STALLED(
+            Effect.NEED_PERSON,
+            Concern.CLIENTS,
+            "Repair the moved applications",
+            "Have the owners check the applications' logs, logins and routes to the destination. Waive only an application that is idle on purpose."),
 
     BACKLOG_TOO_LARGE(
             Effect.CLOSE_GATE,

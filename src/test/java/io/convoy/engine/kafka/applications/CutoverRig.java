@@ -41,6 +41,7 @@ final class CutoverRig {
     final FakeClusterPair clusters = new FakeClusterPair();
     Cluster cluster = PaymentsClusterFixture.cluster();
     Function<StepContext, ClusterPair> clusterFactory = context -> clusters;
+    Runnable beforePoll = () -> {};
     Scope scope = Scope.ALL;
     TopicSelection ordered = TopicSelection.ALL;
     Optional<String> confirmation = Optional.empty();
@@ -85,6 +86,7 @@ final class CutoverRig {
     }
 
     Outcome poll() {
+        beforePoll.run();
         return new MoveApplicationsHandler(name -> applications, clusterFactory)
                 .advance(
                         new MoveApplications(OLD, NEW, prefix, scope, ordered, Optional.of("connect-")), nextContext());

@@ -103,6 +103,11 @@ final class FakeClusterPair implements ClusterPair {
     }
 
     @Override
+    public List<GroupState> readCurrentGroups(String datacenter) {
+        return readConsumption(datacenter).groups();
+    }
+
+    @Override
     public LogReader openLogs(String datacenter) {
         return (partition, from, end) -> from >= end;
     }

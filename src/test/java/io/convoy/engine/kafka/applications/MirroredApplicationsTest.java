@@ -100,6 +100,7 @@ class MirroredApplicationsTest {
 
         clusters.copyAll();
         rig.answer("shop", "START");
+        clusters.write(NEW, "orders", 1);
 
         assertThat(rig.settle()).isInstanceOf(Outcome.Done.class);
     }

@@ -39,6 +39,12 @@ final class Client {
     final Outage idleness = new Outage();
     final Outage cutFromDestination = new Outage();
 
+    /** Its consumer joins its group in the destination, but fails at the first record. */
+    final Outage crashLoop = new Outage();
+
+    /** The clusters in which it has polled or written successfully. */
+    final Set<RecordCluster> workedIn = new HashSet<>();
+
     /** A topic that it writes in the cluster that it reads, although it is taken for a reader. */
     Optional<String> undeclaredOutput = Optional.empty();
 

@@ -18,6 +18,7 @@ record ClientFaults(Estate estate, Workload workload, Owners owners) {
     private static final Choice CLIENT = Choice.of("client", "archive", "mail", "shop", "gateway", "billing", "search");
     private static final Choice IDLE_CLIENT = Choice.of("client", "archive", "mail", "archive", "mail", "gateway");
     private static final Choice IDLE_TIME = Choice.of(DURATION.name(), "1m", "40m", "4h", "4h", "30h");
+    private static final Choice CAUSE = Choice.of("by", "firewall", "crash");
     private static final Choice ROW = Choice.of("row", 0, 1, 2, 3);
     private static final Choice RECORDS = Choice.of("records", 1_200, 200);
 
@@ -30,8 +31,13 @@ record ClientFaults(Estate estate, Workload workload, Owners owners) {
                 Fault.of("idle", chosen -> interrupt(chosen, client -> client.idleness), IDLE_CLIENT, IDLE_TIME),
                 Fault.of(
                         "break-client",
-                        chosen -> interrupt(chosen, client -> client.cutFromDestination),
+                        chosen -> interrupt(
+                                chosen,
+                                client -> chosen.is(CAUSE, "crash") && client.hasGroup()
+                                        ? client.crashLoop
+                                        : client.cutFromDestination),
                         CLIENT,
+                        CAUSE,
                         DURATION),
                 Fault.of(
                         "write-undeclared",

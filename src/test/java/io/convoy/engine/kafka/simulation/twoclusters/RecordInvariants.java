@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.simulation.twoclusters;
 
+import io.convoy.migration.execution.applications.ApplicationRow;
+import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.simulation.search.Invariant;
 import io.convoy.simulation.search.Violation;
 import java.util.HashMap;
@@ -68,6 +70,23 @@ final class RecordInvariants {
         if (previous != null && previous.id > write.id && isRequired(write) && isOrdered(write.partition.topic())) {
             report(Invariant.INTEGRITY, "reordered", client + " gets " + write + ", after " + previous);
         }
+    }
+
+    /** An undeclared writer of the same topic cannot be told from the application. */
+    void checkProof(ApplicationRow row) {
+        estate.findClient(row.application())
+                .filter(client ->
+                        row.state() == ApplicationStatus.State.PROVEN && !client.workedIn.contains(estate.destination))
+                .filter(client -> row.question()
+                        .filter(question -> question.key().contains("-back-"))
+                        .isEmpty())
+                .filter(client -> estate.writes.stream()
+                        .noneMatch(write -> write.cluster.equals(estate.destination)
+                                && client.writes.contains(write.partition.topic())))
+                .ifPresent(client -> report(
+                        Invariant.PROTECTION,
+                        "false-proof",
+                        client + " is proven, but has never worked in " + estate.destination));
     }
 
     /** Checks what retention is about to delete. */

@@ -54,6 +54,7 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
                 estate.findClient(subject)
                         .filter(client -> helpGroup(client, objection))
                         .isPresent();
+            case "progress" -> tellOwner(subject, objection);
             case "topic" -> helpTopic(subject, objection, message);
             default -> false;
         };
@@ -70,6 +71,12 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
                 .toList();
         writers.forEach(client -> client.undeclaredOutput = Optional.empty());
         return !writers.isEmpty();
+    }
+
+    /** A broken client recovers by itself when its fault ends. */
+    private boolean tellOwner(String application, StepObjection objection) {
+        convoy.get(Trace.class).record("the operator tells the owner of " + application + ": " + objection.detail());
+        return true;
     }
 
     private boolean alignAcl(String name, String detail) {

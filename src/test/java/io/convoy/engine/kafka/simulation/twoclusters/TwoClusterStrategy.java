@@ -84,6 +84,7 @@ public abstract class TwoClusterStrategy implements Strategy {
                 "machine",
                 "offsets",
                 "order",
+                "progress",
                 "quota",
                 "replication-factor",
                 "retention",

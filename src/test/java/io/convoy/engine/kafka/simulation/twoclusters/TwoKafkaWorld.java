@@ -164,6 +164,10 @@ final class TwoKafkaWorld implements World {
     @Override
     public void assertSafe(Position position) {
         requireNonNull(owners).readRequests(position);
+        if (position.direction() == RunState.Direction.FORWARD
+                && position.findCurrentStep().orElse(null) instanceof TwoClusterStep.MoveApplications) {
+            owners.readBoard().forEach(records::checkProof);
+        }
         hasUndoneStep = position.direction() == RunState.Direction.BACK
                 && (hasUndoneStep || position.findCurrentStep().isPresent());
     }

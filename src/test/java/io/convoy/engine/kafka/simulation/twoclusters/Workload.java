@@ -75,6 +75,7 @@ final class Workload {
                     writer,
                     cluster);
             estate.writes.add(write);
+            client.workedIn.add(cluster);
             if (client.isTransactional) {
                 sendInTransaction(write, log, cluster.initTransactions(client.name));
             } else {
@@ -127,7 +128,10 @@ final class Workload {
             long position = consumer.seek(log, startsAtEarliest(client, cluster, log, committed));
             invariants.checkStart(client, cluster, log.listWritesBefore(position), committed.isPresent());
         }
-        consumer.poll(log).forEach(entry -> invariants.receive(client, entry));
+        if (cluster.equals(estate.source) || client.crashLoop.isOver()) {
+            client.workedIn.add(cluster);
+            consumer.poll(log).forEach(entry -> invariants.receive(client, entry));
+        }
     }
 
     /**

@@ -1,0 +1,226 @@
+package io.convoy.engine.kafka.applications;
+
+import io.convoy.engine.kafka.applications.ApplicationProgress.GroupProgress;
+import io.convoy.engine.kafka.applications.ApplicationProgress.TopicProgress;
+import io.convoy.engine.kafka.connection.LogReader;
+import io.convoy.engine.kafka.model.GroupState;
+import io.convoy.engine.kafka.model.LogSpan;
+import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.engine.kafka.twoclusters.GroupWaivers;
+import io.convoy.engine.kafka.twoclusters.MirrorBacklog;
+import io.convoy.migration.execution.guard.StepObjections;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Updates the {@link ApplicationProgress} of released applications from one poll's view of both clusters. */
+final class ProgressReader {
+
+    /** MirrorMaker's last records and markers may be missing in the reading that first finds them recorded as copied. */
+    private static final int COPIED_READINGS = 2;
+
+    private final MoveApplications step;
+    private final ClusterPair clusters;
+    private final StepContext context;
+    private final Map<String, Map<String, Map<PartitionId, LogSpan>>> logsBySideAndTopic = new HashMap<>();
+
+    ProgressReader(MoveApplications step, ClusterPair clusters, StepContext context) {
+        this.step = step;
+        this.clusters = clusters;
+        this.context = context;
+    }
+
+    /** Begins to observe those of the application's groups and topics that are not observed yet. */
+    ApplicationProgress track(
+            ApplicationUse application, ApplicationMove move, Set<String> abandonedTopics, boolean isStarted) {
+        Optional<ApplicationProgress> known = ApplicationProgress.find(context.notes(), application.name());
+        Map<String, GroupProgress> groups = new TreeMap<>();
+        Map<String, TopicProgress> topics = new TreeMap<>();
+        known.ifPresent(progress -> {
+            progress.groups().forEach(group -> groups.put(group.name(), group));
+            progress.topics().forEach(topic -> topics.put(topic.name(), topic));
+        });
+        Set<String> groupNames = step.prefix().isPresent() ? move.movedGroups().keySet() : application.groups();
+        if (!groups.keySet().containsAll(groupNames) || !topics.keySet().containsAll(application.writes())) {
+            SourcePaces paces = SourcePaces.load(context);
+            // The poll's snapshot may be older than the offsets that Convoy has committed.
+            List<GroupState> committed =
+                    groupNames.isEmpty() ? List.of() : clusters.readCurrentGroups(step.destination());
+            groupNames.forEach(name -> groups.computeIfAbsent(name, key -> beginGroup(name, move, paces, committed)));
+            application.writes().forEach(name -> topics.computeIfAbsent(name, key -> beginTopic(name, move, paces)));
+        }
+        topics.keySet().retainAll(application.writes());
+        topics.replaceAll((name, topic) -> new TopicProgress(
+                name, abandonedTopics.contains(name), topic.sourceEnd(), topic.copiedReadings(), topic.growth()));
+        ApplicationProgress tracked = new ApplicationProgress(
+                application.name(),
+                known.map(ApplicationProgress::at).orElse(context.now()),
+                isStarted || known.filter(ApplicationProgress::isStarted).isPresent(),
+                application.isProcessor(),
+                List.copyOf(groups.values()),
+                List.copyOf(topics.values()));
+        tracked.storeIn(context.notes());
+        return tracked;
+    }
+
+    private GroupProgress beginGroup(String name, ApplicationMove move, SourcePaces paces, List<GroupState> committed) {
+        Set<String> topics = new TreeSet<>();
+        move.subscriptions()
+                .getOrDefault(name, move.movedGroups().getOrDefault(name, Set.of()))
+                .forEach(topic -> topics.addAll(List.of(topic, step.prefix().orElse("") + topic)));
+        return new GroupProgress(
+                name,
+                topics,
+                context.now(),
+                OffsetProgress.begin(
+                        findExpectation(
+                                paces.groups(), name, move.subscriptions().containsKey(name), move),
+                        committed.stream()
+                                .filter(group -> group.name().equals(name))
+                                .mapToLong(GroupState::sumCommittedOffsets)
+                                .sum()));
+    }
+
+    private TopicProgress beginTopic(String name, ApplicationMove move, SourcePaces paces) {
+        return new TopicProgress(
+                name,
+                false,
+                sumEnds(step.source(), name),
+                0,
+                OffsetProgress.begin(
+                        findExpectation(paces.topics(), name, false, move), sumEnds(step.destination(), name)));
+    }
+
+    private Optional<Pace.Expectation> findExpectation(
+            Map<String, Pace> paces, String name, boolean hasMembers, ApplicationMove move) {
+        return Optional.ofNullable(paces.get(name))
+                .flatMap(pace -> pace.toExpectation(hasMembers, Duration.between(move.since(), context.now())));
+    }
+
+    /** Adds this poll's reading, unless it has been added. */
+    ApplicationProgress observe(ApplicationProgress known) {
+        if (!context.now().isAfter(known.at())) {
+            return known;
+        }
+        Duration elapsed = Duration.between(known.at(), context.now());
+        List<GroupProgress> groups = known.groups().stream()
+                .map(group -> observeGroup(group, known.isStarted(), elapsed))
+                .toList();
+        boolean isOutputDue =
+                known.isStarted() && (!known.isProcessor() || groups.stream().anyMatch(this::hasJustAdvanced));
+        ApplicationProgress updated = new ApplicationProgress(
+                known.name(),
+                context.now(),
+                known.isStarted(),
+                known.isProcessor(),
+                groups,
+                known.topics().stream()
+                        .map(topic -> observeTopic(topic, isOutputDue, elapsed))
+                        .toList());
+        updated.storeIn(context.notes());
+        return updated;
+    }
+
+    private boolean hasJustAdvanced(GroupProgress group) {
+        return group.commits().hasAdvanced()
+                && context.now().isBefore(group.advancedAt().plus(Pace.MIN_TIMEOUT.dividedBy(2)));
+    }
+
+    private GroupProgress observeGroup(GroupProgress known, boolean isStarted, Duration elapsed) {
+        if (known.advancedAt().equals(context.now())) {
+            return known;
+        }
+        GroupState group = clusters.readConsumption(step.destination())
+                .findGroup(known.name())
+                .orElseGet(() -> new GroupState(known.name(), 0, Set.of(), Map.of()));
+        OffsetProgress commits = known.commits();
+        long position = group.sumCommittedOffsets();
+        long advance = position - commits.position();
+        // A consumer that fails at its first record may still pass one transaction marker in each partition.
+        if (advance > 0
+                && (commits.hasAdvanced()
+                        || advance > group.committed().size()
+                        || !hasUnreadRecords(group, known.topics()))) {
+            return new GroupProgress(known.name(), known.topics(), context.now(), commits.advanceTo(position));
+        }
+        boolean isDue = isStarted
+                && commits.expectation().isPresent()
+                && !hasJustAdvanced(known)
+                && !StepObjections.isWaived(
+                        context, GroupWaivers.toObjection(known.name(), "").name())
+                && hasUnreadRecords(group, known.topics());
+        return new GroupProgress(
+                known.name(), known.topics(), known.advancedAt(), commits.stayAt(position, isDue, elapsed));
+    }
+
+    /** A lag of one offset is not examined, because every copy ends with a marker. */
+    private boolean hasUnreadRecords(GroupState group, Set<String> topics) {
+        LogReader reader = clusters.openLogs(step.destination());
+        return topics.stream()
+                .flatMap(topic -> selectLogs(step.destination(), topic).entrySet().stream())
+                .anyMatch(entry -> {
+                    LogSpan log = entry.getValue();
+                    long lag = log.lagFrom(group.committed()
+                            .getOrDefault(entry.getKey(), step.prefix().isPresent() ? log.end() : log.start()));
+                    return lag > 1 && !reader.hasNoRecordsBetween(entry.getKey(), log.end() - lag, log.end());
+                });
+    }
+
+    /** Growth counts only while MirrorMaker has nothing to copy into the topic. */
+    private TopicProgress observeTopic(TopicProgress known, boolean isOutputDue, Duration elapsed) {
+        String name = known.name();
+        long sourceEnd = sumEnds(step.source(), name);
+        long end = sumEnds(step.destination(), name);
+        int readings = sourceEnd == known.sourceEnd() ? known.copiedReadings() : 0;
+        OffsetProgress growth = known.growth();
+        if (step.prefix().equals(Optional.of("")) && readings < COPIED_READINGS) {
+            growth = OffsetProgress.begin(growth.expectation(), end);
+            if (sourceEnd == known.sourceEnd() && (readings > 0 || isCopied(name))) {
+                readings++;
+            }
+        }
+        boolean isDue = isOutputDue
+                && known.isAbandoned()
+                && !selectLogs(step.source(), name).isEmpty()
+                && (readings == COPIED_READINGS
+                        || !StepObjections.isWaived(
+                                context, LastRecords.toObjection(name, "").name()));
+        return new TopicProgress(
+                name,
+                known.isAbandoned(),
+                sourceEnd,
+                readings,
+                end > growth.position() ? growth.advanceTo(end) : growth.stayAt(end, isDue, elapsed));
+    }
+
+    private boolean isCopied(String topic) {
+        return MirrorBacklog.findBacklog(
+                        selectLogs(step.source(), topic),
+                        clusters.readCopiedOffsets(step.source(), step.destination()),
+                        clusters.openLogs(step.source()),
+                        0)
+                .isEmpty();
+    }
+
+    private long sumEnds(String datacenter, String topic) {
+        return selectLogs(datacenter, topic).values().stream()
+                .mapToLong(LogSpan::end)
+                .sum();
+    }
+
+    private Map<PartitionId, LogSpan> selectLogs(String datacenter, String topic) {
+        return logsBySideAndTopic
+                .computeIfAbsent(datacenter, side -> clusters.readConsumption(side).logs().entrySet().stream()
+                        .collect(Collectors.groupingBy(
+                                log -> log.getKey().topic(), Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))))
+                .getOrDefault(topic, Map.of());
+    }
+}

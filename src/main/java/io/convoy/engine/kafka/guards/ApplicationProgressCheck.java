@@ -1,0 +1,43 @@
+package io.convoy.engine.kafka.guards;
+
+import io.convoy.engine.kafka.applications.ProgressWatcher;
+import io.convoy.migration.execution.guard.OrderedCheck;
+import io.convoy.migration.execution.guard.StepPrecondition;
+import io.convoy.migration.execution.run.Outcome;
+import io.convoy.migration.execution.run.Position;
+import io.convoy.migration.execution.run.StepContext;
+import io.convoy.migration.plan.model.GeneralStep;
+import io.convoy.migration.plan.model.Step;
+import jakarta.inject.Singleton;
+import java.util.Optional;
+
+/** Repeats the proof of the moved applications at the point of no return, and before the source's brokers are stopped. */
+@Singleton
+final class ApplicationProgressCheck implements StepPrecondition {
+
+    private final ProgressWatcher progress;
+
+    ApplicationProgressCheck(ProgressWatcher progress) {
+        this.progress = progress;
+    }
+
+    @Override
+    public Optional<Outcome> check(Position position, StepContext context) {
+        return position.findCurrentStep()
+                .filter(step -> step instanceof GeneralStep.PointOfNoReturn || beginsDeletion(step, position, context))
+                .flatMap(step -> progress.checkMovedApplications(position, context));
+    }
+
+    /** The destination's identity is checked first. */
+    @Override
+    public OrderedCheck.Stage stage() {
+        return OrderedCheck.Stage.FINAL;
+    }
+
+    private static boolean beginsDeletion(Step step, Position position, StepContext context) {
+        return TwoClusterRun.of(position.plan())
+                .filter(run -> TwoClusterRun.deletesBrokers(step, run.source())
+                        && !ClusterTeardownCheck.hasProof(run.source(), context.notes()))
+                .isPresent();
+    }
+}
