@@ -15,6 +15,7 @@ import io.convoy.migration.execution.guard.StepPrelude;
 import io.convoy.migration.execution.guard.StreamSupervisor;
 import io.convoy.migration.execution.guard.WatcherFindings;
 import io.convoy.migration.execution.notes.NetworkStatus;
+import io.convoy.migration.execution.notes.RestoredRecord;
 import io.convoy.migration.execution.notes.StepOverride;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
@@ -107,13 +108,22 @@ public class Runner {
     public void observe(RunId id) {
         ledger.findDueObservation(id, clock.instant()).ifPresent(observation -> inventory
                 .find(observation.run().cluster())
-                .flatMap(cluster -> {
-                    StepContext context = observation.toContext(cluster, clock.instant());
-                    streams.observe(observation.position(), context);
-                    return watchers.observe(observation.position(), context);
-                })
+                .flatMap(cluster -> observe(observation, observation.toContext(cluster, clock.instant())))
                 .ifPresent(
                         findings -> ledger.settleObservation(observation, findings.listConditions(), clock.instant())));
+    }
+
+    private Optional<WatcherFindings> observe(Observation observation, StepContext context) {
+        Position position = observation.position();
+        // A restored run gets no gap in its freeze until it is compared. That only reads, so a hold must not delay it.
+        if (observation.run().state().isDriven() && RestoredRecord.awaitsComparison(context.notes())) {
+            Optional<Outcome> doubt = checkRecord(position, context);
+            if (doubt.isPresent()) {
+                return Optional.of(new WatcherFindings(List.of(doubt.get())));
+            }
+        }
+        streams.observe(position, context);
+        return watchers.observe(position, context);
     }
 
     /** Calls the handler and settles its outcome. Everything that is logged meanwhile carries the ids in JSON logs. */
@@ -153,7 +163,7 @@ public class Runner {
             StepContext context = createContext(claimedStep);
             Position position = Position.of(claimedStep.run(), claimedStep.plan());
             Outcome outcome = position.findCurrentStep().isEmpty()
-                    ? checkRecord(position, context)
+                    ? checkRecord(position, context).orElseGet(() -> Outcome.done("The step has nothing to undo"))
                     : streams.supervise(
                             position, context, gatedContext -> checkAndAdvance(claimedStep, position, gatedContext));
             return new PollResult(outcome, watchers.watch(position, context));
@@ -181,13 +191,12 @@ public class Runner {
                 : new Outcome.Blocked(RunCode.NODES_UNREADABLE, String.valueOf(e.getMessage()), BLOCKED_POLL_INTERVAL);
     }
 
-    /** Polls a step without an undo, at which only the run's record can be in doubt. */
-    private Outcome checkRecord(Position position, StepContext context) {
+    /** Returns why the run's record is in doubt. */
+    private Optional<Outcome> checkRecord(Position position, StepContext context) {
         return preludes.stream()
                 .filter(prelude -> prelude.stage() == OrderedCheck.Stage.RECORD)
                 .flatMap(prelude -> prelude.check(position, context).stream())
-                .findFirst()
-                .orElseGet(() -> Outcome.done("The step has nothing to undo"));
+                .findFirst();
     }
 
     private Outcome checkAndAdvance(ClaimedStep claimedStep, Position position, StepContext context) {
