@@ -189,7 +189,8 @@ final class LiveRecordLogs implements RecordLogs {
                 record.timestamp(),
                 record.timestampType() == TimestampType.LOG_APPEND_TIME,
                 key,
-                content);
+                content,
+                record.value() == null);
     }
 
     private static long hash(long previous, byte @Nullable [] bytes) {

@@ -77,11 +77,8 @@ public class LiveTopicLogs implements TopicLogs {
     }
 
     @Override
-    public Set<String> listCompactedTopics() {
-        return admin.listTopics().stream()
-                .filter(TopicDefinition::isCompacted)
-                .map(TopicDefinition::name)
-                .collect(Collectors.toSet());
+    public List<TopicDefinition> listCompactedTopics() {
+        return admin.listTopics().stream().filter(TopicDefinition::isCompacted).toList();
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.convoy.engine.kafka.connection;
 
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.engine.kafka.model.TopicDefinition;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -32,7 +34,7 @@ public interface TopicLogs extends LogReader {
     /** Counts the transactional producers that the partition remembers; empty if the cluster cannot report them. */
     OptionalInt countTransactionalProducers(PartitionId partition);
 
-    Set<String> listCompactedTopics();
+    List<TopicDefinition> listCompactedTopics();
 
     /**
      * Lists the topics in which one of these partitions has an idempotent or transactional producer other than the

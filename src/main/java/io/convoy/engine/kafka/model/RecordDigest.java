@@ -7,7 +7,14 @@ package io.convoy.engine.kafka.model;
  * @param key a hash of the key
  * @param content a hash of the key, the value and the headers
  */
-public record RecordDigest(long offset, long timestamp, boolean hasBrokerTime, long key, long content) {
+public record RecordDigest(
+        long offset, long timestamp, boolean hasBrokerTime, long key, long content, boolean isTombstone) {
+
+    /** Identifies a record that has a value. */
+    public RecordDigest(long offset, long timestamp, boolean hasBrokerTime, long key, long content) {
+        this(offset, timestamp, hasBrokerTime, key, content, false);
+    }
+
     /** Returns a hash of the content and the timestamp. */
     public long timedContent() {
         return content + timestamp;

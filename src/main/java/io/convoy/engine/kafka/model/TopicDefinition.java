@@ -1,7 +1,9 @@
 package io.convoy.engine.kafka.model;
 
 import io.convoy.migration.plan.model.TopicSelection;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -27,6 +29,20 @@ public record TopicDefinition(String name, int partitions, int replicationFactor
     /** Returns whether the topic's cleanup policy includes log compaction. */
     public boolean isCompacted() {
         return settings.getOrDefault("cleanup.policy", "").contains("compact");
+    }
+
+    /** Returns how long compaction keeps a tombstone; Kafka's default if the cluster does not report it. */
+    public Duration tombstoneRetention() {
+        return Duration.ofMillis(Long.parseLong(settings.getOrDefault("delete.retention.ms", "86400000")));
+    }
+
+    /** Returns the age at which records are deleted; empty if they never are. */
+    public Optional<Duration> findRetention() {
+        return Optional.ofNullable(settings.get("retention.ms"))
+                .map(Long::parseLong)
+                .filter(millis -> millis >= 0
+                        && settings.getOrDefault("cleanup.policy", "").contains("delete"))
+                .map(Duration::ofMillis);
     }
 
     /** Returns whether the topic is named like a changelog or repartition topic of Kafka Streams. */

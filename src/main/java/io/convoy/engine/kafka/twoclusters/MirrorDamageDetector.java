@@ -10,9 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Compares one {@link MirrorReading} with the history of each topic, to find recreated topics and gaps. MirrorMaker
@@ -35,7 +33,7 @@ final class MirrorDamageDetector {
     private final MirrorReading reading;
     private final boolean isInitialCopy;
     private final Instant now;
-    private @Nullable Set<String> compactedTopics;
+
     private int markerProbes;
 
     MirrorDamageDetector(MirrorReading reading, boolean isInitialCopy, Instant now) {
@@ -164,10 +162,7 @@ final class MirrorDamageDetector {
     }
 
     private boolean hasRecordAtEveryOffset(PartitionId partition) {
-        if (compactedTopics == null) {
-            compactedTopics = reading.source().listCompactedTopics();
-        }
-        return !compactedTopics.contains(partition.topic())
+        return !reading.compactedTopics().containsKey(partition.topic())
                 && reading.source().countTransactionalProducers(partition).equals(OptionalInt.of(0));
     }
 

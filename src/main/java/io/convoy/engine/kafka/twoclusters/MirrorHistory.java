@@ -55,6 +55,9 @@ public record MirrorHistory(Instant since, boolean initialCopy, Map<String, Topi
                     : topics.getOrDefault(name, TopicHistory.NEW);
             topics.put(name, detector.update(name, history, partitions));
         });
+        new MissedTombstoneDetector(reading, isInitialCopy, context.now())
+                .findProblems(topics, context.notes())
+                .forEach((name, problem) -> topics.computeIfPresent(name, (key, topic) -> topic.addDoubt(problem)));
         MirrorHistory updated =
                 new MirrorHistory(previous.map(MirrorHistory::since).orElse(context.now()), isInitialCopy, topics);
         context.notes().put(KEY, updated);

@@ -4,6 +4,7 @@ import io.convoy.engine.kafka.connection.TopicLogs;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.twoclusters.PartitionHistory.Reading;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,11 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** One reading of the topic ids and offsets of both clusters of a MirrorMaker migration. */
 public final class MirrorReading {
 
     private final TopicLogs source;
+    private final TopicLogs destination;
     private final String prefix;
     private final Map<PartitionId, Long> stableOffsets;
     private final Function<PartitionId, Optional<Long>> copiedOffsets;
@@ -23,6 +27,7 @@ public final class MirrorReading {
     private final Map<PartitionId, LogSpan> copies;
     private final Map<String, String> sourceIds;
     private final Map<String, String> copyIds;
+    private @Nullable Map<String, TopicDefinition> compactedTopics;
 
     /**
      * Reads both clusters.
@@ -32,6 +37,7 @@ public final class MirrorReading {
      */
     public MirrorReading(TopicLogs source, TopicLogs destination, String sourceName, String prefix) {
         this.source = source;
+        this.destination = destination;
         this.prefix = prefix;
         // The order matters; see PartitionHistory.Reading. The ids come last, so that they reveal a recreation that
         // happened while the offsets were read.
@@ -57,6 +63,29 @@ public final class MirrorReading {
         return source;
     }
 
+    TopicLogs destination() {
+        return destination;
+    }
+
+    /** Returns the source's compacted topics by name. They are read at the first call. */
+    Map<String, TopicDefinition> compactedTopics() {
+        if (compactedTopics == null) {
+            compactedTopics = source.listCompactedTopics().stream()
+                    .collect(Collectors.toMap(TopicDefinition::name, topic -> topic));
+        }
+        return compactedTopics;
+    }
+
+    PartitionId toCopy(PartitionId partition) {
+        return new PartitionId(prefix + partition.topic(), partition.partition());
+    }
+
+    long findCopyEnd(PartitionId partition) {
+        return Optional.ofNullable(copies.get(toCopy(partition)))
+                .map(LogSpan::end)
+                .orElse(0L);
+    }
+
     public Map<PartitionId, LogSpan> logs() {
         return logs;
     }
@@ -77,15 +106,12 @@ public final class MirrorReading {
     Map<String, List<Reading>> groupByTopic() {
         Map<String, List<Reading>> readings = new TreeMap<>();
         new TreeMap<>(logs).forEach((partition, log) -> {
-            PartitionId copy = new PartitionId(prefix + partition.topic(), partition.partition());
             readings.computeIfAbsent(partition.topic(), topic -> new ArrayList<>())
                     .add(new Reading(
-                            stableOffsets.getOrDefault(copy, 0L),
+                            stableOffsets.getOrDefault(toCopy(partition), 0L),
                             findCopiedOffset(partition).orElse(0L),
                             log,
-                            Optional.ofNullable(copies.get(copy))
-                                    .map(LogSpan::end)
-                                    .orElse(0L)));
+                            findCopyEnd(partition)));
         });
         return readings;
     }

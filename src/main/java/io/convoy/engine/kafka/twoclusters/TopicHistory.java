@@ -37,6 +37,10 @@ record TopicHistory(
         return new TopicHistory(sourceId, copyId, false, List.of(), Optional.of(reason), Optional.empty());
     }
 
+    TopicHistory addDoubt(String reason) {
+        return new TopicHistory(sourceId, copyId, missing, partitions, damage, doubt.or(() -> Optional.of(reason)));
+    }
+
     Optional<String> findProblem() {
         return damage.or(() -> doubt);
     }

@@ -35,6 +35,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recreated topics and gaps close the client gates and stop the source's deletion; ordinary events do neither. */
@@ -87,6 +88,20 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
         assertThat(notes.listMeasurements())
                 .flatExtracting(Measurement::rows)
                 .anyMatch(row -> row.get(0).equals("late") && row.get(1).contains("created again"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1000000, false", "2, 500, false", "2, 1000, false", "2, 1000000, true"})
+    void aCompactedTopicIsAnObjectionIfItMayHaveLaggedForADayAndIsTooLargeToCompare(
+            int days, long end, boolean isObjection) {
+        orders.isCompacted = true;
+        pollAt("follow-groups");
+
+        now = now.plus(Duration.ofDays(days));
+        orders.endOffset = end;
+        copy(orders);
+
+        assertThat(at("stop-consumers").listObjections(proof())).hasSize(isObjection ? 1 : 0);
     }
 
     @Test

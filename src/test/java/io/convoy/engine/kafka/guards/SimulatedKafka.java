@@ -15,6 +15,7 @@ import io.convoy.engine.kafka.model.LogRange;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.RecordDigest;
+import io.convoy.engine.kafka.model.TopicDefinition;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -252,11 +253,11 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
     }
 
     @Override
-    public Set<String> listCompactedTopics() {
+    public List<TopicDefinition> listCompactedTopics() {
         return listVisibleTopics().stream()
                 .filter(topic -> topic.isCompacted)
-                .map(topic -> topic.name)
-                .collect(Collectors.toSet());
+                .map(topic -> new TopicDefinition(topic.name, 1, 1, Map.of("cleanup.policy", "compact")))
+                .toList();
     }
 
     @Override
@@ -280,7 +281,7 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
                                 log.getValue().start(),
                                 log.getValue().end(),
                                 false,
-                                listCompactedTopics().contains(log.getKey().topic()))));
+                                Objects.requireNonNull(topics.get(log.getKey().topic())).isCompacted)));
     }
 
     @Override

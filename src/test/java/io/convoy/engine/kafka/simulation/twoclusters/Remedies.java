@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
@@ -112,7 +115,34 @@ record Remedies(Estate estate, Workload workload, SimulatedConvoy convoy) {
         return false;
     }
 
+    /** The owner looks the keys up in the copy, and deletes those that it has deleted before. */
+    private boolean deleteKeysAgain(TopicPartition partition, String offsets) {
+        boolean areDeleted = true;
+        RecordLog original = estate.source.getLog(partition);
+        for (long offset :
+                Splitter.on(", ").splitToStream(offsets).map(Long::valueOf).toList()) {
+            for (RecordLog.Entry entry :
+                    estate.destination.getLog(partition).read(offset, offset + 1, IsolationLevel.READ_COMMITTED)) {
+                Optional<Write> deletion = estate.writes.stream()
+                        .filter(write -> write.partition.equals(partition)
+                                && write.key.equals(entry.payload().key()))
+                        .reduce((earlier, later) -> later)
+                        .filter(write -> write.isTombstone);
+                deletion.filter(write -> !original.listWrites().contains(write))
+                        .ifPresent(write -> original.append(write.toPayload(), RecordLog.NO_PRODUCER_ID));
+                areDeleted &= deletion.isPresent();
+            }
+        }
+        return areDeleted;
+    }
+
     private boolean helpTopic(String topic, StepObjection objection, String message) {
+        Matcher keys = Pattern.compile("partition ([0-9]+) keeps .* at offsets ([0-9]+(, [0-9]+)*)")
+                .matcher(objection.detail());
+        if (keys.find() && deleteKeysAgain(new TopicPartition(topic, Integer.parseInt(keys.group(1))), keys.group(2))) {
+            return true;
+        }
+
         if (message.contains(MirrorHistory.REMEDY) && !objection.detail().startsWith("It holds records")) {
             if (convoy.state() instanceof RunState.Active active
                     && RollbackPolicy.canRollBack(convoy.position().plan(), active)) {
