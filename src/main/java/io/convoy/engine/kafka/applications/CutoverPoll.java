@@ -4,7 +4,7 @@ import io.convoy.engine.kafka.applications.ApplicationMove.Stage;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
-import io.convoy.engine.kafka.twoclusters.ReleasedTopics;
+import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ClientPatterns;
 import io.convoy.migration.execution.applications.ApplicationCutover;
@@ -133,7 +133,7 @@ final class CutoverPoll {
     }
 
     private void recordReleases() {
-        ReleasedTopics.add(
+        TopicOwnership.release(
                 graph.applications().stream()
                         .filter(application -> Optional.ofNullable(moves.get(application.name()))
                                 .filter(ApplicationMove::mayUseDestination)

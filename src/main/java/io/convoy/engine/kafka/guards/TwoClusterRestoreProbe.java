@@ -7,9 +7,9 @@ import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.engine.kafka.twoclusters.MirrorSettings;
 import io.convoy.engine.kafka.twoclusters.PositionRecorder;
-import io.convoy.engine.kafka.twoclusters.ReleasedTopics;
 import io.convoy.inventory.model.ExistingTarget;
 import io.convoy.migration.execution.guard.RestoreProbe;
 import io.convoy.migration.execution.notes.RunNotes;
@@ -112,7 +112,7 @@ final class TwoClusterRestoreProbe implements RestoreProbe {
                             .stream();
         }
         PositionRecorder.record(position, notes);
-        Predicate<TopicDefinition> isReleased = ReleasedTopics.loadFilter(notes);
+        Predicate<TopicDefinition> isReleased = TopicOwnership.loadReleaseFilter(notes);
         return destination.readLogs().entrySet().stream()
                 .filter(log -> !log.getValue().isEmpty())
                 .map(log -> log.getKey().topic())

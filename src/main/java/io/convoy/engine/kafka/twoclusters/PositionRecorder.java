@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.twoclusters;
 
+import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.guard.StepPrecondition;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Outcome;
@@ -23,7 +24,7 @@ public final class PositionRecorder implements StepPrecondition {
     public static void record(Position position, RunNotes notes) {
         if (position.completedSteps(MakeTopics.class).findAny().isPresent()) {
             MirrorCodec.recordPlanned(position, notes);
-            ReleasedTopics.record(position, notes);
+            TopicOwnership.record(position, notes);
         }
     }
 }

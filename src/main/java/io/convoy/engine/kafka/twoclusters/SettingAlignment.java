@@ -6,6 +6,7 @@ import io.convoy.engine.kafka.connection.TenantAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -115,7 +116,7 @@ final class SettingAlignment {
         this.extent = extent;
         this.context = context;
         this.destination = destination;
-        this.isReleased = ReleasedTopics.loadFilter(context.notes());
+        this.isReleased = TopicOwnership.loadReleaseFilter(context.notes());
     }
 
     /** Compares the topics, and records those that have got their first settings. */

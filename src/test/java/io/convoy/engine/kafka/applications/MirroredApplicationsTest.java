@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.common.base.Actor;
 import io.convoy.engine.kafka.model.TopicDefinition;
-import io.convoy.engine.kafka.twoclusters.ReleasedTopics;
+import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.condition.ScheduleCode;
@@ -67,7 +67,8 @@ class MirroredApplicationsTest {
     }
 
     private boolean isReleased(String topic) {
-        return ReleasedTopics.loadFilter(rig.nextContext().notes()).test(new TopicDefinition(topic, 1, 1, Map.of()));
+        return TopicOwnership.loadReleaseFilter(rig.nextContext().notes())
+                .test(new TopicDefinition(topic, 1, 1, Map.of()));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.convoy.engine.kafka.twoclusters;
+package io.convoy.engine.kafka.offsets;
 
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.migration.execution.applications.ApplicationStatus;
@@ -21,30 +21,30 @@ import java.util.function.Predicate;
  * @param services whether Kafka Connect or a schema registry has been asked, which write their own topics
  * @param ofApplications the topics of the released applications; empty until a step has moved applications
  */
-public record ReleasedTopics(boolean all, boolean services, Optional<Set<String>> ofApplications) {
+public record TopicOwnership(boolean all, boolean services, Optional<Set<String>> ofApplications) {
 
-    private static final NoteKey<ReleasedTopics> KEY = new NoteKey<>("kafka/released-topics", ReleasedTopics.class);
+    private static final NoteKey<TopicOwnership> KEY = new NoteKey<>("kafka/released-topics", TopicOwnership.class);
 
     /** Records the releases that follow from the run's position. */
-    static void record(Position position, RunNotes notes) {
+    public static void record(Position position, RunNotes notes) {
         boolean all = position.plan().steps().subList(0, position.step() + 1).stream()
                         .anyMatch(StepRole.RELEASES_PRODUCERS::matches)
                 || position.completedSteps(MoveApplications.class)
                         .anyMatch(step -> step.scope() == MoveApplications.Scope.ALL);
         boolean services = position.startedSteps(StartService.class).findAny().isPresent();
-        ReleasedTopics known = load(notes);
-        new ReleasedTopics(known.all || all, known.services || services, known.ofApplications).save(notes);
+        TopicOwnership known = load(notes);
+        new TopicOwnership(known.all || all, known.services || services, known.ofApplications).save(notes);
     }
 
-    public static void add(Collection<String> topics, RunNotes notes) {
-        ReleasedTopics known = load(notes);
+    public static void release(Collection<String> topics, RunNotes notes) {
+        TopicOwnership known = load(notes);
         Set<String> names = new TreeSet<>(topics);
         known.ofApplications.ifPresent(names::addAll);
-        new ReleasedTopics(known.all, known.services, Optional.of(names)).save(notes);
+        new TopicOwnership(known.all, known.services, Optional.of(names)).save(notes);
     }
 
-    public static Predicate<TopicDefinition> loadFilter(RunNotes notes) {
-        ReleasedTopics known = load(notes);
+    public static Predicate<TopicDefinition> loadReleaseFilter(RunNotes notes) {
+        TopicOwnership known = load(notes);
         // Convoy 0.3.0 did not record the topics, so any may be released until the applications are polled again.
         boolean isUnknown = known.ofApplications.isEmpty()
                 && ApplicationStatus.listAll(notes).stream().anyMatch(status -> status.questionCount() > 0);
@@ -54,8 +54,8 @@ public record ReleasedTopics(boolean all, boolean services, Optional<Set<String>
                 || known.ofApplications.orElse(Set.of()).contains(topic.name());
     }
 
-    private static ReleasedTopics load(RunNotes notes) {
-        return notes.find(KEY).orElseGet(() -> new ReleasedTopics(false, false, Optional.empty()));
+    private static TopicOwnership load(RunNotes notes) {
+        return notes.find(KEY).orElseGet(() -> new TopicOwnership(false, false, Optional.empty()));
     }
 
     private void save(RunNotes notes) {
