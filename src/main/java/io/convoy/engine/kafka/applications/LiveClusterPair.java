@@ -102,7 +102,7 @@ final class LiveClusterPair implements ClusterPair {
     private boolean hasOwnRecords(MirrorRoute route) {
         return !new ContentSampler(
                         route, new LiveTopicLogs(admin(route.source())), new LiveTopicLogs(admin(route.destination())))
-                .listTopicsWithOwnRecords()
+                .listTopicsWithOwnRecords(context.notes())
                 .isEmpty();
     }
 

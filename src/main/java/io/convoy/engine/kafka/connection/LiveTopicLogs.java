@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.DescribeProducersResult.PartitionProducerState;
@@ -88,6 +89,24 @@ public class LiveTopicLogs implements TopicLogs {
 
     @Override
     public Set<String> listTopicsWithOtherProducers(Set<PartitionId> partitions, String source) {
+        // If no transactional id is listed, not even MirrorMaker's, any producer may be a client.
+        return selectByProducer(
+                        partitions,
+                        (producer, ids) -> ids.isEmpty() || isOtherProducer(producer, ids, admin.toMirrorAlias(source)))
+                .stream()
+                .map(PartitionId::topic)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Set<PartitionId> listPartitionsWithKnownClients(Set<PartitionId> partitions, String source) {
+        return selectByProducer(
+                partitions, (producer, ids) -> isOtherProducer(producer, ids, admin.toMirrorAlias(source)));
+    }
+
+    /** The condition gets each producer, and the transactional ids by producer id. */
+    private Set<PartitionId> selectByProducer(
+            Set<PartitionId> partitions, BiPredicate<ProducerState, Map<Long, String>> condition) {
         List<TopicPartition> topicPartitions = partitions.stream()
                 .map(id -> new TopicPartition(id.topic(), id.partition()))
                 .toList();
@@ -100,9 +119,9 @@ public class LiveTopicLogs implements TopicLogs {
                     .entrySet()
                     .stream()
                     .filter(partition -> partition.getValue().activeProducers().stream()
-                            .anyMatch(producer ->
-                                    isOtherProducer(producer, transactionalIds, admin.toMirrorAlias(source))))
-                    .map(partition -> partition.getKey().topic())
+                            .anyMatch(producer -> condition.test(producer, transactionalIds)))
+                    .map(partition -> new PartitionId(
+                            partition.getKey().topic(), partition.getKey().partition()))
                     .collect(Collectors.toSet());
         });
     }
@@ -110,15 +129,13 @@ public class LiveTopicLogs implements TopicLogs {
     /**
      * Returns whether the producer counts as an application's. MirrorMaker writes only in transactions, with
      * transactional ids that start with {@code <source>-mm2-}. The result is false for a transactional producer whose
-     * transactional id is no longer listed, because it may be an earlier MirrorMaker producer. That does not apply
-     * if no id is listed at all, not even MirrorMaker's.
+     * transactional id is no longer listed, because it may be an earlier MirrorMaker producer.
      */
     private static boolean isOtherProducer(ProducerState producer, Map<Long, String> transactionalIds, String source) {
         String id = transactionalIds.get(producer.producerId());
         return id == null
-                ? transactionalIds.isEmpty()
-                        || (producer.coordinatorEpoch().isEmpty()
-                                && producer.currentTransactionStartOffset().isEmpty())
+                ? producer.coordinatorEpoch().isEmpty()
+                        && producer.currentTransactionStartOffset().isEmpty()
                 : !id.startsWith(source + "-mm2-");
     }
 }

@@ -42,6 +42,9 @@ public interface TopicLogs extends LogReader {
      */
     Set<String> listTopicsWithOtherProducers(Set<PartitionId> partitions, String source);
 
+    /** Lists the partitions with a producer that is certainly not MirrorMaker, even if its transactional ids are hidden. */
+    Set<PartitionId> listPartitionsWithKnownClients(Set<PartitionId> partitions, String source);
+
     /** Opens a reader of records, which the caller must close. */
     RecordLogs openRecords();
 }

@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.connection.DestinationInUse;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.engine.kafka.offsets.OwnRecordScanner;
 import io.convoy.engine.kafka.twoclusters.EndOffsets;
 import io.convoy.migration.execution.guard.DeletionGuard;
 import io.convoy.migration.execution.notes.NoteKey;
@@ -37,6 +38,7 @@ import java.util.function.Function;
  * <li>It is in a partition to which MirrorMaker never copied.
  * <li>Its producer id is not MirrorMaker's.
  * <li>It arrived after MirrorMaker stopped.
+ * <li>The {@link OwnRecordScanner} has found it.
  * </ul>
  */
 @Singleton
@@ -117,7 +119,13 @@ public final class MirrorRollbackGuard implements DeletionGuard {
             addUnmirroredRecords(run, destination, logs, baseline, losses);
             // This read only verifies that the source is intact: it throws unless every source partition has a leader.
             // If one has none, the copies in the destination may be the only remaining data and must not be deleted.
-            clusters.openSide(context, run.source()).readLogs();
+            ClusterContents source = clusters.openSide(context, run.source());
+            source.readLogs();
+            new OwnRecordScanner(run.toMirrorRoute(), source, destination, context.notes())
+                    .refresh(topic -> true).listWrittenTopics().stream()
+                            .filter(topic -> !losses.isAccepted(topic))
+                            .forEach(topic ->
+                                    losses.add(topic, "It holds records that are not copies of " + run.source()));
         }
         context.notes()
                 .putMeasurement(
@@ -131,7 +139,7 @@ public final class MirrorRollbackGuard implements DeletionGuard {
                                                 + " MirrorMaker stopped.",
                                         List.of(
                                                 "Records that were written to a mirrored partition while"
-                                                        + " MirrorMaker ran are not seen if their producer is not"
+                                                        + " MirrorMaker ran may be missed if their producer is not"
                                                         + " idempotent, or if the brokers have expired its id.",
                                                 "Empty topics, and topics that an override named as"
                                                         + " lost, are left out."),

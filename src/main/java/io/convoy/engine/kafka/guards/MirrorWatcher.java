@@ -69,7 +69,7 @@ public final class MirrorWatcher implements RunWatcher {
                 .isEmpty();
     }
 
-    private static Stream<String> listPlannedIds(Position position) {
+    static Stream<String> listPlannedIds(Position position) {
         return Stream.concat(
                 position.startedSteps(TwoClusterStep.FoundCluster.class).map(TwoClusterStep.FoundCluster::clusterId),
                 position.startedSteps(TwoClusterStep.CheckExistingCluster.class)

@@ -5,7 +5,6 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.offsets.ContentSampler;
-import io.convoy.engine.kafka.offsets.MirrorRoute;
 import io.convoy.engine.kafka.twoclusters.EndOffsets;
 import io.convoy.engine.kafka.twoclusters.MirrorBacklog;
 import io.convoy.engine.kafka.twoclusters.MirrorHistory;
@@ -113,11 +112,7 @@ public final class MirroredSourceGuard implements DeletionGuard {
         Map<String, String> incompleteCopies = history.describeIncompleteCopies();
         incompleteCopies.keySet().removeIf(losses::isAccepted);
         incompleteCopies.forEach(losses::add);
-        ContentSampler sampler = new ContentSampler(
-                new MirrorRoute(
-                        run.source(), run.destination(), run.mirrorPrefix().orElseThrow()),
-                source,
-                destination);
+        ContentSampler sampler = new ContentSampler(run.toMirrorRoute(), source, destination);
         ContentSamples.Verdict samples = ContentSamples.advance(
                 sampler, reading, topic -> losses.isAccepted(topic) || incompleteCopies.containsKey(topic), context);
         samples.differences().forEach(losses::add);

@@ -3,6 +3,7 @@ package io.convoy.engine.kafka.guards;
 import io.convoy.engine.kafka.config.BrokerTemplate;
 import io.convoy.engine.kafka.connection.DestinationInUse;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
+import io.convoy.engine.kafka.offsets.MirrorRoute;
 import io.convoy.engine.kafka.twoclusters.AccessDiff;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
 import io.convoy.engine.kafka.twoclusters.MirrorSettings;
@@ -65,6 +66,10 @@ record TwoClusterRun(String source, String destination, Duration quiet, Optional
 
     boolean isMirrored() {
         return mirrorPrefix.isPresent();
+    }
+
+    MirrorRoute toMirrorRoute() {
+        return new MirrorRoute(source, destination, mirrorPrefix.orElseThrow());
     }
 
     MirrorReading readMirror(ClusterContents sourceContents, ClusterContents destinationContents) {

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.convoy.engine.kafka.connection.TopicLogs;
 import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
+import io.convoy.migration.execution.notes.RunNotes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +40,9 @@ public record ContentSampler(MirrorRoute route, TopicLogs source, TopicLogs dest
 
     /**
      * Lists the topics of the destination to which a client may have written: those with another producer than
-     * MirrorMaker, and those whose newest records are not found in the source. The brokers know only idempotent producers.
+     * MirrorMaker, those whose newest records are not found in the source, and those that the run remembers.
      */
-    public Set<String> listTopicsWithOwnRecords() {
+    public Set<String> listTopicsWithOwnRecords(RunNotes notes) {
         Map<PartitionId, LogSpan> logs = new HashMap<>(destination.readLogs());
         logs.values().removeIf(LogSpan::isEmpty);
         Set<String> topics =
@@ -55,6 +56,9 @@ public record ContentSampler(MirrorRoute route, TopicLogs source, TopicLogs dest
             }
         });
         topics.addAll(destination.listTopicsWithOtherProducers(logs.keySet(), route.source()));
+        topics.addAll(new OwnRecordScanner(route, source, destination, notes)
+                .refresh(topic -> true)
+                .listWrittenTopics());
         return topics;
     }
 

@@ -13,6 +13,8 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.StepContext;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -205,10 +207,29 @@ final class GroupTransfer {
             Map<LogPosition, TranslatedOffset> results = translator.translate(translations.values().stream()
                     .flatMap(group -> group.positions().stream())
                     .toList());
-            Set<LogPosition> interleaved = translator.findInterleaved(results);
+            Set<LogPosition> interleaved = new HashSet<>(translator.findInterleaved(results));
+            if (isForward) {
+                interleaved.addAll(findPastOwnRecords(results, topics));
+            }
             translations.values().forEach(group -> group.complete(results, interleaved));
         }
         return translations;
+    }
+
+    /** Where all groups move at once, none has used the destination yet, so their pause is not prolonged by a scan. */
+    private List<LogPosition> findPastOwnRecords(Map<LogPosition, TranslatedOffset> results, Set<String> topics) {
+        TopicOwnership known = TopicOwnership.load(context.notes());
+        TopicOwnership ownership = known.ofApplications().isEmpty()
+                ? known
+                : new OwnRecordScanner(
+                                route, new LiveTopicLogs(source), new LiveTopicLogs(destination), context.notes())
+                        .refresh(topics::contains);
+        return results.entrySet().stream()
+                .filter(result -> ownership.hasOwnRecordBefore(
+                        result.getKey().partition().copy().id(),
+                        result.getValue().offset()))
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** A waived group gets the offsets that can be found, which is better than leaving it to auto.offset.reset. */

@@ -151,7 +151,7 @@ class TranslateGroupsHandler implements StepHandler<TranslateGroups, TranslateGr
                             route,
                             new LiveTopicLogs(connections.getTopicAdminForSide(context, route.source())),
                             new LiveTopicLogs(connections.getTopicAdminForSide(context, route.destination())))
-                    .listTopicsWithOwnRecords();
+                    .listTopicsWithOwnRecords(context.notes());
             if (!written.isEmpty()) {
                 return new Outcome.Done(List.of(fallback + "their results may be in "
                         + MigrationBlocker.abbreviateList(List.copyOf(written)) + " there"));

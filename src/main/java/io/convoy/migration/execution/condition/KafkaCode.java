@@ -20,6 +20,12 @@ public enum KafkaCode implements ConditionCode {
             "Repair the moved applications",
             "Have the owners check the applications' logs, logins and routes to the destination. Waive only an application that is idle on purpose."),
 
+    TOPIC_WRITTEN_EARLY(
+            Effect.WARN,
+            Concern.DATA,
+            "Find the undeclared writer",
+            "Send the moved application that writes the topic back, and add the topic to its writes. A waiver only ends this warning."),
+
     BACKLOG_TOO_LARGE(
             Effect.CLOSE_GATE,
             Concern.SCHEDULE,

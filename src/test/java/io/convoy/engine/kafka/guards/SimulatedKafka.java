@@ -236,6 +236,14 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
     }
 
     @Override
+    public Set<PartitionId> listPartitionsWithKnownClients(Set<PartitionId> partitions, String source) {
+        Set<String> written = listTopicsWithOtherProducers(partitions, source);
+        return partitions.stream()
+                .filter(partition -> written.contains(partition.topic()))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
     public Map<String, String> readTopicIds() {
         readBrokers();
         return listVisibleTopics().stream().collect(Collectors.toMap(topic -> topic.name, topic -> topic.id));

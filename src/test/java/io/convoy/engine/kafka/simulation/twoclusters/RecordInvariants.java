@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.simulation.twoclusters;
 
+import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.applications.ApplicationRow;
 import io.convoy.migration.execution.applications.ApplicationStatus;
 import io.convoy.simulation.search.Invariant;
@@ -80,13 +81,26 @@ final class RecordInvariants {
                 .filter(client -> row.question()
                         .filter(question -> question.key().contains("-back-"))
                         .isEmpty())
-                .filter(client -> estate.writes.stream()
-                        .noneMatch(write -> write.cluster.equals(estate.destination)
-                                && client.writes.contains(write.partition.topic())))
+                .filter(client -> client.writes.stream().noneMatch(this::isWrittenInDestination))
                 .ifPresent(client -> report(
                         Invariant.PROTECTION,
                         "false-proof",
                         client + " is proven, but has never worked in " + estate.destination));
+    }
+
+    void checkOwnership(TopicOwnership ownership) {
+        ownership.listWrittenTopics().stream()
+                .filter(topic -> !isWrittenInDestination(topic))
+                .forEach(topic -> report(
+                        Invariant.AUTONOMY,
+                        "false-writer",
+                        "no client has written " + topic + " in " + estate.destination));
+    }
+
+    private boolean isWrittenInDestination(String topic) {
+        return estate.writes.stream()
+                .anyMatch(write -> write.cluster.equals(estate.destination)
+                        && write.partition.topic().equals(topic));
     }
 
     /** Checks what retention is about to delete. */

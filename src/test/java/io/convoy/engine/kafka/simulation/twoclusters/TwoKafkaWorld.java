@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.KafkaRig;
 import io.convoy.engine.kafka.connection.RoutedConnections;
+import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.engine.kafka.partitions.AssignmentDecisions;
 import io.convoy.engine.kafka.throttle.InMemoryThrottleLedger;
 import io.convoy.engine.kafka.throttle.ThrottleLedger;
@@ -14,6 +15,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.migration.execution.run.OperatorRequest;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.RunState;
+import io.convoy.migration.execution.store.NoteStore;
 import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.Step;
@@ -131,6 +133,10 @@ final class TwoKafkaWorld implements World {
     public void begin(SimulatedConvoy convoy) {
         workload.begin();
         link.observeChanges(change -> protection.compareAccess());
+        VirtualTime.every(
+                CLEANUP_INTERVAL,
+                () -> records.checkOwnership(
+                        TopicOwnership.load(convoy.get(NoteStore.class).open(convoy.id()))));
         VirtualTime.every(CLEANUP_INTERVAL, () -> Stream.of(estate.source, estate.destination)
                 .filter(RecordCluster::isAvailable)
                 .forEach(side -> {
