@@ -6,6 +6,7 @@ import io.convoy.audit.log.AuditLog;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.ClusterName;
 import io.convoy.common.base.Refusal;
+import io.convoy.common.base.StoredReasons;
 import io.convoy.migration.evidence.Evidence.OperatorDecision;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.runner.RunService;
@@ -91,8 +92,9 @@ public class EvidenceReports {
     private Evidence collectEvidence(Run run) {
         RunReport report = runs.createReport(run.id());
         PlanDocument plan = PlanDocument.of(runs.requirePlan(run));
+        // Tenants read the same report. That of an ended run cannot change, because its digest may be recorded.
         return Evidence.of(
-                report,
+                run.state().isFinal() ? report : report.redact(StoredReasons::redact),
                 plan,
                 plans.listApprovals(run.cluster()).stream()
                         .sorted(Comparator.comparing(approval -> approval.at()))

@@ -194,6 +194,7 @@ class OnCallTest {
         String marker = "outage-at-rival";
         storeAsEarlierReleasesDid("Held (program) by ann: " + marker);
         String token = TokensForTests.createToken("night", "operator@tenant:" + name);
+        String session = TokensForTests.openSession(token);
         given().contentType(ContentType.JSON)
                 .body(Map.of("reason", marker))
                 .put("/api/v1/holds/program")
@@ -210,8 +211,11 @@ class OnCallTest {
                     .contains("HELD");
             assertThat(listPathsOfRun())
                     .hasSizeGreaterThan(30)
-                    .filteredOn(path ->
-                            TokensForTests.withToken(token).get(path).asString().contains(marker))
+                    .filteredOn(path -> TokensForTests.withToken(token)
+                            .cookie("convoy-session", session)
+                            .get(path)
+                            .asString()
+                            .contains(marker))
                     .isEmpty();
         } finally {
             given().delete("/api/v1/holds/program");
@@ -220,12 +224,15 @@ class OnCallTest {
 
     private void storeAsEarlierReleasesDid(String hold) {
         QuarkusTransaction.requiringNew().run(() -> {
-            Attempt attempt = runs.listAttempts(id).get(0);
+            Attempt attempt = runs.listAttempts(id).stream()
+                    .filter(each -> each.result().equals(Optional.of(Attempt.Result.FAILED)))
+                    .findFirst()
+                    .orElseThrow();
             Instant at = attempt.startedAt();
             runs.saveAttempt(
                     id,
                     attempt.withProgress(Progress.unmeasured(hold), at)
-                            .withResult(Attempt.Result.DONE, List.of("Last seen: " + hold), at));
+                            .withResult(Attempt.Result.FAILED, List.of("Last seen: " + hold), at));
             runs.appendLog(new RunLogLine(at, new ClusterName(name), id, attempt.step(), false, hold));
             JsonNotes opened = notes.open(id);
             opened.put(

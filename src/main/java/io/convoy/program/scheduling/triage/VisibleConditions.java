@@ -1,12 +1,12 @@
 package io.convoy.program.scheduling.triage;
 
+import io.convoy.common.base.StoredReasons;
 import io.convoy.migration.execution.condition.Concern;
 import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.MonitorCode;
 import io.convoy.migration.execution.notes.NetworkStatus;
 import io.convoy.migration.execution.notes.RunNotes;
 import io.convoy.migration.execution.run.Run;
-import io.convoy.program.rules.admission.StoredReasons;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

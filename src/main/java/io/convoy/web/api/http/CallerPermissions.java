@@ -1,10 +1,10 @@
 package io.convoy.web.api.http;
 
 import io.convoy.common.base.ClusterName;
+import io.convoy.common.base.StoredReasons;
 import io.convoy.identity.roles.FleetLocation;
 import io.convoy.identity.roles.Permission;
 import io.convoy.migration.execution.condition.Condition;
-import io.convoy.program.rules.admission.StoredReasons;
 import jakarta.enterprise.context.RequestScoped;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -7,7 +7,9 @@ import io.convoy.identity.roles.Permission;
 import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.store.InventoryStore;
 import io.convoy.migration.execution.condition.Concern;
+import io.convoy.migration.execution.condition.Condition;
 import io.convoy.migration.execution.condition.Effect;
+import io.convoy.migration.execution.condition.RunCode;
 import io.convoy.migration.execution.run.Run;
 import io.convoy.migration.execution.run.RunState;
 import io.convoy.program.people.ClusterContacts;
@@ -25,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Assembles a run's {@link Triage} for the caller. */
 @ApplicationScoped
@@ -60,6 +63,10 @@ public class TriageLoader {
     }
 
     public Optional<Triage> load(Run run) {
+        Optional<String> whoMayRetry = Optional.of(chooseRetryPermission(run))
+                .filter(needed -> run.state() instanceof RunState.NeedsAttention
+                        && !permissions.hasPermission(needed, run.cluster()))
+                .map(needed -> answerers.describeHolders(run, needed, "retry", List.of()));
         return signals.read(run, permissions.toAudience()).flatMap(found -> inventory
                 .find(run.cluster())
                 .map(cluster -> new Triage(
@@ -69,16 +76,21 @@ public class TriageLoader {
                         listContacts(cluster, found.now()),
                         Optional.ofNullable(cluster.labels().get("runbook"))
                                 .filter(url -> url.matches("https?://\\S+")),
-                        Optional.of(chooseRetryPermission(run))
-                                .filter(needed -> run.state() instanceof RunState.NeedsAttention
-                                        && !permissions.hasPermission(needed, run.cluster()))
-                                .map(needed -> answerers.describeHolders(run, needed, "retry", List.of())),
+                        whoMayRetry,
                         findAcknowledgement(run, found.now()),
                         found.conditions().stream()
                                 .filter(condition ->
                                         condition.concern() != Concern.SCHEDULE || condition.effect() == Effect.WARN)
+                                .map(condition -> whoMayRetry.isPresent() ? referRetry(condition) : condition)
                                 .map(RunCondition::of)
                                 .toList())));
+    }
+
+    private static Condition referRetry(Condition condition) {
+        return Stream.of(RunCode.STEP_FAILED, RunCode.POLL_FAILED, RunCode.STEP_OVERDUE)
+                        .anyMatch(condition::hasCode)
+                ? condition.withRemedy("Correct the cause, then ask for a retry, which your role does not allow.")
+                : condition;
     }
 
     /** A retry that also accepts a changed cluster or a restored database is an operator's decision. */

@@ -2,6 +2,7 @@ package io.convoy.program.rules.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.common.base.StoredReasons;
 import io.convoy.program.rules.model.LimitBound;
 import io.convoy.program.rules.model.LimitMeasure;
 import io.convoy.program.rules.selection.Dimension;

@@ -1,4 +1,4 @@
-package io.convoy.program.rules.admission;
+package io.convoy.common.base;
 
 import java.util.regex.Pattern;
 
@@ -15,6 +15,10 @@ public final class StoredReasons {
             Pattern.compile("Held \\((?!cluster:)|is reached \\(\\d+ used, \\d+ wanted\\)");
 
     private StoredReasons() {}
+
+    public static String redact(String text) {
+        return revealsOtherClusters(text) ? REDACTED : text;
+    }
 
     public static boolean revealsOtherClusters(String text) {
         return OTHER_CLUSTERS_PATTERN.matcher(text).find();
