@@ -2,7 +2,9 @@ package io.convoy.engine.cassandra.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.simulation.MoveFigures;
 import io.convoy.simulation.OnVirtualTime;
+import java.util.Collections;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,21 @@ class CassandraLongMoveIT {
     @Test
     void aSmallClusterWithReplacedNodesAndNewKeyspacesNeedsOnlyApprovals() {
         assertThat(MoveAims.assertMove(ClusterShape.TINY, 6, true)).containsKeys("replacement", "new keyspace");
+    }
+
+    /** In nights of three hours, one comparison takes longer than a week. */
+    @Test
+    void aSingleLargeKeyspaceIsComparedTwiceDespiteWeeklyReboots() {
+        ClusterShape shape = new ClusterShape(1, 3, 4, 3_000_000_000_000L, 1, 40, 200, 100);
+        try (BusyCassandraWorld world =
+                new BusyCassandraWorld(shape, shape.toCluster(), new InitialData(1_500, true, true), 1)) {
+            world.life.begin();
+            MoveFigures figures = world.move("{name: nights, from: \"22:00\", to: \"01:00\"}");
+            double passes = Collections.max(world.simulated.repairs.bytesCompared.values()) / world.measureData();
+            System.out.printf("%s%n  %s, passes %.2f%n", figures, world.life.events, passes);
+
+            assertThat(passes).isLessThanOrEqualTo(2.2);
+        }
     }
 
     @Test
