@@ -93,6 +93,9 @@ record ComparisonReport(
         }
         List<String> evidence = collectEvidence();
         memory.scope()
+                .flatMap(ComparisonScope::losses)
+                .ifPresent(losses -> evidence.add(losses + " before this comparison began"));
+        memory.scope()
                 .flatMap(ComparisonScope::repair)
                 .ifPresent(repair -> evidence.add("Repaired before the comparison: " + repair.describe(step)));
         changingRows.forEach(rows -> evidence.add("Not compared, because they change all the time: " + rows

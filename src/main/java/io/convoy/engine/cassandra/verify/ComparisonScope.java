@@ -2,6 +2,7 @@ package io.convoy.engine.cassandra.verify;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.convoy.engine.cassandra.baseline.HintLossSnapshot;
+import io.convoy.engine.cassandra.baseline.OpenLosses;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,7 @@ import java.util.Set;
  * @param provisional whether writes may have been missed outside this scope, so that it is no proof for a deletion
  * @param unsampled whether the step's sampling is ignored, because a sample would not find a few lost writes
  * @param repair the repair that must end before anything is compared
+ * @param losses describes the events whose unproven ranges are covered; empty if there are none
  */
 record ComparisonScope(
         @JsonProperty("begun") HintLossSnapshot startSnapshot,
@@ -29,7 +31,8 @@ record ComparisonScope(
         Optional<Set<String>> scannedTables,
         Optional<Boolean> provisional,
         Optional<Boolean> unsampled,
-        Optional<ReplicaRepair> repair) {
+        Optional<ReplicaRepair> repair,
+        Optional<String> losses) {
 
     ComparisonScope(
             HintLossSnapshot start,
@@ -46,6 +49,7 @@ record ComparisonScope(
                 tables,
                 Optional.empty(),
                 provisional,
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }
@@ -69,10 +73,11 @@ record ComparisonScope(
                 Optional.of(tables),
                 provisional,
                 unsampled,
-                repair);
+                repair,
+                losses);
     }
 
-    ComparisonScope afterLosses(boolean isUnsampled, Optional<ReplicaRepair> firstRepair) {
+    ComparisonScope afterLosses(OpenLosses covered, boolean isUnsampled, Optional<ReplicaRepair> firstRepair) {
         return new ComparisonScope(
                 startSnapshot,
                 previousStartedAt,
@@ -82,7 +87,8 @@ record ComparisonScope(
                 scannedTables,
                 provisional,
                 Optional.of(isUnsampled),
-                firstRepair);
+                firstRepair,
+                covered.isEmpty() ? Optional.empty() : Optional.of(covered.describe()));
     }
 
     boolean isProvisional() {

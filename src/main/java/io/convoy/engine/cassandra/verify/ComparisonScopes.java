@@ -80,14 +80,13 @@ record ComparisonScopes(
         }
         unproven.estimatePassOnce(() -> ComparisonEstimate.ofAllData(step.source(), snapshot));
         HintLossSnapshot current = reading.withTime(unproven.observedAt());
-        OpenLosses open = findLosses(unproven, Purpose.CLIENTS);
-        OpenLosses due = open.selectDueForClients(isPassShort(unproven));
-        ComparisonScope scope = baseline.flatMap(earlier -> findExactScope(earlier, current, unproven)
-                        .or(() -> findProvisionalScope(current, due, unproven)))
-                .orElseGet(() -> ComparisonScope.ofEverything(current))
-                .afterLosses(
-                        isPassShort(unproven) && !due.isEmpty(),
-                        ReplicaRepair.plan(step, baseline.isPresent() ? due : open, unproven, snapshot.ring()));
+        OpenLosses due = findLosses(unproven, Purpose.CLIENTS).selectDueForClients(isPassShort(unproven));
+        ComparisonScope scope = addLosses(
+                baseline.flatMap(earlier -> findExactScope(earlier, current, unproven)
+                                .or(() -> findProvisionalScope(current, due, unproven)))
+                        .orElseGet(() -> ComparisonScope.ofEverything(current)),
+                due,
+                unproven);
         TableSizes sizes = new TableSizes(snapshot, step.source());
         Set<String> scanned = selectTables((keyspace, table) ->
                 scope.isFullyCompared(keyspace.name(), table.name()) && sizes.isCheaperToScan(keyspace, table.name()));
@@ -98,6 +97,23 @@ record ComparisonScopes(
                 .forEach(keyspace -> SchemaReader.readCounterTables(snapshot.node(), keyspace.name())
                         .forEach(table -> scanned.add(keyspace.name() + "." + table)));
         return scope.withScannedTables(scanned);
+    }
+
+    private ComparisonScope addLosses(ComparisonScope scope, OpenLosses due, UnprovenRanges unproven) {
+        OpenLosses covered = scope.isProvisional()
+                ? due.filter(loss -> !loss.affectsWholeRing())
+                : findLosses(unproven, Purpose.DELETION).selectDueForClients(true);
+        // What was due before the clients' move has been repaired then.
+        Instant repairedUpTo = unproven.findProvenAt(flow(), step.keyspaces(), Purpose.CLIENTS);
+        OpenLosses unrepaired = covered.filter(
+                loss -> loss.at().isAfter(repairedUpTo) || loss.cause() == PossibleLoss.Cause.UNKNOWN_STORAGE);
+        Set<String> undersized = step.again().orElse(false)
+                ? Set.of()
+                : new ReplicaSizes(step, snapshot, executor).findUndersizedNodes();
+        return scope.afterLosses(
+                covered,
+                isPassShort(unproven) && !covered.isEmpty(),
+                ReplicaRepair.plan(step, unrepaired, undersized, unproven, snapshot.ring()));
     }
 
     private Optional<ComparisonScope> findExactScope(

@@ -6,6 +6,7 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -39,6 +40,15 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, StepContext conte
     /** A repair within a sample would hide a faulty copy, and leave the rest of it as it is. */
     boolean canRepairMissedCounters(String keyspace) {
         return isCopyFinished(keyspace) && !step.percent().orElse(Map.of()).containsKey(keyspace);
+    }
+
+    /** Returns whether a recorded event explains differing rows, and no sample would leave others of them unrepaired. */
+    boolean canRepairMissedRows(String keyspace) {
+        return scope.losses().isPresent()
+                && isCopyFinished(keyspace)
+                && PartSelection.of(step, Optional.of(scope), keyspace)
+                        .percent()
+                        .isEmpty();
     }
 
     void recordPassedComparison() {

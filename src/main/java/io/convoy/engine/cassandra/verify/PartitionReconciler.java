@@ -32,7 +32,8 @@ import java.util.stream.Stream;
  * is repaired only within each datacenter: a difference that remains then is a fault, and is not copied to the source.
  *
  * <p>The loss of an old node removes the disagreement about rows that only that node had. After one, partitions
- * are therefore also repaired across both datacenters if the new replicas disagree.
+ * are therefore also repaired across both datacenters if the new replicas disagree. So are the writes that a datacenter has
+ * missed in an event of the {@link UnprovenRanges}.
  *
  * <p>A row that still differs after a repair across the datacenters gets a second one. Trees ignore a tombstone past
  * {@code gc_grace_seconds}, so the first sends it only to the replicas with the deleted row, and that row to the others.
@@ -76,19 +77,30 @@ record PartitionReconciler(
                 .findFirst()
                 .map(first -> isCounterTable(first.keyspace(), first.table())
                         ? selectCounters(first, parts, trust)
-                        : selectRows(first, parts));
+                        : selectRows(first, parts, trust));
     }
 
-    private static Reconciliation selectRows(TablePart first, Map<TablePart, SubrangeProgress> parts) {
+    private Reconciliation selectRows(TablePart first, Map<TablePart, SubrangeProgress> parts, CopyTrust trust) {
         Set<Long> tokens = collectTokens(first, parts);
-        return Reconciliation.start(
-                first,
-                Cause.ROWS,
-                tokens,
-                listOfSameTable(first, parts)
-                        .flatMap(SubrangeProgress::listTokensForSecondRepair)
-                        .filter(tokens::contains)
-                        .collect(Collectors.toSet()));
+        Set<Long> across = new HashSet<>(
+                trust.canRepairMissedRows(first.keyspace()) && keepsTombstones(first) ? tokens : Set.of());
+        if (!trust.hasPassedComparison(first.keyspace())) {
+            listOfSameTable(first, parts)
+                    .flatMap(SubrangeProgress::listTokensWhereRightMayLead)
+                    .forEach(across::remove);
+        }
+        listOfSameTable(first, parts)
+                .flatMap(SubrangeProgress::listTokensForSecondRepair)
+                .filter(tokens::contains)
+                .forEach(across::add);
+        return Reconciliation.start(first, Cause.ROWS, tokens, across);
+    }
+
+    /** Once its tombstone is purged, a missed deletion looks like a write that the other datacenter has missed. */
+    private boolean keepsTombstones(TablePart part) {
+        return snapshot.findKeyspace(part.keyspace()).stream()
+                .flatMap(keyspace -> keyspace.tables().stream())
+                .anyMatch(table -> table.name().equals(part.table()) && !table.hasShortLivedHints());
     }
 
     private static Stream<SubrangeProgress> listOfSameTable(TablePart first, Map<TablePart, SubrangeProgress> parts) {

@@ -27,14 +27,17 @@ record ReplicaRepair(Set<String> hostIds, boolean includesSource) {
 
     private static final String KEY_SUFFIX = "/repair";
 
-    /** Returns the repair that the losses call for. A rollback has none, because its destination is not Convoy's copy. */
-    static Optional<ReplicaRepair> plan(VerifyDatacenter step, OpenLosses losses, UnprovenRanges unproven, Ring ring) {
+    /** Returns the repair that the losses and {@link ReplicaSizes} call for. A rollback has none, because its destination is not Convoy's copy. */
+    static Optional<ReplicaRepair> plan(
+            VerifyDatacenter step, OpenLosses losses, Set<String> undersizedNodes, UnprovenRanges unproven, Ring ring) {
         Set<String> hostIds = ring.peersIn(step.datacenter()).stream()
                 .map(Peer::hostId)
-                .filter(hostId -> losses.losses().stream()
-                        .anyMatch(loss -> loss.datacenter().equals(step.datacenter())
-                                && (loss.cause() == PossibleLoss.Cause.FEWER_NODES
-                                        || (loss.needsRepair() && loss.hostId().equals(hostId)))))
+                .filter(hostId -> undersizedNodes.contains(hostId)
+                        || losses.losses().stream()
+                                .anyMatch(loss -> loss.datacenter().equals(step.datacenter())
+                                        && (loss.cause() == PossibleLoss.Cause.FEWER_NODES
+                                                || (loss.needsRepair()
+                                                        && loss.hostId().equals(hostId)))))
                 .collect(Collectors.toSet());
         if (hostIds.isEmpty() || !losses.flow().destination().equals(step.datacenter())) {
             return Optional.empty();

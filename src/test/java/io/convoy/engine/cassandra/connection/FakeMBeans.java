@@ -65,6 +65,9 @@ record FakeMBeans(FakeRing ring, FakeRing.Node node) implements Stubs.Behavior {
         metrics.put("type=Keyspace,keyspace=shop,name=CasPrepareLatency", (long) ring.transactionTables.size());
         ring.transactionTables.forEach(
                 table -> metrics.put("type=Table,keyspace=shop,scope=" + table + ",name=CasPrepareLatency", 1L));
+        if (node.bytesOfShop > 0) {
+            metrics.put("type=Keyspace,keyspace=shop,name=LiveDiskSpaceUsed", node.bytesOfShop);
+        }
         String target = "/" + ring.getHintTarget(node).address + ".7000";
         if (node.lostHints > 0) {
             metrics.put("type=HintsService,name=Hints_not_stored-" + target, node.lostHints);

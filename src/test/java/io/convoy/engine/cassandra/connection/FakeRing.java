@@ -30,6 +30,7 @@ public final class FakeRing {
         public Optional<Long> storageId = Optional.of(1L);
         public long writes;
         public long reads;
+        public long bytesOfShop;
         public long lostHints;
         public long pendingHints;
         public boolean answersJmx = true;

@@ -155,6 +155,17 @@ class RepeatedComparisonTest {
         assertThat(withdraw()).hasSize(passes);
     }
 
+    @ParameterizedTest
+    @CsvSource({"65, 100, true", "85, 100, false", "50, 55, false", "100, 200, false"})
+    void aNewNodeIsRepairedIfItIsFarSmallerThanTheOldAndTheOtherNewOnes(
+            long gibibytes, long ofOther, boolean isRepaired) {
+        ring.nodes.forEach(node -> node.bytesOfShop = (node.datacenter.equals(NEW) ? ofOther : 100) << 30);
+        ring.newNode.bytesOfShop = gibibytes << 30;
+        access.pollComparison(FIRST, run.nextContext());
+
+        assertThat(takePreviews()).containsOnly(isRepaired ? "repair of " + NEW : EVERY_TABLE);
+    }
+
     @Test
     void aReplacementWithItsPredecessorsHostIdIsRepairedWithinItsDatacenter() {
         ring.newNode.startMillis++;

@@ -189,7 +189,8 @@ class DatacenterComparisonIT {
         TestJmx.setAttribute(OLD.addresses().get(0), "StorageProxy", "HintedHandoffEnabled", false);
         assertThat(rig.completeStep(handler(), again))
                 .as("a node that keeps nothing for others")
-                .containsExactly("All replicas of system_auth have equal Merkle trees");
+                .contains("All replicas of system_auth have equal Merkle trees")
+                .anyMatch(line -> line.contains("were changed before this comparison"));
         TestJmx.setAttribute(OLD.addresses().get(0), "StorageProxy", "HintedHandoffEnabled", true);
     }
 
