@@ -69,6 +69,27 @@ public class ClientGates {
         return attempt.findGateClosure().map(closure -> Outcome.waiting("The gate opens", Duration.ZERO));
     }
 
+    /** Keeps a closed gate closed in a poll that ends before its proofs are checked, which would otherwise announce it as open. */
+    public static Outcome keepClosed(Outcome outcome, Attempt attempt) {
+        Optional<GateClosure> closure = attempt.findGateClosure();
+        if (closure.isEmpty()) {
+            return outcome;
+        }
+        if (outcome instanceof Outcome.Waiting waiting) {
+            return waiting.withProgress(markClosed(waiting.progress(), closure.get()));
+        }
+        if (outcome instanceof Outcome.Blocked blocked) {
+            return keepClosed(blocked.toNeedsOperator(), attempt);
+        }
+        return outcome instanceof Outcome.NeedsOperator asking
+                ? new Outcome.NeedsOperator(
+                        asking.conditions(),
+                        markClosed(asking.progress(), closure.get()),
+                        asking.request(),
+                        asking.checkAgainAfter())
+                : outcome;
+    }
+
     private static Interruption toInterruption(Outcome closed) {
         Progress progress = closed instanceof Outcome.Waiting waiting
                 ? waiting.progress()
