@@ -169,6 +169,13 @@ record ComparisonScopes(
                 Optional.of(true)));
     }
 
+    /** Reads the nodes again, because an event during a comparison explains a difference as well as an earlier one. */
+    boolean hasUnprovenRanges() {
+        return !findLosses(UnprovenRanges.observe(context.notes(), readCounters(), snapshot.ring()), Purpose.DELETION)
+                .selectDueForClients(true)
+                .isEmpty();
+    }
+
     private boolean isPassShort(UnprovenRanges unproven) {
         return unproven.isSmallCluster()
                 && (!isStandstill()

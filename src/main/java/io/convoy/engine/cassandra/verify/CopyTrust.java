@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * Decides whether a repair may copy data from the new datacenter to the old one. Until a keyspace has passed a
  * comparison, its new replicas may hold rows that were truncated during the copy. Afterwards they get only writes.
  */
-record CopyTrust(VerifyDatacenter step, ComparisonScope scope, StepContext context) {
+record CopyTrust(VerifyDatacenter step, ComparisonScope scope, ComparisonScopes scopes, StepContext context) {
 
     static final NoteKey<ComparedKeyspaces> KEY = new NoteKey<>("compared-keyspaces", ComparedKeyspaces.class);
 
@@ -44,7 +44,7 @@ record CopyTrust(VerifyDatacenter step, ComparisonScope scope, StepContext conte
 
     /** Returns whether a recorded event explains differing rows, and no sample would leave others of them unrepaired. */
     boolean canRepairMissedRows(String keyspace) {
-        return scope.losses().isPresent()
+        return scopes.hasUnprovenRanges()
                 && isCopyFinished(keyspace)
                 && PartSelection.of(step, Optional.of(scope), keyspace)
                         .percent()

@@ -81,7 +81,7 @@ public final class VerifyDatacenterHandler implements StepHandler<VerifyDatacent
         comparison.skipTables(table -> isWaived(context, table));
         memory.set(comparison.toMemory());
         long deadline = System.nanoTime() + POLL_BUDGET.toNanos();
-        CopyTrust trust = new CopyTrust(step, scope, context);
+        CopyTrust trust = new CopyTrust(step, scope, scopes, context);
         if (new ReplicaSampler(step.source(), snapshot, context)
                 .sample(comparison.toMemory().openParts().keySet(), trust.listUncompared(), deadline)) {
             comparison.compareRows(concurrencyLimit, deadline);
