@@ -9,6 +9,7 @@ import io.convoy.engine.kafka.connection.TopicLogs;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.GroupState;
+import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.offsets.ContentSampler;
@@ -61,11 +62,15 @@ final class LiveClusterPair implements ClusterPair {
     @Override
     public LogReader openLogs(String datacenter) {
         TopicLogs logs = new LiveTopicLogs(admin(datacenter));
-        return (partition, from, end) -> stableOffsets
-                                .computeIfAbsent(datacenter, side -> logs.readStableOffsets())
-                                .getOrDefault(partition, 0L)
-                        >= end
-                && logs.hasNoRecordsBetween(partition, from, end);
+        return ranges -> {
+            Map<PartitionId, LogSpan> stable = new HashMap<>(ranges);
+            stable.entrySet()
+                    .removeIf(range -> stableOffsets
+                                    .computeIfAbsent(datacenter, side -> logs.readStableOffsets())
+                                    .getOrDefault(range.getKey(), 0L)
+                            < range.getValue().end());
+            return logs.selectWithoutRecords(stable);
+        };
     }
 
     @Override

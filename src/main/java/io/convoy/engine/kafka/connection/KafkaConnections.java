@@ -33,7 +33,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Caches one admin client for each Kafka cluster, and creates consumers and producers on demand. */
+/** Caches the admin client and the consumers of each Kafka cluster, and creates producers on demand. */
 @Singleton
 public class KafkaConnections implements KafkaConnector {
 
@@ -57,6 +57,7 @@ public class KafkaConnections implements KafkaConnector {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final Map<String, CachedClient> clients = new ConcurrentHashMap<>();
+    private final ConsumerPool consumers = new ConsumerPool(() -> System.nanoTime());
     private final ClientSettings settings;
     private final Function<ClusterName, List<Endpoint>> storedMembers;
     private final HostResolver resolver = HostResolver.SYSTEM.withLastKnownAnswers();
@@ -130,7 +131,21 @@ public class KafkaConnections implements KafkaConnector {
         return new TopicAndGroupAdmin(
                 client.admin(),
                 client.cluster().withDirectory(new NodeDirectory(cluster, resolver)),
-                overrides -> createConsumer(client.connection(), overrides));
+                toConsumers(client.connection()));
+    }
+
+    private Consumers toConsumers(KafkaConnection connection) {
+        return (purpose, overrides, reader) -> {
+            if (purpose.isPresent()) {
+                return consumers.read(
+                        new ConsumerPool.Key(connection, purpose.get(), overrides),
+                        () -> createConsumer(connection, overrides),
+                        reader);
+            }
+            try (Consumer<byte[], byte[]> consumer = createConsumer(connection, overrides)) {
+                return reader.test(consumer);
+            }
+        };
     }
 
     @Override
@@ -149,6 +164,7 @@ public class KafkaConnections implements KafkaConnector {
     }
 
     private CachedClient getOrOpen(String cacheKey, KafkaConnection connection, Supplier<List<Endpoint>> members) {
+        consumers.closeUnused();
         return clients.compute(cacheKey, (key, cached) -> {
             if (cached != null && cached.connection().equals(connection)) {
                 return cached;
@@ -244,6 +260,7 @@ public class KafkaConnections implements KafkaConnector {
 
     @PreDestroy
     void close() {
+        consumers.closeAll();
         clients.values().forEach(client -> client.admin().close(CLOSE_TIMEOUT));
     }
 }

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -49,12 +50,11 @@ final class LiveRecordLogs implements RecordLogs {
     private static final int SYNCS_PER_PAGE = 100_000;
 
     private final TopicAndGroupAdmin admin;
-    private final TopicAndGroupAdmin.ConsumerFactory consumerFactory;
-    private final Map<Integer, Consumer<byte[], byte[]>> consumersByFetchSize = new HashMap<>();
+    private final Consumers consumers;
 
-    LiveRecordLogs(TopicAndGroupAdmin admin, TopicAndGroupAdmin.ConsumerFactory consumerFactory) {
+    LiveRecordLogs(TopicAndGroupAdmin admin, Consumers consumers) {
         this.admin = admin;
-        this.consumerFactory = consumerFactory;
+        this.consumers = consumers;
     }
 
     @Override
@@ -117,7 +117,10 @@ final class LiveRecordLogs implements RecordLogs {
         }
         boolean isShort = ranges.stream().mapToLong(LogRange::size).sum() <= (long) SHORT_RANGE * ranges.size();
         try {
-            fetch(getConsumer(isShort ? SHORT_FETCH_BYTES : FETCH_BYTES), unread, parser, results);
+            consumers.read(Optional.of("records"), toSettings(isShort ? SHORT_FETCH_BYTES : FETCH_BYTES), consumer -> {
+                fetch(consumer, unread, parser, results);
+                return true;
+            });
         } catch (KafkaException e) {
             throw new UnreachableKafkaException("Kafka reported an error while reading records", e);
         }
@@ -169,13 +172,11 @@ final class LiveRecordLogs implements RecordLogs {
         }
     }
 
-    private Consumer<byte[], byte[]> getConsumer(int bytesPerPartition) {
-        return consumersByFetchSize.computeIfAbsent(
-                bytesPerPartition,
-                bytes -> consumerFactory.createConsumer(Map.of(
-                        ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES,
-                        ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, bytes,
-                        ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 10_000)));
+    private static Map<String, Object> toSettings(int bytesPerPartition) {
+        return Map.of(
+                ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES,
+                ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, bytesPerPartition,
+                ConsumerConfig.MAX_POLL_RECORDS_CONFIG, 10_000);
     }
 
     private static RecordDigest toDigest(ConsumerRecord<byte[], byte[]> record) {
@@ -199,6 +200,7 @@ final class LiveRecordLogs implements RecordLogs {
 
     @Override
     public void close() {
-        consumersByFetchSize.values().forEach(Consumer::close);
+        // Each read has returned its consumer.
+
     }
 }

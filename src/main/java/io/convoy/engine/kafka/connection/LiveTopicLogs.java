@@ -50,8 +50,8 @@ public class LiveTopicLogs implements TopicLogs {
     }
 
     @Override
-    public boolean hasNoRecordsBetween(PartitionId partition, long fromOffset, long endOffset) {
-        return admin.hasNoRecordsBetween(partition, fromOffset, endOffset);
+    public Set<PartitionId> selectWithoutRecords(Map<PartitionId, LogSpan> ranges) {
+        return admin.selectWithoutRecords(ranges);
     }
 
     @Override

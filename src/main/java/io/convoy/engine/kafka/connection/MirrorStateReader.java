@@ -17,12 +17,9 @@ public final class MirrorStateReader {
     private final TopicReader topicReader;
     private final String sourceAlias;
 
-    MirrorStateReader(
-            TopicAndGroupAdmin.ConsumerFactory consumerFactory,
-            Function<String, Optional<Uuid>> findTopicId,
-            String sourceAlias) {
+    MirrorStateReader(Consumers consumers, Function<String, Optional<Uuid>> findTopicId, String sourceAlias) {
         this.findTopicId = findTopicId;
-        this.topicReader = new TopicReader(consumerFactory);
+        this.topicReader = new TopicReader(consumers);
         this.sourceAlias = sourceAlias;
     }
 
@@ -31,7 +28,7 @@ public final class MirrorStateReader {
         String topic = MirrorOffsets.offsetsTopic(sourceAlias);
         Optional<Uuid> topicId = findTopicId.apply(topic);
         MirrorOffsetsCache.Reading reading = topicId.map(CACHE::take).orElseGet(MirrorOffsetsCache.Reading::new);
-        if (!topicReader.readToEnd(topic, reading.positions(), reading.offsets()::add)) {
+        if (!topicReader.readToEnd(topic, topicId, reading.positions(), reading.offsets()::add)) {
             throw new UnreachableKafkaException("Topic " + topic + " could not be read to its end");
         }
         topicId.ifPresent(id -> CACHE.put(id, reading));
@@ -45,14 +42,16 @@ public final class MirrorStateReader {
     /** Returns the task or connector that failed most recently; empty if none is in the failed state. */
     public Optional<MirrorFailure> findLatestFailure() {
         MirrorFailure.StatusCollector collector = new MirrorFailure.StatusCollector();
-        topicReader.readToEnd(MirrorFailure.statusTopic(sourceAlias), collector::add);
+        String topic = MirrorFailure.statusTopic(sourceAlias);
+        topicReader.readToEnd(topic, findTopicId.apply(topic), collector::add);
         return collector.findLatestFailure();
     }
 
     /** Reads a setting with which MirrorMaker runs; empty until it has stored its configuration. */
     public Optional<String> readConnectorSetting(String key) {
         List<String> values = new ArrayList<>();
-        topicReader.readToEnd("mm2-configs." + sourceAlias + ".internal", entry -> {
+        String topic = "mm2-configs." + sourceAlias + ".internal";
+        topicReader.readToEnd(topic, findTopicId.apply(topic), entry -> {
             if (entry.value() != null
                     && new String(entry.key(), StandardCharsets.UTF_8).equals("connector-MirrorSourceConnector")) {
                 values.add(MirrorFailure.StatusCollector.parseJson(entry.value())

@@ -14,7 +14,6 @@ import io.convoy.engine.kafka.model.NonConsumerGroup;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.ServiceGroup;
 import io.convoy.engine.kafka.model.TopicDefinition;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -38,7 +37,6 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
@@ -53,35 +51,26 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
  */
 public final class TopicAndGroupAdmin implements LogReader {
 
-    private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
-    private static final int MAX_POLLS = 20;
-
     private final Admin admin;
     private final LiveCluster cluster;
     private final ClusterStateReader.FutureAwaiter awaiter;
-    private final ConsumerFactory consumerFactory;
+    private final Consumers consumers;
     private final Optional<TenantScope> scope;
 
-    /** Creates consumers that belong to no group and read only committed records. */
-    interface ConsumerFactory {
-        Consumer<byte[], byte[]> createConsumer(Map<String, Object> overrides);
+    TopicAndGroupAdmin(Admin admin, LiveCluster cluster, Consumers consumers) {
+        this(admin, cluster, consumers, Optional.empty());
     }
 
-    TopicAndGroupAdmin(Admin admin, LiveCluster cluster, ConsumerFactory consumerFactory) {
-        this(admin, cluster, consumerFactory, Optional.empty());
-    }
-
-    private TopicAndGroupAdmin(
-            Admin admin, LiveCluster cluster, ConsumerFactory consumerFactory, Optional<TenantScope> scope) {
+    private TopicAndGroupAdmin(Admin admin, LiveCluster cluster, Consumers consumers, Optional<TenantScope> scope) {
         this.scope = scope;
         this.cluster = cluster;
         this.admin = admin;
         this.awaiter = cluster::await;
-        this.consumerFactory = consumerFactory;
+        this.consumers = consumers;
     }
 
     TopicAndGroupAdmin limitTo(TenantScope newScope) {
-        return new TopicAndGroupAdmin(admin, cluster, consumerFactory, Optional.of(newScope));
+        return new TopicAndGroupAdmin(admin, cluster, consumers, Optional.of(newScope));
     }
 
     /** Reads the brokers and partitions. Of an existing destination, whose disks are not Convoy's, it reads only the brokers. */
@@ -278,7 +267,7 @@ public final class TopicAndGroupAdmin implements LogReader {
      * @throws UnreachableKafkaException if the topic cannot be read to its end
      */
     public void readTopic(String topic, java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> recordHandler) {
-        if (!new TopicReader(consumerFactory).readToEnd(topic, recordHandler)) {
+        if (!new TopicReader(consumers).readToEnd(topic, Optional.empty(), recordHandler)) {
             throw new UnreachableKafkaException("Topic " + topic + " could not be read to its end");
         }
     }
@@ -308,26 +297,9 @@ public final class TopicAndGroupAdmin implements LogReader {
         return new PartitionId(partition.topic(), partition.partition());
     }
 
-    /**
-     * Returns whether no deliverable record lies between an offset and the end. Transactions leave markers and aborted
-     * records in the log, which consumers never receive and never commit.
-     */
     @Override
-    public boolean hasNoRecordsBetween(PartitionId partition, long fromOffset, long endOffset) {
-        TopicPartition topicPartition = new TopicPartition(partition.topic(), partition.partition());
-        try (Consumer<byte[], byte[]> consumer = consumerFactory.createConsumer(Map.of())) {
-            consumer.assign(List.of(topicPartition));
-            consumer.seek(topicPartition, fromOffset);
-            for (int poll = 0; poll < MAX_POLLS; poll++) {
-                if (!consumer.poll(POLL_TIMEOUT).isEmpty()) {
-                    return false;
-                }
-                if (consumer.position(topicPartition) >= endOffset) {
-                    return true;
-                }
-            }
-            return false;
-        }
+    public Set<PartitionId> selectWithoutRecords(Map<PartitionId, LogSpan> ranges) {
+        return new MarkerProbe(consumers).selectWithoutRecords(ranges);
     }
 
     private Optional<Uuid> findTopicId(String topic) {
@@ -347,7 +319,7 @@ public final class TopicAndGroupAdmin implements LogReader {
     }
 
     RecordLogs openRecords() {
-        return new LiveRecordLogs(this, consumerFactory);
+        return new LiveRecordLogs(this, consumers);
     }
 
     /** Applies a function to this cluster's admin client, for example {@code withAdmin(AclReader::new)}. */
@@ -362,7 +334,7 @@ public final class TopicAndGroupAdmin implements LogReader {
 
     /** Returns a reader for the state of the MirrorMaker that copies the given source to this cluster. */
     public MirrorStateReader mirrorReader(String sourceAlias) {
-        return new MirrorStateReader(consumerFactory, this::findTopicId, toMirrorAlias(sourceAlias));
+        return new MirrorStateReader(consumers, this::findTopicId, toMirrorAlias(sourceAlias));
     }
 
     /** Returns the alias under which MirrorMaker keeps its state in this cluster, given the source's datacenter. */

@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
 /** Reads a small topic from its beginning to its current end. */
-record TopicReader(TopicAndGroupAdmin.ConsumerFactory consumerFactory) {
+record TopicReader(Consumers consumers) {
 
     private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
     /**
@@ -21,17 +23,23 @@ record TopicReader(TopicAndGroupAdmin.ConsumerFactory consumerFactory) {
     /**
      * Passes each record to the handler, and returns whether the end was reached. A topic that does not exist yet
      * yields no records.
+     *
+     * @param topicId lets later reads reuse the consumer, whose cached partitions would be wrong for another topic of the same name
      */
-    boolean readToEnd(String topic, java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> recordHandler) {
-        return readToEnd(topic, new HashMap<>(), recordHandler);
+    boolean readToEnd(
+            String topic,
+            Optional<Uuid> topicId,
+            java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> recordHandler) {
+        return readToEnd(topic, topicId, new HashMap<>(), recordHandler);
     }
 
     /** Continues from the positions that an earlier call has stored in the map, and updates them. */
     boolean readToEnd(
             String topic,
+            Optional<Uuid> topicId,
             Map<TopicPartition, Long> positions,
             java.util.function.Consumer<ConsumerRecord<byte[], byte[]>> recordHandler) {
-        try (Consumer<byte[], byte[]> consumer = consumerFactory.createConsumer(Map.of())) {
+        return consumers.read(topicId.map(Uuid::toString), Map.of(), consumer -> {
             List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
                     .map(partition -> new TopicPartition(partition.topic(), partition.partition()))
                     .toList();
@@ -50,7 +58,7 @@ record TopicReader(TopicAndGroupAdmin.ConsumerFactory consumerFactory) {
             }
             partitions.forEach(partition -> positions.put(partition, consumer.position(partition)));
             return !hasUnreadRecords(endOffsets, consumer);
-        }
+        });
     }
 
     private static boolean hasUnreadRecords(Map<TopicPartition, Long> endOffsets, Consumer<byte[], byte[]> consumer) {

@@ -4,6 +4,7 @@ import io.convoy.common.base.Plurals;
 import io.convoy.engine.kafka.connection.LogReader;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.GroupState;
+import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.migration.execution.run.Progress;
 import java.util.ArrayList;
@@ -77,12 +78,15 @@ public record DrainStatus(ConsumptionSnapshot consumption, Map<String, Map<Parti
     private static Map<PartitionId, Long> computeLagByPartition(
             LogReader logReader, ConsumptionSnapshot consumption, GroupState group) {
         Map<PartitionId, Long> lagByPartition = new TreeMap<>();
+        Map<PartitionId, LogSpan> shortTails = new TreeMap<>();
         consumption.findUnreadPartitions(group).forEach((partition, position) -> {
             long end = consumption.logSpanOf(partition).end();
-            if (end - position > MAX_MARKER_OFFSETS || !logReader.hasNoRecordsBetween(partition, position, end)) {
-                lagByPartition.put(partition, end - position);
+            lagByPartition.put(partition, end - position);
+            if (end - position <= MAX_MARKER_OFFSETS) {
+                shortTails.put(partition, new LogSpan(position, end));
             }
         });
+        lagByPartition.keySet().removeAll(logReader.selectWithoutRecords(shortTails));
         return lagByPartition;
     }
 

@@ -24,17 +24,20 @@ public final class MirrorBacklog {
             LogReader source,
             long tolerance) {
         Map<PartitionId, Long> backlog = new TreeMap<>();
+        Map<PartitionId, LogSpan> shortTails = new TreeMap<>();
         logs.forEach((partition, log) -> {
             long fromOffset =
                     Math.max(log.start(), copiedOffsets.apply(partition).orElse(0L));
-            // Transaction markers at the end of a partition are not backlog: MirrorMaker does not copy them, and never
-            // records their offsets.
-            if (log.lagFrom(fromOffset) > tolerance
-                    && (log.lagFrom(fromOffset) > DrainStatus.MAX_MARKER_OFFSETS
-                            || !source.hasNoRecordsBetween(partition, fromOffset, log.end()))) {
-                backlog.put(partition, log.lagFrom(fromOffset));
+            long lag = log.lagFrom(fromOffset);
+            if (lag > tolerance) {
+                backlog.put(partition, lag);
+                if (lag <= DrainStatus.MAX_MARKER_OFFSETS) {
+                    shortTails.put(partition, new LogSpan(fromOffset, log.end()));
+                }
             }
         });
+        // MirrorMaker does not copy the transaction markers at the end of a partition, and never records their offsets.
+        backlog.keySet().removeAll(source.selectWithoutRecords(shortTails));
         return backlog;
     }
 }

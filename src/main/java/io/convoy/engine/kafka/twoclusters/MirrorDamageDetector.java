@@ -24,7 +24,7 @@ final class MirrorDamageDetector {
     /** MirrorMaker records its offsets every two seconds, so a record that is gone may still turn out to be copied. */
     private static final Duration RECORDING_DELAY = Duration.ofSeconds(30);
 
-    /** Each probe opens a consumer. The partitions beyond this number are probed in later readings. */
+    /** Each probe takes a round trip. The partitions beyond this number are probed in later readings. */
     private static final int MAX_MARKER_PROBES = 20;
 
     /** Kafka Streams itself deletes the records of these topics, as soon as it has processed them in the source. */

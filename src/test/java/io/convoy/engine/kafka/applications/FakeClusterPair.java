@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.applications;
 
+import com.google.common.collect.Maps;
 import io.convoy.engine.kafka.connection.LogReader;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
@@ -109,7 +110,7 @@ final class FakeClusterPair implements ClusterPair {
 
     @Override
     public LogReader openLogs(String datacenter) {
-        return (partition, from, end) -> from >= end;
+        return ranges -> Maps.filterValues(ranges, LogSpan::isEmpty).keySet();
     }
 
     @Override

@@ -1,9 +1,11 @@
 package io.convoy.engine.kafka.connection;
 
+import com.google.common.collect.Maps;
 import io.convoy.ReadFaults;
 import io.convoy.Stubs;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer of one topic of a {@link FakeKafka}, whose requests pass through {@link ReadFaults}. */
+/** A consumer of a {@link FakeKafka}, whose requests pass through {@link ReadFaults}. */
 final class FakeConsumer implements Stubs.Behavior {
 
     private static final String OFFSETS_TOPIC_PREFIX = "mm2-offsets.";
@@ -23,8 +25,7 @@ final class FakeConsumer implements Stubs.Behavior {
     private final String source;
     private final FakeKafka kafka;
     private final ReadFaults faults;
-    private Optional<TopicPartition> assigned = Optional.empty();
-    private long position;
+    private final Map<TopicPartition, Long> positions = new HashMap<>();
 
     FakeConsumer(String source, FakeKafka kafka, ReadFaults faults) {
         this.source = source;
@@ -44,32 +45,36 @@ final class FakeConsumer implements Stubs.Behavior {
                         FakeAdmin::createError);
             case "assign" -> {
                 Collection<?> partitions = (Collection<?>) arguments[0];
-                assigned = partitions.stream().map(TopicPartition.class::cast).findFirst();
+                positions.keySet().retainAll(partitions);
+                partitions.forEach(partition -> positions.putIfAbsent((TopicPartition) partition, 0L));
                 yield null;
             }
             case "seek" -> {
-                position = (Long) arguments[1];
+                positions.put((TopicPartition) arguments[0], (Long) arguments[1]);
                 yield null;
             }
-            case "position" -> position;
+            case "position" -> positions.get((TopicPartition) arguments[0]);
             case "endOffsets" ->
-                assigned.map(partition ->
-                                Map.of(partition, (long) listRecords(partition).size()))
-                        .orElse(Map.of());
-            case "poll" -> poll(assigned.orElseThrow());
+                Maps.toMap(positions.keySet(), partition ->
+                        (long) listRecords(partition).size());
+            case "poll" ->
+                new ConsumerRecords<>(
+                        Maps.filterValues(Maps.toMap(positions.keySet(), this::poll), records -> !records.isEmpty()),
+                        Map.of());
             case "seekToBeginning", "close" -> null;
             default -> throw new AssertionError("The fake has no method " + method);
         };
     }
 
-    private ConsumerRecords<byte[], byte[]> poll(TopicPartition partition) {
+    private List<ConsumerRecord<byte[], byte[]>> poll(TopicPartition partition) {
+        long position = positions.getOrDefault(partition, 0L);
         List<ConsumerRecord<byte[], byte[]>> records = faults.read(
                 source,
                 "poll " + partition,
                 () -> listRecords(partition).stream().skip(position).toList(),
                 FakeAdmin::createError);
-        position += records.size();
-        return new ConsumerRecords<>(records.isEmpty() ? Map.of() : Map.of(partition, records), Map.of());
+        positions.put(partition, position + records.size());
+        return records;
     }
 
     private List<ConsumerRecord<byte[], byte[]>> listRecords(TopicPartition partition) {

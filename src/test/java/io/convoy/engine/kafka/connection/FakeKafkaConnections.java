@@ -29,7 +29,8 @@ public final class FakeKafkaConnections {
         return new TopicAndGroupAdmin(
                 admin,
                 toLiveCluster(admin),
-                overrides -> Stubs.create(Consumer.class, new FakeConsumer(name, kafka, faults)));
+                (purpose, overrides, reader) ->
+                        reader.test(Stubs.create(Consumer.class, new FakeConsumer(name, kafka, faults))));
     }
 
     /** Returns connections with the admin client of a move within one cluster. */

@@ -45,7 +45,8 @@ class MirrorStateReaderTest {
         reader.updateEndOffsets(Map.of(TOPIC, (long) end));
         reader.setMaxPollRecords(1);
         reader.schedulePollTask(() -> IntStream.range(first, end).forEach(note -> reader.addRecord(note(note))));
-        return new MirrorStateReader(overrides -> reader, topic -> Optional.of(topicId), "old")
+        return new MirrorStateReader(
+                        (purpose, overrides, read) -> read.test(reader), topic -> Optional.of(topicId), "old")
                 .readOffsets()
                 .findCopiedOffset(new PartitionId("orders", 0));
     }

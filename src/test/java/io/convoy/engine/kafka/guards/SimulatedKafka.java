@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.guards;
 
+import com.google.common.collect.Maps;
 import io.convoy.engine.kafka.acls.TopicVisibility;
 import io.convoy.engine.kafka.acls.TopicVisibility.BrokerLogs;
 import io.convoy.engine.kafka.connection.AccessRules;
@@ -216,9 +217,13 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
     }
 
     @Override
-    public boolean hasNoRecordsBetween(PartitionId partition, long from, long end) {
-        Topic topic = topics.get(partition.topic());
-        return from >= end - (topic == null ? 0 : topic.trailingMarkers);
+    public Set<PartitionId> selectWithoutRecords(Map<PartitionId, LogSpan> ranges) {
+        return Maps.filterEntries(ranges, range -> {
+                    Topic topic = topics.get(range.getKey().topic());
+                    return range.getValue().start()
+                            >= range.getValue().end() - (topic == null ? 0 : topic.trailingMarkers);
+                })
+                .keySet();
     }
 
     @Override
