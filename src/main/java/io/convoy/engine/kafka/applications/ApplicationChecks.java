@@ -26,7 +26,7 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
     }
 
     LastRecords lastRecords() {
-        return new LastRecords(poll.clusters(), from(), to(), poll.isMirrored(), poll.context());
+        return poll.lastRecords(from(), to());
     }
 
     /** Returns whether the application is a consumer of a drain-out that joins the destination without leaving the source. */

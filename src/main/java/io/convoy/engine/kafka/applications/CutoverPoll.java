@@ -16,6 +16,7 @@ import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +36,7 @@ final class CutoverPoll {
     private final Map<String, ApplicationMove> moves = new TreeMap<>();
     private final Map<String, ClientPatterns> patterns;
     private final ApplicationGraph graph;
+    private final Map<String, LastRecords> lastRecordsBySide = new HashMap<>();
     private final ProgressReader progress;
     private final List<Application> declared;
     private final List<StepObjection> removals = new ArrayList<>();
@@ -98,6 +100,11 @@ final class CutoverPoll {
 
     ClusterPair clusters() {
         return clusters;
+    }
+
+    LastRecords lastRecords(String from, String to) {
+        return lastRecordsBySide.computeIfAbsent(
+                from, side -> new LastRecords(clusters, from, to, isMirrored(), context));
     }
 
     ApplicationGraph graph() {

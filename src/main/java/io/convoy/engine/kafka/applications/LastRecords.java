@@ -23,25 +23,41 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks whether the last records of topics have arrived: in the other cluster if MirrorMaker copies them, and
  * otherwise at their consumer groups. Each reason to wait is an objection that the operator can waive.
  *
- * @param from the cluster that the producers leave
+ * <p>An instance serves one poll, and all applications that leave the cluster {@code from}.
  */
-record LastRecords(ClusterPair clusters, String from, String to, boolean isMirrored, StepContext context) {
+final class LastRecords {
 
     /** How long a topic must not grow after its producers are said to have stopped. */
     static final Duration QUIET_TIME = Duration.ofSeconds(5);
 
     /** The backlog per partition above which an application is not asked to stop, because its pause would be long. */
     private static final long MAX_BACKLOG = 10_000;
+
+    private final ClusterPair clusters;
+    private final String from;
+    private final String to;
+    private final boolean isMirrored;
+    private final StepContext context;
+    private @Nullable EndOffsets endOffsets;
+    private @Nullable ConsumptionSnapshot withoutRecentWrites;
+
+    LastRecords(ClusterPair clusters, String from, String to, boolean isMirrored, StepContext context) {
+        this.clusters = clusters;
+        this.from = from;
+        this.to = to;
+        this.isMirrored = isMirrored;
+        this.context = context;
+    }
 
     Set<String> listTopics(TopicSelection selection) {
         return clusters.listTopics(from).stream()
@@ -57,14 +73,15 @@ record LastRecords(ClusterPair clusters, String from, String to, boolean isMirro
         }
         Instant quietSince = context.now().minus(QUIET_TIME);
         List<StepObjection> growing = new ArrayList<>();
-        EndOffsets.observe(from, clusters.readConsumption(from).logs(), Set.of(), context)
-                .topics()
-                .forEach((topic, end) -> {
-                    if (topics.contains(topic) && (end.since().isAfter(quietSince) || since.isAfter(quietSince))) {
-                        growing.add(toObjection(
-                                topic, "must get no record in " + from + " for " + QUIET_TIME.toSeconds() + " s"));
-                    }
-                });
+        if (endOffsets == null) {
+            endOffsets = EndOffsets.observe(from, clusters.readConsumption(from).logs(), Set.of(), context);
+        }
+        endOffsets.topics().forEach((topic, end) -> {
+            if (topics.contains(topic) && (end.since().isAfter(quietSince) || since.isAfter(quietSince))) {
+                growing.add(
+                        toObjection(topic, "must get no record in " + from + " for " + QUIET_TIME.toSeconds() + " s"));
+            }
+        });
         return withoutWaived(growing, context);
     }
 
@@ -79,9 +96,11 @@ record LastRecords(ClusterPair clusters, String from, String to, boolean isMirro
 
     /** Lists the backlogs that would keep an application waiting for long if it stopped now. */
     List<StepObjection> findLongBacklogs(Set<String> topics) {
-        Map<PartitionId, LogSpan> logs =
-                RecentWrites.excludeFrom(clusters.readConsumption(from).logs(), from, context);
-        logs.keySet().removeIf(partition -> !topics.contains(partition.topic()));
+        if (withoutRecentWrites == null) {
+            withoutRecentWrites = new ConsumptionSnapshot(
+                    RecentWrites.excludeFrom(clusters.readConsumption(from).logs(), from, context), List.of());
+        }
+        Map<PartitionId, LogSpan> logs = withoutRecentWrites.selectLogs(topics);
         return isMirrored
                 ? findUncopied(logs, MAX_BACKLOG)
                 : findUnread(logs, group -> true, group -> group.hasMembers() ? MAX_BACKLOG : 0);
@@ -139,11 +158,10 @@ record LastRecords(ClusterPair clusters, String from, String to, boolean isMirro
 
     /** Returns the sum of the end offsets of each of the topics whose order is not waived. */
     Map<String, Long> sumEnds(Set<String> topics) {
-        Map<String, Long> ends = clusters.readConsumption(from).endOffsetSums();
+        Map<String, Long> ends = new ConsumptionSnapshot(selectLogs(topics), List.of()).endOffsetSums();
         ends.keySet()
-                .removeIf(topic -> !topics.contains(topic)
-                        || StepObjections.isWaived(
-                                context, toObjection(topic, "").name()));
+                .removeIf(topic ->
+                        StepObjections.isWaived(context, toObjection(topic, "").name()));
         return ends;
     }
 
@@ -157,10 +175,7 @@ record LastRecords(ClusterPair clusters, String from, String to, boolean isMirro
     }
 
     private Map<PartitionId, LogSpan> selectLogs(Set<String> topics) {
-        Map<PartitionId, LogSpan> logs =
-                new TreeMap<>(clusters.readConsumption(from).logs());
-        logs.keySet().removeIf(partition -> !topics.contains(partition.topic()));
-        return logs;
+        return clusters.readConsumption(from).selectLogs(topics);
     }
 
     static StepObjection toObjection(String topic, String detail) {

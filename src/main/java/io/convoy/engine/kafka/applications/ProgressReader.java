@@ -12,14 +12,13 @@ import io.convoy.migration.execution.guard.StepObjections;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Updates the {@link ApplicationProgress} of released applications from one poll's view of both clusters. */
 final class ProgressReader {
@@ -30,7 +29,7 @@ final class ProgressReader {
     private final MoveApplications step;
     private final ClusterPair clusters;
     private final StepContext context;
-    private final Map<String, Map<String, Map<PartitionId, LogSpan>>> logsBySideAndTopic = new HashMap<>();
+    private @Nullable SourcePaces sourcePaces;
 
     ProgressReader(MoveApplications step, ClusterPair clusters, StepContext context) {
         this.step = step;
@@ -50,7 +49,7 @@ final class ProgressReader {
         });
         Set<String> groupNames = step.prefix().isPresent() ? move.movedGroups().keySet() : application.groups();
         if (!groups.keySet().containsAll(groupNames) || !topics.keySet().containsAll(application.writes())) {
-            SourcePaces paces = SourcePaces.load(context);
+            SourcePaces paces = loadSourcePaces();
             // The poll's snapshot may be older than the offsets that Convoy has committed.
             List<GroupState> committed =
                     groupNames.isEmpty() ? List.of() : clusters.readCurrentGroups(step.destination());
@@ -69,6 +68,13 @@ final class ProgressReader {
                 List.copyOf(topics.values()));
         tracked.storeIn(context.notes());
         return tracked;
+    }
+
+    private SourcePaces loadSourcePaces() {
+        if (sourcePaces == null) {
+            sourcePaces = SourcePaces.load(context);
+        }
+        return sourcePaces;
     }
 
     private GroupProgress beginGroup(String name, ApplicationMove move, SourcePaces paces, List<GroupState> committed) {
@@ -217,10 +223,6 @@ final class ProgressReader {
     }
 
     private Map<PartitionId, LogSpan> selectLogs(String datacenter, String topic) {
-        return logsBySideAndTopic
-                .computeIfAbsent(datacenter, side -> clusters.readConsumption(side).logs().entrySet().stream()
-                        .collect(Collectors.groupingBy(
-                                log -> log.getKey().topic(), Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue))))
-                .getOrDefault(topic, Map.of());
+        return clusters.readConsumption(datacenter).selectLogs(Set.of(topic));
     }
 }

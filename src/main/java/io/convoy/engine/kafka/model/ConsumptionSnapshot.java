@@ -1,10 +1,14 @@
 package io.convoy.engine.kafka.model;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A snapshot of a cluster's offset ranges and of how far its consumer groups have read.
@@ -15,7 +19,7 @@ import java.util.TreeMap;
 public record ConsumptionSnapshot(Map<PartitionId, LogSpan> logs, List<GroupState> groups) {
 
     public ConsumptionSnapshot {
-        logs = java.util.Collections.unmodifiableMap(new TreeMap<>(logs));
+        logs = Collections.unmodifiableSortedMap(new TreeMap<>(logs));
         groups = groups.stream().sorted(Comparator.comparing(GroupState::name)).toList();
     }
 
@@ -26,6 +30,15 @@ public record ConsumptionSnapshot(Map<PartitionId, LogSpan> logs, List<GroupStat
     /** Returns a partition's offset range; an empty range if the partition does not exist. */
     public LogSpan logSpanOf(PartitionId partition) {
         return logs.getOrDefault(partition, LogSpan.EMPTY);
+    }
+
+    /** Returns the offset ranges of these topics, without passing through the others. */
+    public Map<PartitionId, LogSpan> selectLogs(Set<String> topics) {
+        SortedMap<PartitionId, LogSpan> sorted = (SortedMap<PartitionId, LogSpan>) logs;
+        Map<PartitionId, LogSpan> selected = new TreeMap<>();
+        topics.forEach(topic ->
+                selected.putAll(sorted.subMap(new PartitionId(topic, 0), new PartitionId(topic, Integer.MAX_VALUE))));
+        return selected;
     }
 
     /** Returns the sum of the end offsets of each topic. The sum grows with every record. */
@@ -41,9 +54,9 @@ public record ConsumptionSnapshot(Map<PartitionId, LogSpan> logs, List<GroupStat
      */
     public Map<PartitionId, Long> findUnreadPartitions(GroupState group) {
         Map<PartitionId, Long> positions = new TreeMap<>();
-        logs.forEach((partition, log) -> {
+        selectLogs(group.topics()).forEach((partition, log) -> {
             long position = group.committed().getOrDefault(partition, log.start());
-            if (group.topics().contains(partition.topic()) && log.lagFrom(position) > 0) {
+            if (log.lagFrom(position) > 0) {
                 positions.put(partition, Math.max(log.start(), position));
             }
         });
@@ -52,11 +65,12 @@ public record ConsumptionSnapshot(Map<PartitionId, LogSpan> logs, List<GroupStat
 
     /** Returns the partitions that hold records and that no group reads. */
     public List<PartitionId> findPartitionsWithoutGroup() {
+        Set<String> readTopics =
+                groups.stream().flatMap(group -> group.topics().stream()).collect(Collectors.toSet());
         return logs.entrySet().stream()
                 .filter(log -> !log.getValue().isEmpty())
                 .map(Map.Entry::getKey)
-                .filter(partition ->
-                        groups.stream().noneMatch(group -> group.topics().contains(partition.topic())))
+                .filter(partition -> !readTopics.contains(partition.topic()))
                 .toList();
     }
 }

@@ -121,9 +121,8 @@ public record DrainStatus(ConsumptionSnapshot consumption, Map<String, Map<Parti
     }
 
     private OptionalDouble fractionRead(GroupState group, long groupLag) {
-        long totalOffsets = consumption.logs().entrySet().stream()
-                .filter(log -> group.topics().contains(log.getKey().topic()))
-                .mapToLong(log -> log.getValue().end() - log.getValue().start())
+        long totalOffsets = consumption.selectLogs(group.topics()).values().stream()
+                .mapToLong(log -> log.end() - log.start())
                 .sum();
         return OptionalDouble.of(totalOffsets == 0 ? 1 : Math.max(0, 1 - (double) groupLag / totalOffsets));
     }

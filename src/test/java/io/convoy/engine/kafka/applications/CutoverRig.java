@@ -125,6 +125,10 @@ final class CutoverRig {
 
     void answer(String application, String action) {
         assertThat(questions()).contains(application + " " + action);
+        answerWithoutPoll(application);
+    }
+
+    void answerWithoutPoll(String application) {
         ApplicationAnswer.submit(notes, application, ApplicationAnswer.Kind.DONE, "", new Actor("owner"), now);
     }
 
