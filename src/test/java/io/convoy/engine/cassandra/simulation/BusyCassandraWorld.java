@@ -143,7 +143,12 @@ class BusyCassandraWorld implements LongMoveWorld, AutoCloseable {
                         step.phase(),
                         step.title(),
                         new CassandraStep.RebuildDatacenter(
-                                rebuild.datacenter(), rebuild.source(), rebuild.keyspaces(), rebuild.concurrency()),
+                                rebuild.datacenter(),
+                                rebuild.source(),
+                                rebuild.keyspaces(),
+                                rebuild.concurrency(),
+                                Optional.empty(),
+                                Optional.of(Duration.ofDays(365))),
                         step.undo(),
                         step.why(),
                         step.expected(),

@@ -77,7 +77,7 @@ class RestartedConvoyTest {
             convoy.get(RunService.class).retry(convoy.id(), SimulatedConvoy.OPERATOR);
             IntStream.range(0, 5).forEach(poll -> move.pollAndWait(attempt -> {}));
 
-            assertThat(convoy.state().reason()).contains("restored from a backup", "refusing DROP");
+            assertThat(convoy.state().reason()).contains("restored from a backup", "Reset the guardrails");
         }
     }
 
