@@ -23,6 +23,10 @@ record KnownFailure(String name, Pattern message, Scenario scenario, boolean has
     private static final Pattern EXPECTATION = Pattern.compile("(?m)^# fails with (.+)$");
 
     static List<KnownFailure> listAll() {
+        // Git does not keep an empty directory.
+        if (Files.notExists(DIRECTORY)) {
+            return List.of();
+        }
         try (Stream<Path> files = Files.list(DIRECTORY)) {
             List<KnownFailure> failures = new ArrayList<>();
             for (Path file : files.sorted().toList()) {
