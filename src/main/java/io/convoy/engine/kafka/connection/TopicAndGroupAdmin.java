@@ -14,6 +14,8 @@ import io.convoy.engine.kafka.model.NonConsumerGroup;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.ServiceGroup;
 import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.engine.kafka.model.Traffic;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -80,6 +82,10 @@ public final class TopicAndGroupAdmin implements LogReader {
         }
         LiveBrokers brokers = readLiveBrokers();
         return new KafkaView(brokers.clusterId(), brokers.brokers(), List.of());
+    }
+
+    public Traffic readTraffic(KafkaView view, Instant now) {
+        return cluster.readTraffic(view, now);
     }
 
     public LiveBrokers readLiveBrokers() {

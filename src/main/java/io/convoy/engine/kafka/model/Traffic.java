@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.model;
 
+import io.convoy.common.base.ByteSize;
 import java.util.List;
 import java.util.Map;
 
@@ -21,6 +22,14 @@ public record Traffic(Map<PartitionId, Long> writeRates, Map<PartitionId, Intege
     /** Creates traffic figures without any known consumer groups. */
     public Traffic(Map<PartitionId, Long> writeRates) {
         this(writeRates, Map.of());
+    }
+
+    /** Returns the bytes per second that are written to all topics except the internal ones. */
+    public ByteSize sumUserWriteRates() {
+        return new ByteSize(writeRates.entrySet().stream()
+                .filter(rate -> InternalTopics.isUserTopic(rate.getKey().topic()))
+                .mapToLong(rate -> Math.max(0, rate.getValue()))
+                .sum());
     }
 
     /** Returns the bytes per second that each replica of the partition receives. */

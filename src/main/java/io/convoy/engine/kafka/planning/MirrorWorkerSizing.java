@@ -16,8 +16,9 @@ import java.util.List;
  *
  * @param brokerCount the number of destination brokers; each broker's machine can host one worker
  * @param dataSize the size of the source, counting one replica of each partition
+ * @param writeRate the bytes per second that producers add, which the workers must copy as well
  */
-record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize) {
+record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize, ByteSize writeRate) {
 
     /**
      * The assumed throughput of one worker. It is conservative, because a worker decompresses and recompresses every
@@ -37,19 +38,45 @@ record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize) {
                 migration
                         .sourceState()
                         .map(snapshot -> snapshot.view().dataSize())
+                        .orElse(new ByteSize(0)),
+                migration
+                        .sourceState()
+                        .map(TwoClusterMigration.SourceState::writeRate)
                         .orElse(new ByteSize(0)));
     }
 
+    /** A plan that cannot catch up is blocked, and shows the time for the present data alone. */
     Duration estimateCopyTime() {
-        return STARTUP_TIME.plusSeconds(dataSize.bytes() / BYTES_PER_SECOND.bytes() / Math.max(1, workerCount));
+        return STARTUP_TIME.plusSeconds(dataSize.bytes() / (throughput() - (canCatchUp() ? writeRate.bytes() : 0)));
+    }
+
+    private long throughput() {
+        return BYTES_PER_SECOND.bytes() * Math.max(1, workerCount);
+    }
+
+    private boolean canCatchUp() {
+        return throughput() > writeRate.bytes();
+    }
+
+    private int countWorkersForOneDay() {
+        return (int) ((dataSize.bytes() + writeRate.bytes() * Duration.ofDays(1).toSeconds()) / BYTES_PER_DAY + 1);
     }
 
     List<Finding> findings() {
-        int recommendedCount = (int) Math.min(brokerCount, dataSize.bytes() / BYTES_PER_DAY + 1);
-        return recommendedCount > workerCount
-                ? List.of(
-                        placementFinding(),
-                        tooFewWorkersFinding(new MirrorWorkerSizing(recommendedCount, brokerCount, dataSize)))
+        MirrorWorkerSizing recommended = new MirrorWorkerSizing(
+                Math.min(brokerCount, countWorkersForOneDay()), brokerCount, dataSize, writeRate);
+        if (!canCatchUp()) {
+            return List.of(
+                    placementFinding(),
+                    neverCatchesUpFinding(
+                            recommended.canCatchUp()
+                                    ? recommended.describeSetting()
+                                    : "Each worker needs a new broker's machine. Give the target "
+                                            + (writeRate.bytes() / BYTES_PER_SECOND.bytes() + 1)
+                                            + " or more brokers and as many 'mirrorWorkers', or choose another strategy."));
+        }
+        return recommended.workerCount() > workerCount
+                ? List.of(placementFinding(), tooFewWorkersFinding(recommended))
                 : List.of(placementFinding());
     }
 
@@ -62,9 +89,13 @@ record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize) {
                     "MirrorMaker cannot run on the brokers of an existing cluster.",
                     "List its machines in target.workers, each with a name and an address."));
         }
+        if (!canCatchUp()) {
+            return List.of(neverCatchesUpFinding(
+                    "Add machines to target.workers: " + countWorkersForOneDay() + " would catch up within a day."));
+        }
         return List.of(
                 new Finding(
-                        dataSize.bytes() / BYTES_PER_DAY >= workerCount ? Severity.WARNING : Severity.NOTE,
+                        countWorkersForOneDay() > workerCount ? Severity.WARNING : Severity.NOTE,
                         "MirrorMaker",
                         "It runs as " + Plurals.format(workerCount, "worker") + " on port " + MirrorSettings.PORT
                                 + ", each copying about " + new ByteSize(BYTES_PER_DAY)
@@ -90,7 +121,20 @@ record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize) {
                 Plurals.format(workerCount, "worker") + " would copy " + dataSize + " for "
                         + DurationText.format(estimateCopyTime()) + ", at " + BYTES_PER_SECOND
                         + " a second each, while producers go on writing.",
-                "Set 'mirrorWorkers: " + recommended.workerCount + "' in the target: "
-                        + DurationText.format(recommended.estimateCopyTime()) + ".");
+                recommended.describeSetting());
+    }
+
+    private String describeSetting() {
+        return "Set 'mirrorWorkers: " + workerCount + "' in the target: " + DurationText.format(estimateCopyTime())
+                + ".";
+    }
+
+    private Finding neverCatchesUpFinding(String remedy) {
+        return new Finding(
+                Severity.BLOCKER,
+                "MirrorMaker",
+                "Producers have lately written " + writeRate + " a second. At " + BYTES_PER_SECOND + " a second each, "
+                        + Plurals.format(workerCount, "worker") + " would never catch up.",
+                remedy);
     }
 }

@@ -6,11 +6,14 @@ import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
+import io.convoy.engine.kafka.model.KafkaView;
 import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.engine.kafka.model.MigrationNodes;
+import io.convoy.engine.kafka.model.Traffic;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration.SourceState;
 import io.convoy.inventory.model.Cluster;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +27,10 @@ import org.jboss.logging.Logger;
  *
  * @param adminProvider returns the admin client for a cluster, and so determines which addresses are used
  */
-record PlanningSnapshotReader(Function<Cluster, TopicAndGroupAdmin> adminProvider, KafkaConnections connections) {
+record PlanningSnapshotReader(
+        Function<Cluster, TopicAndGroupAdmin> adminProvider,
+        KafkaConnections connections,
+        BiFunction<TopicAndGroupAdmin, KafkaView, Traffic> trafficReader) {
 
     private static final Logger LOG = Logger.getLogger(PlanningSnapshotReader.class);
 
@@ -33,22 +39,24 @@ record PlanningSnapshotReader(Function<Cluster, TopicAndGroupAdmin> adminProvide
      * brokers' addresses, so that it still reaches the cluster once the old brokers are gone.
      */
     static PlanningSnapshotReader forSharedCluster(KafkaConnections connections) {
-        return new PlanningSnapshotReader(connections::getTopicAdmin, connections);
+        // That planner reads the traffic itself.
+        return new PlanningSnapshotReader(connections::getTopicAdmin, connections, (admin, view) -> Traffic.UNKNOWN);
     }
 
     /**
      * Creates a reader for a migration to a separate cluster. It uses only the source's addresses, because the new
      * cluster may already answer at the target's addresses.
      */
-    static PlanningSnapshotReader forTwoClusters(KafkaConnections connections) {
+    static PlanningSnapshotReader forTwoClusters(KafkaConnections connections, Clock clock) {
         return new PlanningSnapshotReader(
                 cluster -> connections.getTopicAdminForSide(
                         cluster, MigrationNodes.of(cluster).source().name()),
-                connections);
+                connections,
+                (admin, view) -> admin.readTraffic(view, clock.instant()));
     }
 
     KafkaPlanningSnapshot readSnapshot(Cluster cluster) {
-        return readWithFallback(cluster, PlanningSnapshotReader::readFullState);
+        return readWithFallback(cluster, this::readFullState);
     }
 
     /** Describes the cluster's clients, one line each; empty if it cannot be reached. */
@@ -103,8 +111,9 @@ record PlanningSnapshotReader(Function<Cluster, TopicAndGroupAdmin> adminProvide
                 new TwoClusterMigration(nodes, Optional.of(sourceState)), admin.readQuorum(), List.of());
     }
 
-    private static KafkaPlanningSnapshot readFullState(MigrationNodes nodes, TopicAndGroupAdmin admin) {
-        TwoClusterMigration migration = TwoClusterMigration.observe(nodes, admin);
+    private KafkaPlanningSnapshot readFullState(MigrationNodes nodes, TopicAndGroupAdmin admin) {
+        TwoClusterMigration migration =
+                TwoClusterMigration.observe(nodes, admin, view -> trafficReader.apply(admin, view));
         List<String> listeners =
                 List.copyOf(migration.sourceBroker().listeners().keySet());
         return new KafkaPlanningSnapshot(

@@ -8,6 +8,7 @@ import io.convoy.migration.plan.model.ChangePlan;
 import io.convoy.migration.plan.model.Fact;
 import io.convoy.migration.plan.review.Planner;
 import jakarta.inject.Singleton;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -25,8 +26,11 @@ final class ProposingPlanner implements Planner {
     private final List<SnapshotPlanner> planners;
 
     ProposingPlanner(
-            KafkaConnections connections, SharedClusterPlanner sharedClusterPlanner, ApplicationCatalog catalog) {
-        this.snapshotReader = PlanningSnapshotReader.forTwoClusters(connections);
+            KafkaConnections connections,
+            SharedClusterPlanner sharedClusterPlanner,
+            ApplicationCatalog catalog,
+            Clock clock) {
+        this.snapshotReader = PlanningSnapshotReader.forTwoClusters(connections, clock);
         this.planners = List.of(
                 sharedClusterPlanner,
                 TwoClusterPlanner.forDrainOut(snapshotReader, catalog),

@@ -5,6 +5,7 @@ import io.convoy.inventory.applications.ApplicationCatalog;
 import io.convoy.migration.plan.review.Planner;
 import jakarta.enterprise.inject.Produces;
 import jakarta.inject.Singleton;
+import java.time.Clock;
 
 /**
  * Produces, as CDI beans, the planners for migrating Kafka clients to a separate new cluster. MirrorMaker copies the
@@ -16,9 +17,9 @@ final class TwoClusterPlanners {
     private final PlanningSnapshotReader snapshotReader;
     private final ApplicationCatalog catalog;
 
-    TwoClusterPlanners(KafkaConnections connections, ApplicationCatalog catalog) {
+    TwoClusterPlanners(KafkaConnections connections, ApplicationCatalog catalog, Clock clock) {
         this.catalog = catalog;
-        this.snapshotReader = PlanningSnapshotReader.forTwoClusters(connections);
+        this.snapshotReader = PlanningSnapshotReader.forTwoClusters(connections, clock);
     }
 
     @Produces

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.twoclusters;
 
+import io.convoy.common.base.ByteSize;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
 import io.convoy.engine.kafka.model.BrokerConfiguration;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
@@ -8,11 +9,13 @@ import io.convoy.engine.kafka.model.LiveBrokers;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.model.ServiceGroup;
 import io.convoy.engine.kafka.model.TopicDefinition;
+import io.convoy.engine.kafka.model.Traffic;
 import io.convoy.inventory.model.MigrationTarget;
 import io.convoy.migration.plan.model.PlannedBroker;
 import io.convoy.migration.plan.model.PlannedNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The inputs for planning a Kafka migration in which topics and clients move to a second cluster. {@code
@@ -43,17 +46,28 @@ public record TwoClusterMigration(
      *
      * @param brokerConfiguration the configuration of the broker with the lowest id
      * @param serviceGroups the running Kafka Connect clusters and schema registries
+     * @param writeRate the bytes per second that producers have lately written to the topics; zero if it was not measured
      */
     public record SourceState(
             KafkaView view,
             List<TopicDefinition> topics,
             ConsumptionSnapshot consumption,
             BrokerConfiguration brokerConfiguration,
-            List<ServiceGroup> serviceGroups) {
+            List<ServiceGroup> serviceGroups,
+            ByteSize writeRate) {
 
         public SourceState {
             topics = List.copyOf(topics);
             serviceGroups = List.copyOf(serviceGroups);
+        }
+
+        public SourceState(
+                KafkaView view,
+                List<TopicDefinition> topics,
+                ConsumptionSnapshot consumption,
+                BrokerConfiguration brokerConfiguration,
+                List<ServiceGroup> serviceGroups) {
+            this(view, topics, consumption, brokerConfiguration, serviceGroups, new ByteSize(0));
         }
 
         /** Creates a snapshot of a cluster without services. */
@@ -72,6 +86,11 @@ public record TwoClusterMigration(
     }
 
     public static TwoClusterMigration observe(MigrationNodes nodes, TopicAndGroupAdmin sourceAdmin) {
+        return observe(nodes, sourceAdmin, view -> Traffic.UNKNOWN);
+    }
+
+    public static TwoClusterMigration observe(
+            MigrationNodes nodes, TopicAndGroupAdmin sourceAdmin, Function<KafkaView, Traffic> trafficReader) {
         KafkaView view = sourceAdmin.readState();
         BrokerConfiguration brokerConfiguration = BrokerConfiguration.ofFirstBroker(sourceAdmin.readBrokerConfigs(
                 view.brokers().stream().map(KafkaView.LiveBroker::id).toList()));
@@ -82,7 +101,8 @@ public record TwoClusterMigration(
                         sourceAdmin.listTopics(),
                         sourceAdmin.readConsumption(),
                         brokerConfiguration,
-                        sourceAdmin.listServiceGroups())));
+                        sourceAdmin.listServiceGroups(),
+                        trafficReader.apply(view).sumUserWriteRates())));
     }
 
     /** Returns the configuration of an old broker. */

@@ -127,7 +127,8 @@ final class AclScenarios implements AutoCloseable {
     }
 
     private List<SnapshotPlanner> planners() {
-        PlanningSnapshotReader snapshotReader = PlanningSnapshotReader.forTwoClusters(rig.connections());
+        PlanningSnapshotReader snapshotReader =
+                PlanningSnapshotReader.forTwoClusters(rig.connections(), Clock.systemUTC());
         return List.of(
                 new SharedClusterPlanner(rig.connections(), Clock.systemUTC()),
                 TwoClusterPlanner.forDrainOut(snapshotReader, ApplicationCatalog.NONE),

@@ -27,6 +27,7 @@ import io.convoy.migration.plan.model.KafkaStep.JoinBrokers;
 import io.convoy.migration.plan.model.PlannedNode;
 import io.convoy.migration.provision.NodeOrder;
 import io.convoy.migration.provision.ProvisionState;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -283,7 +284,8 @@ class KafkaAccessIT {
                 .withAccess(access, targetAccess)
                 .withTargetSettings(KafkaClusterPair.targetSettings(KafkaClusterPair.AUTHORIZER));
         return TwoClusterPlanner.forMirrorMaker(
-                        PlanningSnapshotReader.forTwoClusters(rig.connections()), ApplicationCatalog.NONE)
+                        PlanningSnapshotReader.forTwoClusters(rig.connections(), Clock.systemUTC()),
+                        ApplicationCatalog.NONE)
                 .createPlan("lab", rig.cluster());
     }
 

@@ -15,6 +15,7 @@ import io.convoy.inventory.model.Cluster;
 import io.convoy.inventory.model.KafkaCluster;
 import io.convoy.inventory.model.KafkaMetadata;
 import io.convoy.migration.plan.model.ChangePlan;
+import java.time.Clock;
 import java.util.List;
 
 /** Plans any Kafka inventory entry as if Convoy had observed the healthy cluster of the sample plans. */
@@ -40,7 +41,7 @@ public final class TestKafkaPlans {
     public static ChangePlan planLive(Cluster cluster, KafkaConnections connections) {
         String strategy = cluster.target().orElseThrow().strategy();
         return new TwoClusterPlanner(
-                        PlanningSnapshotReader.forTwoClusters(connections),
+                        PlanningSnapshotReader.forTwoClusters(connections, Clock.systemUTC()),
                         strategy,
                         ApplicationCatalog.NONE,
                         strategy.equals(DrainOutPlanBuilder.STRATEGY)
