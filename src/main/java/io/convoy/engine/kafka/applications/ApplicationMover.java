@@ -187,8 +187,9 @@ final class ApplicationMover {
         Optional<String> obstacle = poll.findRunningUnitMembers(application)
                 .map(names -> "Waits for the stop of " + names)
                 .or(() -> poll.findGateClosure()
-                        .filter(closure -> !move().isReturning())
-                        .map(Interruption::describeForOwners));
+                        .map(Interruption::describeForOwners)
+                        .or(() -> poll.describeIncompleteCopies(application))
+                        .filter(reason -> !move().isReturning()));
         if (obstacle.isPresent()) {
             dialogue.waitFor(obstacle.get());
             return;

@@ -5,6 +5,7 @@ import io.convoy.engine.kafka.model.GroupState;
 import io.convoy.engine.kafka.model.MigrationBlocker;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.offsets.TopicOwnership;
+import io.convoy.engine.kafka.twoclusters.IncompleteCopies;
 import io.convoy.inventory.applications.Application;
 import io.convoy.inventory.applications.ClientPatterns;
 import io.convoy.migration.execution.applications.ApplicationCutover;
@@ -38,6 +39,7 @@ final class CutoverPoll {
     private final ApplicationGraph graph;
     private final Map<String, LastRecords> lastRecordsBySide = new HashMap<>();
     private final ProgressReader progress;
+    private final IncompleteCopies incompleteCopies;
     private final List<Application> declared;
     private final List<StepObjection> removals = new ArrayList<>();
 
@@ -46,6 +48,7 @@ final class CutoverPoll {
         this.context = context;
         this.clusters = clusters;
         this.declared = declared;
+        this.incompleteCopies = step.scope() == Scope.BACK ? IncompleteCopies.NONE : IncompleteCopies.load(context);
         this.progress = new ProgressReader(step, clusters, context);
         this.patterns = ApplicationResolver.indexPatterns(declared);
         Map<String, Set<String>> movedGroups = new TreeMap<>();
@@ -184,7 +187,22 @@ final class CutoverPoll {
                         .map(this::moveOf)
                         .anyMatch(move -> move.isReturning() || move.stage() == Stage.STOPPED)
                 ? Optional.empty()
-                : context.windDown().findReasonForOwners();
+                : context.windDown().findReasonForOwners().or(() -> describeIncompleteCopies(application));
+    }
+
+    IncompleteCopies incompleteCopies() {
+        return incompleteCopies;
+    }
+
+    /** Names the incomplete copies that the application's unit reads or writes. */
+    Optional<String> describeIncompleteCopies(ApplicationUse application) {
+        return Optional.of(graph.listUnit(application).stream()
+                        .flatMap(member -> Stream.concat(member.reads().stream(), member.writes().stream()))
+                        .filter(incompleteCopies::contains)
+                        .distinct()
+                        .toList())
+                .filter(topics -> !topics.isEmpty())
+                .map(topics -> "Waits for a complete copy of " + MigrationBlocker.abbreviateList(topics));
     }
 
     /** Describes what must happen before the application is asked to leave its cluster. */

@@ -129,11 +129,13 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         if (context.windDown().isRequested() && movers.stream().anyMatch(ApplicationMover::isInTransit)) {
             context.windDown().reportWorkInFlight();
         }
+        Optional<Outcome> incomplete = poll.incompleteCopies().raise(step.destination(), context, POLL_INTERVAL);
         boolean mayEndEarly = context.confirmation().isPresent()
                 || poll.graph().applications().stream().allMatch(ApplicationUse::isWriter);
         if (step.scope() == Scope.READERS
                 && mayEndEarly
                 && poll.findGateClosure().isEmpty()
+                && incomplete.isEmpty()
                 && movers.stream().noneMatch(ApplicationMover::isInTransit)) {
             movers.forEach(ApplicationMover::defer);
         }
@@ -153,11 +155,12 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 .toList();
         boolean needsConfirmation = step.scope() == Scope.READERS && !mayEndEarly;
         boolean hasObjections = !overdue.isEmpty()
+                || incomplete.isPresent()
                 || poll.findGateClosure()
                         .filter(closure -> !closure.objections().isEmpty())
                         .isPresent();
         return needsConfirmation || (hasObjections && !(outcome instanceof Outcome.Done))
-                ? addRequests(outcome, overdue, needsConfirmation, context, interval)
+                ? addRequests(outcome, overdue, incomplete, needsConfirmation, context, interval)
                 : outcome;
     }
 
@@ -165,6 +168,10 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
         MoveApplications step = poll.step();
         if (poll.findGateClosure().isPresent()) {
             return Optional.of(Outcome.waiting("All applications are done, but the gate is closed", POLL_INTERVAL));
+        }
+        if (!poll.incompleteCopies().objectionsByTopic().isEmpty()) {
+            // The point of no return may come next, and would rule out a rollback.
+            return Optional.of(Outcome.waiting("All applications are done", POLL_INTERVAL));
         }
         if (step.scope() == Scope.ALL
                 && !poll.graph().applications().stream().map(poll::moveOf).allMatch(ApplicationMove::hasMoved)) {
@@ -190,6 +197,7 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
     private static Outcome addRequests(
             Outcome outcome,
             List<StepObjection> overdue,
+            Optional<Outcome> incompleteCopies,
             boolean needsConfirmation,
             StepContext context,
             Duration interval) {
@@ -208,6 +216,10 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
             obstacles.addAll(gate.conditions());
             objections.addAll(gate.objections());
         });
+        incompleteCopies.ifPresent(raised -> {
+            obstacles.addAll(raised.conditions());
+            objections.addAll(StepObjections.listIn(raised));
+        });
         objections.addAll(overdue);
         StepObjections.raise(KafkaCode.APPLICATION_HELD_UP, context, progress.detail(), overdue, interval)
                 .ifPresent(raised -> obstacles.addAll(raised.conditions()));
@@ -215,6 +227,10 @@ class MoveApplicationsHandler implements StatelessHandler<MoveApplications> {
                 context,
                 List.copyOf(objections),
                 obstacles.stream().map(Condition::remedy).toList()));
+        progress = incompleteCopies
+                .map(raised -> raised.conditions().get(0).text())
+                .map(progress::appendDetail)
+                .orElse(progress);
         progress = closure.map(Interruption::describeForOwners)
                 .map(progress::prependDetail)
                 .orElse(progress);

@@ -1,23 +1,20 @@
 package io.convoy.engine.kafka.guards;
 
 import io.convoy.engine.kafka.connection.KafkaConnections;
+import io.convoy.engine.kafka.twoclusters.IncompleteCopies;
 import io.convoy.engine.kafka.twoclusters.MirrorHistory;
 import io.convoy.engine.kafka.twoclusters.MirrorMakerReconciler;
 import io.convoy.engine.kafka.twoclusters.MirrorReading;
-import io.convoy.migration.execution.condition.KafkaCode;
 import io.convoy.migration.execution.guard.ClientGateProof;
-import io.convoy.migration.execution.guard.StepObjections;
-import io.convoy.migration.execution.notes.StepObjection;
 import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.Position;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.ClientGate;
 import io.convoy.migration.plan.model.TwoClusterStep.MirrorTopics;
+import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -47,7 +44,7 @@ public final class MirrorProof implements ClientGateProof {
 
     @Override
     public String name() {
-        return "mirror";
+        return IncompleteCopies.PROOF;
     }
 
     @Override
@@ -62,17 +59,12 @@ public final class MirrorProof implements ClientGateProof {
         // The offsets are read before MirrorMaker is restarted, because a gap is easiest to see until it resumes.
         MirrorReading reading =
                 run.readMirror(clusters.openSide(context, run.source()), clusters.openSide(context, run.destination()));
-        List<StepObjection> objections = new ArrayList<>();
-        MirrorHistory.observe(reading, false, context)
-                .describeIncompleteCopies()
-                .forEach((topic, reason) -> objections.add(StepObjection.waivable("topic", topic, reason)));
+        MirrorHistory history = MirrorHistory.observe(reading, false, context);
+        // A cutover by application raises the objections itself, and holds up only the applications of these topics.
+        IncompleteCopies incomplete =
+                gate.step() instanceof MoveApplications ? IncompleteCopies.NONE : IncompleteCopies.of(history, context);
         return keepMirrorRunning
                 .apply(context)
-                .or(() -> StepObjections.raise(
-                        KafkaCode.MIRROR_MISSED_RECORDS,
-                        context,
-                        "Consumers would miss records in " + run.destination() + ". " + MirrorHistory.REMEDY,
-                        objections,
-                        RECHECK_INTERVAL));
+                .or(() -> incomplete.raise(run.destination(), context, RECHECK_INTERVAL));
     }
 }

@@ -36,6 +36,10 @@ public record MirrorHistory(Instant since, boolean initialCopy, Map<String, Topi
         topics = Collections.unmodifiableMap(new TreeMap<>(topics));
     }
 
+    static Optional<MirrorHistory> find(RunNotes notes) {
+        return notes.find(KEY);
+    }
+
     /** Returns whether the stored history, if there is one, is still in the initial copy. */
     static boolean isInitialCopy(RunNotes notes) {
         return notes.find(KEY).filter(MirrorHistory::initialCopy).isPresent();

@@ -84,7 +84,7 @@ public enum KafkaCode implements ConditionCode {
             Effect.CLOSE_GATE,
             Concern.DATA,
             "Check the missing records",
-            "Keep the old cluster, and move no consumers. Follow the step's message to copy the topics again."),
+            "Keep the old cluster, and move no consumers of these topics. Follow the step's message."),
 
     MIRROR_RESTARTING(
             Effect.WAIT,
