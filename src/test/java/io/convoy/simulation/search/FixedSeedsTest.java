@@ -2,11 +2,14 @@ package io.convoy.simulation.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.convoy.migration.execution.run.RunState;
 import io.convoy.simulation.OnVirtualTime;
+import io.convoy.simulation.SimulatedConvoy;
 import io.convoy.simulation.Trace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -60,6 +63,28 @@ class FixedSeedsTest {
                                 .toList());
             });
         }
+    }
+
+    /** Among the invariants is that a tenant cannot read the reason of the program's hold. */
+    @Test
+    void aHoldBeforeAndDuringEveryStepBreaksNoInvariant() {
+        assertThat(Strategy.listAll()).allSatisfy(strategy -> {
+            Scenario plain = Scenario.parse(strategy.name() + " seed 1");
+            List<String> steps = StepNames.listPositions(
+                            strategy.createWorld(1, plain.options()).plan(), RunState.Direction.FORWARD)
+                    .map(StepNames::nameOf)
+                    .toList();
+            Simulation.Result result = Simulation.run(plain.withEvents(steps.stream()
+                    .flatMap(step -> Stream.of("at " + step + ": hold for=10m", "at " + step + " +11m: hold for=10m"))
+                    .map(Event::parse)
+                    .toList()));
+
+            assertThat(result.violation()).isEmpty();
+            assertThat(result.trace())
+                    .extracting(Trace.Line::text)
+                    .filteredOn(text -> text.contains(SimulatedConvoy.HOLD_REASON))
+                    .hasSizeGreaterThan(steps.size() / 2);
+        });
     }
 
     @Test

@@ -23,6 +23,10 @@ record KnownFailure(String name, Pattern message, Scenario scenario, boolean has
     private static final Pattern EXPECTATION = Pattern.compile("(?m)^# fails with (.+)$");
 
     static List<KnownFailure> listAll() {
+        // Git stores no empty directory.
+        if (Files.notExists(DIRECTORY)) {
+            return List.of();
+        }
         // Git does not keep an empty directory.
         if (Files.notExists(DIRECTORY)) {
             return List.of();
