@@ -34,8 +34,8 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
         return !poll.isMirrored() && !application.isWriter() && !move.isReturning();
     }
 
-    /** With MirrorMaker, an application that goes back has written nothing to the destination. */
-    private boolean leavesOnlyCopies() {
+    /** With MirrorMaker, the readers of a returning writer stay in the destination, so its records need not arrive anywhere. */
+    private boolean returnsBehindMirror() {
         return poll.isMirrored() && move.isReturning();
     }
 
@@ -57,7 +57,7 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
     /** Lists the ordered topics of the application's whole unit. */
     Set<String> listOrderedTopics() {
         Set<String> topics = new TreeSet<>();
-        if (!leavesOnlyCopies()) {
+        if (!returnsBehindMirror()) {
             poll.graph()
                     .listUnit(application)
                     .forEach(member -> topics.addAll(poll.graph().listOrderedWrites(member)));
@@ -73,6 +73,16 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
         return join(lastRecords().findLongBacklogs(awaited), findUnreadInput());
     }
 
+    /** A returning writer's last record in the destination must precede the copy of its next one. */
+    List<StepObjection> checkStop() {
+        return join(
+                findRemainingMembers(),
+                lastRecords()
+                        .findGrowing(
+                                returnsBehindMirror() ? poll.graph().listOrderedWrites(application) : Set.of(),
+                                move.since()));
+    }
+
     List<StepObjection> checkBeforeRelease() {
         return join(
                 findRemainingMembers(),
@@ -86,7 +96,7 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
                 : lastRecords().findUnread(application.reads(), application.groups()::contains, group -> 0);
     }
 
-    List<StepObjection> findRemainingMembers() {
+    private List<StepObjection> findRemainingMembers() {
         return LastRecords.withoutWaived(
                 listActiveGroups(from()).stream()
                         .map(group -> GroupWaivers.toObjection(
@@ -126,7 +136,7 @@ record ApplicationChecks(CutoverPoll poll, ApplicationUse application, Applicati
     }
 
     private Set<String> listAbandonedTopics() {
-        return leavesOnlyCopies() ? Set.of() : poll.listAbandonedTopics(application);
+        return returnsBehindMirror() ? Set.of() : poll.listAbandonedTopics(application);
     }
 
     private List<StepObjection> findAbsentGroups(Collection<String> groups) {

@@ -69,6 +69,16 @@ public final class ApplicationGraph {
         return own.isEmpty() && !application.writes().isEmpty();
     }
 
+    /** Returns whether a writer can go back after its release: MirrorMaker runs, and its unit reads nothing that it writes. */
+    public boolean canReturnAfterWriting(ApplicationUse application) {
+        List<ApplicationUse> unit = listUnit(application);
+        return isMirrored
+                && unit.stream()
+                        .allMatch(reader -> reader.internalTopics().isEmpty()
+                                && unit.stream()
+                                        .allMatch(writer -> Collections.disjoint(reader.reads(), writer.writes())));
+    }
+
     /** Returns false for an application whose instances can change clusters one by one. */
     public boolean needsStop(ApplicationUse application) {
         return application.isWriter()

@@ -173,13 +173,14 @@ final class ApplicationMover {
             dialogue.observe(findReasonToStay()
                     .map(reason -> "Do not stop it yet. " + reason)
                     .orElse(""));
-        } else if (passes(checks().findRemainingMembers(), dialogue::observe)) {
+        } else if (passes(checks().checkStop(), dialogue::observe)) {
             poll.store(move().enter(Stage.STOPPED, now));
         }
     }
 
     private void release() {
         if (poll.findReasonToWait(application).isPresent()
+                && !(application.isWriter() && poll.hasReleasedMember(application))
                 && poll.findGoBackRefusal(application).isEmpty()) {
             // A predecessor has gone back. The application runs in the source again instead of waiting for it.
             poll.turnBack(application);

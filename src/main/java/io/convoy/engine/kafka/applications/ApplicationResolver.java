@@ -35,6 +35,7 @@ public record ApplicationResolver(
     public ApplicationGraph resolve(List<TopicDefinition> topics, List<GroupState> groups) {
         Map<String, List<GroupState>> groupsByOwner = new TreeMap<>();
         Stream.concat(patterns.keySet().stream(), movedGroups.keySet().stream())
+                .filter(name -> !name.equals(Application.UNCLAIMED_PRODUCERS))
                 .forEach(name -> groupsByOwner.put(name, new ArrayList<>()));
         groups.stream()
                 .filter(group ->

@@ -252,14 +252,32 @@ final class CutoverPoll {
         if (move.isInSource() || move.isReturning()) {
             return Optional.of(move.isInSource() ? "It is in " + step.source() : "It is already going back");
         }
-        List<ApplicationUse> writers = Stream.concat(
-                        graph.listUnit(application).stream().filter(ApplicationUse::isWriter),
-                        graph.listWriters(application).stream())
-                .distinct()
-                .toList();
-        return name(writers, ApplicationMove::mayUseDestination)
-                .map(names -> names + " may have written to " + step.destination()
+        List<ApplicationUse> unit = graph.listUnit(application);
+        // MirrorMaker copies a returned writer's records behind its own, so only what the unit reads stands in its way.
+        Stream<ApplicationUse> writers = isMirrored()
+                ? unit.stream().flatMap(member -> graph.listWriters(member).stream())
+                : Stream.concat(
+                        unit.stream().filter(ApplicationUse::isWriter), graph.listWriters(application).stream());
+        return name(writers.distinct().toList(), ApplicationMove::mayUseDestination)
+                .map(names -> names + " may have written to " + step.destination())
+                .or(() -> findReleasedInput(unit))
+                .map(cause -> cause
                         + (isMirrored() ? ", and nothing copies records back" : "; roll the whole run back instead"));
+    }
+
+    /** A topic stays with the destination when its writer goes back. Kafka Streams reads its own state. */
+    private Optional<String> findReleasedInput(List<ApplicationUse> unit) {
+        TopicOwnership ownership = TopicOwnership.load(context.notes());
+        return unit.stream()
+                .filter(member -> isMirrored() && moveOf(member).mayUseDestination())
+                .flatMap(member -> Stream.concat(member.reads().stream(), member.internalTopics().stream()))
+                .filter(ownership::isReleasedByApplication)
+                .findFirst()
+                .map(topic -> "Topic " + topic + " may have been written in " + step.destination());
+    }
+
+    boolean hasReleasedMember(ApplicationUse application) {
+        return graph.listUnit(application).stream().map(this::moveOf).anyMatch(ApplicationMove::mayUseDestination);
     }
 
     private Optional<String> name(List<ApplicationUse> applications, Predicate<ApplicationMove> condition) {

@@ -1,8 +1,14 @@
 package io.convoy.engine.kafka.applications;
 
+import io.convoy.engine.kafka.connection.KafkaConnection;
 import io.convoy.engine.kafka.model.MigrationBlocker;
+import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.inventory.applications.Application;
+import io.convoy.inventory.model.ExistingTarget;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Words what an application's owner is asked to do. */
 final class OwnerInstructions {
@@ -20,7 +26,8 @@ final class OwnerInstructions {
                 + (others.isEmpty()
                         ? ""
                         : " That request also waits for the stop of " + MigrationBlocker.abbreviateList(others) + ".")
-                + (isFinal(checks) ? " From that request on, there is no way back." : "");
+                + (isFinal(checks) ? " From that request on, there is no way back." : "")
+                + (checks.move().isReturning() ? "" : describeSettings(checks) + describeTest(checks));
     }
 
     static String toStart(ApplicationChecks checks) {
@@ -50,13 +57,59 @@ final class OwnerInstructions {
         if (isFinal(checks)) {
             text.append(" There is no way back.");
         }
+        if (isForward) {
+            text.append(describeSettings(checks));
+            if (!checks.poll().graph().needsStop(application)) {
+                text.append(describeTest(checks));
+            }
+        }
         checks.move().evidence().forEach(line -> text.append(" ").append(line).append("."));
         return text.toString();
+    }
+
+    /** The listener is the one that the inventory names; Convoy does not know whether a client uses another. */
+    private static String describeSettings(ApplicationChecks checks) {
+        KafkaConnection destination = toDestination(checks);
+        List<String> settings = new ArrayList<>(List.of(
+                "bootstrap.servers=" + destination.bootstrap(),
+                "security.protocol=" + destination.security().protocol()));
+        destination.security().mechanism().ifPresent(mechanism -> settings.add("sasl.mechanism=" + mechanism));
+        if (checks.poll().isMirrored() && !checks.application().reads().isEmpty()) {
+            settings.add("isolation.level=read_committed");
+        }
+        return " Its settings in " + checks.to() + " are " + String.join(" ", settings)
+                + " (unless it has a listener of its own)." + describeLogins(checks);
+    }
+
+    private static String describeLogins(ApplicationChecks checks) {
+        Map<String, String> renamed = ExistingTarget.of(checks.poll().context().cluster())
+                .map(ExistingTarget::principals)
+                .orElse(Map.of());
+        return checks.poll()
+                .findPatterns(checks.application())
+                .filter(patterns -> !patterns.roles().isEmpty())
+                .map(patterns -> renamed.entrySet().stream()
+                        .filter(principal -> patterns.hasRole(principal.getKey().replaceFirst("^User:", "")))
+                        .map(principal -> " " + principal.getKey() + " logs in as " + principal.getValue() + ".")
+                        .collect(Collectors.joining()))
+                .orElse(renamed.isEmpty() ? "" : " Its user may have another name there; see target.principals.");
+    }
+
+    private static String describeTest(ApplicationChecks checks) {
+        return " Before you change anything, run this on its host with its new login, and check that no broker shows an error:"
+                + " kafka-broker-api-versions.sh --bootstrap-server "
+                + toDestination(checks).bootstrap() + " --command-config client.properties";
+    }
+
+    private static KafkaConnection toDestination(ApplicationChecks checks) {
+        MigrationNodes nodes = MigrationNodes.of(checks.poll().context().cluster());
+        return KafkaConnection.forSide(nodes, nodes.destination().name());
     }
 
     private static boolean isFinal(ApplicationChecks checks) {
         return checks.poll().isMirrored()
                 && checks.application().isWriter()
+                && !checks.poll().graph().canReturnAfterWriting(checks.application())
                 && !checks.move().isReturning();
     }
 

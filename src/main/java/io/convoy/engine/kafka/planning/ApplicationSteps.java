@@ -118,7 +118,7 @@ record ApplicationSteps(TwoClusterMigration migration, Optional<String> prefix, 
                                 .toList())
                 + describe("It must be stopped at the same time as ", unit)
                 + (graph.needsStop(application) ? "It stops for its move. " : "It moves without a stop. ")
-                + describeWayBack(application);
+                + describeWayBack(application, graph);
         boolean isUnclaimed = Application.isReserved(application.name());
         return new Finding(
                 isUnclaimed ? Severity.WARNING : Severity.NOTE,
@@ -129,7 +129,14 @@ record ApplicationSteps(TwoClusterMigration migration, Optional<String> prefix, 
                         : "Check that it declares every topic that it writes, because Convoy cannot see who writes a topic.");
     }
 
-    private String describeWayBack(ApplicationUse application) {
+    private String describeWayBack(ApplicationUse application, ApplicationGraph graph) {
+        if (application.isWriter() && graph.canReturnAfterWriting(application)) {
+            return "It can go back while applications move"
+                    + (graph.listUnit(application).stream()
+                                    .allMatch(member -> member.reads().isEmpty())
+                            ? "."
+                            : ", until a writer of its input is asked to use " + migration.destination() + ".");
+        }
         String until = application.isWriter() ? "it is" : "a writer of its topics is";
         return "It can go back until " + until + " asked to use " + migration.destination()
                 + (prefix.isPresent()

@@ -46,7 +46,7 @@ class ApplicationPlanTest {
                 .singleElement()
                 .extracting(Finding::message)
                 .asString()
-                .contains("moves after mail", "can go back until it is asked");
+                .contains("moves after mail", "can go back while applications move");
         assertThat(PlanSerializer.fromYaml(PlanSerializer.toYaml(plan))).isEqualTo(plan);
         assertThat(PlanMarkdown.render(plan)).contains("move-applications");
     }

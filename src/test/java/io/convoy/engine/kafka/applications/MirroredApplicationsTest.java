@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.common.base.Actor;
+import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.offsets.TopicOwnership;
 import io.convoy.migration.execution.condition.Condition;
@@ -205,6 +206,38 @@ class MirroredApplicationsTest {
 
         assertThat(clusters.offsetMoves).containsExactly("mail to new", "mail to old", "mail to new");
         assertThatThrownBy(() -> rig.goBack("mail")).hasMessageContaining("shop may have written");
+    }
+
+    @Test
+    void aWriterGoesBackWhenItsTopicIsQuietButItsReaderStays() {
+        rig.move("mail", "orders", OLD, NEW);
+        rig.answer("shop", "STOP");
+        assertThat(rig.questions()).containsExactly("shop START");
+        rig.goBack("shop");
+        rig.beforePoll = () -> clusters.write(NEW, "orders", 1);
+        rig.answer("shop", "STOP");
+        assertThat(rig.objections()).containsExactly("order:orders");
+
+        rig.beforePoll = () -> {};
+        rig.answer("shop", "START");
+
+        assertThat(rig.questions()).containsExactly("shop STOP");
+        assertThatThrownBy(() -> rig.goBack("mail")).hasMessageContaining("orders may have been written");
+    }
+
+    @Test
+    void theRequestToStopHasTheNewSettings() {
+        rig.settle();
+
+        assertThat(rig.status("mail").findOpenQuestion().orElseThrow().text())
+                .contains(
+                        "bootstrap.servers="
+                                + MigrationNodes.of(rig.cluster)
+                                        .targetNodes()
+                                        .get(0)
+                                        .address()
+                                        .orElseThrow(),
+                        "isolation.level=read_committed");
     }
 
     @Test
