@@ -247,9 +247,11 @@ final class ApplicationMover {
         }
     }
 
-    /** Progress is not observed on the way back, to the cluster in which the application has worked before. */
+    /** Progress is not observed on the way back, nor while an application that needs no stop may still use the source. */
     private Optional<ApplicationProgress> observeProgress(boolean isStarted) {
-        return move().isReturning() ? Optional.empty() : Optional.of(poll.observeProgress(application, isStarted));
+        return move().isReturning() || !(isStarted || poll.graph().needsStop(application))
+                ? Optional.empty()
+                : Optional.of(poll.observeProgress(application, isStarted));
     }
 
     private boolean isProvenBy(ApplicationProgress progress) {

@@ -108,7 +108,11 @@ final class ProgressReader {
     private Optional<Pace.Expectation> findExpectation(
             Map<String, Pace> paces, String name, boolean hasMembers, ApplicationMove move) {
         return Optional.ofNullable(paces.get(name))
-                .flatMap(pace -> pace.toExpectation(hasMembers, Duration.between(move.since(), context.now())));
+                .flatMap(pace -> pace.toExpectation(
+                        hasMembers,
+                        move.stage() == ApplicationMove.Stage.STOPPED
+                                ? Duration.between(move.since(), context.now())
+                                : Duration.ZERO));
     }
 
     /** Adds this poll's reading, unless it has been added. */
