@@ -147,7 +147,8 @@ final class ApplicationMover {
             // The wait for its turn does not count as being held up.
             poll.store(move().enter(Stage.PENDING, now.truncatedTo(ChronoUnit.MINUTES)));
             dialogue.waitFor(reason.get());
-        } else if (passes(checks().checkBeforeAsking(), dialogue::waitFor)) {
+        } else if (passes(checks().checkBeforeAsking(), dialogue::waitFor)
+                && passes(SeenProducers.observe(checks()), dialogue::waitFor)) {
             leavePending();
         }
     }

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.applications;
 
+import io.convoy.engine.kafka.clients.ProducerTrace;
 import io.convoy.engine.kafka.connection.LogReader;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.GroupState;
@@ -23,6 +24,9 @@ interface ClusterPair {
 
     /** Reads the groups again, with the offsets that this poll has committed. */
     List<GroupState> readCurrentGroups(String datacenter);
+
+    /** Lists the idempotent and transactional producers, if the brokers show them. The list is the same throughout the poll. */
+    List<ProducerTrace> listProducers(String datacenter);
 
     LogReader openLogs(String datacenter);
 

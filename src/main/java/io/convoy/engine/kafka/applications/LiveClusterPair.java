@@ -1,5 +1,7 @@
 package io.convoy.engine.kafka.applications;
 
+import io.convoy.engine.kafka.clients.ProducerReader;
+import io.convoy.engine.kafka.clients.ProducerTrace;
 import io.convoy.engine.kafka.connection.KafkaConnections;
 import io.convoy.engine.kafka.connection.LiveTopicLogs;
 import io.convoy.engine.kafka.connection.LogReader;
@@ -34,6 +36,7 @@ final class LiveClusterPair implements ClusterPair {
     private final MirrorMakerReconciler reconciler;
     private final StepContext context;
     private final Map<String, ConsumptionSnapshot> snapshots = new HashMap<>();
+    private final Map<String, List<ProducerTrace>> producers = new HashMap<>();
     private final Map<String, MirrorOffsets> copiedOffsets = new HashMap<>();
     private final Map<String, Map<PartitionId, Long>> stableOffsets = new HashMap<>();
 
@@ -56,6 +59,14 @@ final class LiveClusterPair implements ClusterPair {
     @Override
     public List<GroupState> readCurrentGroups(String datacenter) {
         return admin(datacenter).listConsumerGroups();
+    }
+
+    @Override
+    public List<ProducerTrace> listProducers(String datacenter) {
+        return producers.computeIfAbsent(datacenter, side -> admin(side)
+                .withAdmin(ProducerReader::new)
+                .sampleProducers()
+                .traces());
     }
 
     /** A consumer would wait at an open transaction and delay the other applications, so that case is recognised first. */

@@ -27,7 +27,9 @@ final class OwnerInstructions {
                         ? ""
                         : " That request also waits for the stop of " + MigrationBlocker.abbreviateList(others) + ".")
                 + (isFinal(checks) ? " From that request on, there is no way back." : "")
-                + (checks.move().isReturning() ? "" : describeSettings(checks) + describeTest(checks));
+                + (checks.move().isReturning()
+                        ? ""
+                        : SeenProducers.describe(checks) + describeSettings(checks) + describeTest(checks));
     }
 
     static String toStart(ApplicationChecks checks) {

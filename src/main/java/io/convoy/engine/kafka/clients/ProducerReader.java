@@ -40,7 +40,7 @@ public final class ProducerReader {
         this.awaiter = awaiter;
     }
 
-    ProducerSample sampleProducers() {
+    public ProducerSample sampleProducers() {
         Map<Long, Map<TopicPartition, ProducerState>> states = new TreeMap<>();
         try {
             for (List<TopicPartition> batch : listPartitionBatches()) {

@@ -1,5 +1,6 @@
 package io.convoy.engine.kafka.applications;
 
+import io.convoy.engine.kafka.clients.ProducerTrace;
 import io.convoy.engine.kafka.connection.LogReader;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
 import io.convoy.engine.kafka.model.GroupState;
@@ -113,6 +114,11 @@ class CutoverPollBenchmark implements ClusterPair {
     @Override
     public List<GroupState> readCurrentGroups(String datacenter) {
         return readConsumption(datacenter).groups();
+    }
+
+    @Override
+    public List<ProducerTrace> listProducers(String datacenter) {
+        return List.of();
     }
 
     @Override

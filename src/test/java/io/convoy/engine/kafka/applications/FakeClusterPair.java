@@ -1,6 +1,7 @@
 package io.convoy.engine.kafka.applications;
 
 import com.google.common.collect.Maps;
+import io.convoy.engine.kafka.clients.ProducerTrace;
 import io.convoy.engine.kafka.connection.LogReader;
 import io.convoy.engine.kafka.connection.UnreachableKafkaException;
 import io.convoy.engine.kafka.model.ConsumptionSnapshot;
@@ -31,6 +32,7 @@ final class FakeClusterPair implements ClusterPair {
 
     final Set<String> untranslatableGroups = new HashSet<>();
 
+    final List<ProducerTrace> producers = new ArrayList<>();
     boolean isDestinationDown;
 
     private final Set<String> movedGroups = new HashSet<>();
@@ -106,6 +108,11 @@ final class FakeClusterPair implements ClusterPair {
     @Override
     public List<GroupState> readCurrentGroups(String datacenter) {
         return readConsumption(datacenter).groups();
+    }
+
+    @Override
+    public List<ProducerTrace> listProducers(String datacenter) {
+        return producers;
     }
 
     @Override

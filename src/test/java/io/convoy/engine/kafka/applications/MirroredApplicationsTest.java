@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.convoy.common.base.Actor;
+import io.convoy.engine.kafka.clients.ProducerTrace;
 import io.convoy.engine.kafka.model.MigrationNodes;
 import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.offsets.TopicOwnership;
@@ -19,6 +20,7 @@ import io.convoy.migration.execution.run.Outcome;
 import io.convoy.migration.execution.run.RunRequest;
 import io.convoy.migration.plan.model.TopicSelection;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications.Scope;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
@@ -238,6 +240,23 @@ class MirroredApplicationsTest {
                                         .address()
                                         .orElseThrow(),
                         "isolation.level=read_committed");
+    }
+
+    @Test
+    void aWriterIsNotStoppedWhileAnotherApplicationWritesItsTopicUndeclared() {
+        clusters.createTopic("receipts", "delete");
+        rig.declare(SHOP, MAIL, "till, transactionalIds: ['till-*'], writes: [receipts]");
+        clusters.producers.add(new ProducerTrace(
+                "7/0",
+                1,
+                "transactional-id=till-1",
+                "till-1",
+                Optional.of(Long.MAX_VALUE),
+                Optional.of(List.of("orders"))));
+        rig.move("mail", "orders", OLD, NEW);
+
+        assertThat(rig.status("shop").detail()).contains("order:orders", "till");
+        assertThat(rig.questions()).doesNotContain("shop STOP");
     }
 
     @Test
