@@ -14,6 +14,7 @@ import io.convoy.migration.execution.run.RunState;
 import io.convoy.migration.execution.run.StepContext;
 import io.convoy.migration.plan.model.GeneralStep;
 import io.convoy.migration.plan.model.PlannedStep;
+import io.convoy.migration.plan.model.TwoClusterStep;
 import io.convoy.migration.plan.model.TwoClusterStep.MoveApplications;
 import jakarta.inject.Singleton;
 import java.time.Duration;
@@ -103,6 +104,9 @@ public final class ProgressWatcher implements RunWatcher {
                 .filter(MoveApplications.class::isInstance)
                 .map(MoveApplications.class::cast)
                 .findFirst()
-                .filter(step -> position.direction() == RunState.Direction.FORWARD);
+                .filter(step -> position.direction() == RunState.Direction.FORWARD
+                        && position.startedSteps(TwoClusterStep.MakeTopics.class)
+                                .findAny()
+                                .isPresent());
     }
 }
