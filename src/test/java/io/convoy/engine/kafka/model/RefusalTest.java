@@ -162,7 +162,8 @@ class RefusalTest {
     void aDropThatWouldLeaveTooFewInSyncIsRefused() {
         PartitionState stretched = withReplicas(
                 healthyPartition("orders", 0, "1GiB", 11, 12, 1),
-                Replicas.withoutReassignment(brokerIds(11, 12, 1, 2), Optional.of(new BrokerId(1)), brokerIdSet(1, 2)));
+                Replicas.withoutReassignment(
+                        brokerIds(11, 12, 13, 1, 2), Optional.of(new BrokerId(1)), brokerIdSet(1, 2)));
         AssignmentDecision decision = new AssignmentDecision(
                 new Assignment(java.util.Map.of(ORDERS.id(), brokerIds(1, 2, 3))),
                 new Assignment(java.util.Map.of(ORDERS.id(), brokerIds(11, 12, 13))),
