@@ -27,10 +27,6 @@ record KnownFailure(String name, Pattern message, Scenario scenario, boolean has
         if (Files.notExists(DIRECTORY)) {
             return List.of();
         }
-        // Git does not keep an empty directory.
-        if (Files.notExists(DIRECTORY)) {
-            return List.of();
-        }
         try (Stream<Path> files = Files.list(DIRECTORY)) {
             List<KnownFailure> failures = new ArrayList<>();
             for (Path file : files.sorted().toList()) {
