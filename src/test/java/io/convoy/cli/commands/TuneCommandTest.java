@@ -88,7 +88,7 @@ class TuneCommandTest {
         put(Map.of("throttle", "5MiB", "longestFreeze", "3h"))
                 .then()
                 .statusCode(200)
-                .body("longestFreeze", equalTo(10_800f));
+                .body("longestFreeze", equalTo("PT3H"));
         assertThat(CliRunner.run("tune", cluster, "--longest-freeze", "30m").out())
                 .contains("5MiB", "30 min");
         given().header("Sec-Fetch-Site", "same-origin")

@@ -1,5 +1,6 @@
 package io.convoy.migration.execution.runner;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import io.convoy.common.base.Actor;
 import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.DurationText;
@@ -65,7 +66,10 @@ public class RunTuner {
      * @param longestFreeze empty if the run freezes no schema
      */
     public record RunThrottle(
-            Optional<Long> throttle, String source, Optional<Long> planned, Optional<Duration> longestFreeze) {
+            Optional<Long> throttle,
+            String source,
+            Optional<Long> planned,
+            @JsonFormat(shape = JsonFormat.Shape.STRING) Optional<Duration> longestFreeze) {
 
         public String describe() {
             return throttle.map(rate -> new ByteSize(rate) + " a second per node, set by the " + source)
