@@ -96,8 +96,7 @@ final class LossDetector {
                 .filter(node -> node.restartSeenAt().isAfter(known.answeredAt()))
                 .toList();
         int startedTogether = (int) overlapping.stream()
-                .map(node -> startMillis - node.counters().orElseThrow().startMillis())
-                .filter(lead -> lead >= 0 && lead < JOINT_START.toMillis())
+                .filter(node -> hasStartedWith(node, startMillis))
                 .count();
         int joint = Math.max(startedTogether, Math.min(overlapping.size(), known.silentNodes()));
         if (joint > 1) {
@@ -112,6 +111,13 @@ final class LossDetector {
                         || known.answeredAt().plus(CLOSE_READINGS).isBefore(after.at()))) {
             add(Cause.LOST_COUNTERS, hostId, known, 1);
         }
+    }
+
+    /** A group is recorded for its last node: the last to answer, and within one reading the last to start. */
+    private boolean hasStartedWith(ObservedNode other, long startMillis) {
+        long lead = startMillis - other.counters().orElseThrow().startMillis();
+        return Math.abs(lead) < JOINT_START.toMillis()
+                && (lead >= 0 || other.restartSeenAt().isBefore(after.at()));
     }
 
     private void add(Cause cause, String hostId, ObservedNode known, int nodes) {

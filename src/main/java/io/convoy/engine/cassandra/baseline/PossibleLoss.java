@@ -97,7 +97,9 @@ public record PossibleLoss(Cause cause, String datacenter, String hostId, Instan
             // These come with a restart or a lost storage, which covers the whole ring.
             case JOINT_OUTAGE, UNSEEN_OUTAGE, UNKNOWN_STORAGE, FEWER_NODES -> Urgency.HARMLESS;
             case RESTART -> wasIdle ? Urgency.ONCE : Urgency.BEFORE_DELETION;
-            case LOST_STORAGE, NEW_STORAGE, LOST_COUNTERS -> wasIdle ? Urgency.ONCE : Urgency.BEFORE_CLIENTS;
+            case LOST_STORAGE, NEW_STORAGE -> wasIdle ? Urgency.ONCE : Urgency.BEFORE_CLIENTS;
+            // A datacenter looks idle after all its counters were reset, whatever it has coordinated.
+            case LOST_COUNTERS -> Urgency.BEFORE_CLIENTS;
             case UNCOUNTED_HINTS -> Urgency.BEFORE_DELETION;
             default -> Urgency.BEFORE_CLIENTS;
         };

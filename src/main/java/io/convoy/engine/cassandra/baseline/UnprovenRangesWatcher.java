@@ -37,7 +37,7 @@ final class UnprovenRangesWatcher implements RunWatcher {
 
     private final CassandraConnections connections;
 
-    /** The last attempt to read the counters, successful or not, with the new datacenters whose copy had begun. */
+    /** The last attempt to read the counters, successful or not, with the new datacenters whose copy is on record. */
     record LastReading(Instant at, Optional<Set<String>> datacenters) {}
 
     UnprovenRangesWatcher(CassandraConnections connections) {
@@ -66,13 +66,13 @@ final class UnprovenRangesWatcher implements RunWatcher {
                                 step instanceof VerifyDatacenter || step instanceof CassandraStep.SetReplication)) {
             return;
         }
-        boolean isRecent = context.notes()
-                .find(NOTE)
-                .filter(last -> context.now().isBefore(last.at().plus(INTERVAL))
-                        && last.datacenters().orElse(Set.of()).containsAll(datacenters))
+        Optional<LastReading> previous = context.notes().find(NOTE);
+        boolean isRecent = previous.filter(
+                        last -> context.now().isBefore(last.at().plus(INTERVAL))
+                                && last.datacenters().orElse(Set.of()).containsAll(datacenters))
                 .isPresent();
         if (!isRecent) {
-            context.notes().put(NOTE, new LastReading(context.now(), Optional.of(datacenters)));
+            context.notes().put(NOTE, new LastReading(context.now(), previous.flatMap(LastReading::datacenters)));
             readCounters(
                     datacenters,
                     ahead.stream()
@@ -89,6 +89,7 @@ final class UnprovenRangesWatcher implements RunWatcher {
             HintLossSnapshot current =
                     NodeHintCounts.takeSnapshot(nodes, ring.addresses(), context.now(), connections.executor());
             datacenters.forEach(UnprovenRanges.observe(context.notes(), current, ring)::recordCopyStart);
+            context.notes().put(NOTE, new LastReading(context.now(), Optional.of(datacenters)));
             if (hasTransactions) {
                 SeenTransactions.update(context.notes(), nodes, current.listAddresses(), connections.executor());
             }

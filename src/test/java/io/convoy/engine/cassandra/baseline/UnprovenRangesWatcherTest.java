@@ -37,7 +37,7 @@ class UnprovenRangesWatcherTest {
     private final FakeCassandraConnections connections = new FakeCassandraConnections(CLUSTER);
 
     private final FakeRing ring = new FakeRing();
-    private final RunNotes notes = JsonNotes.empty();
+    private RunNotes notes = JsonNotes.empty();
 
     @BeforeEach
     void beginTheRecord() {
@@ -64,11 +64,39 @@ class UnprovenRangesWatcherTest {
     void theRestartOfAllOldNodesIsAGapUnlessItWasRollingAndObserved(int minutesApart, int readAt, boolean isGap) {
         restartOldNodes(minutesApart);
 
-        ring.oldNode.writes++;
         OpenLosses losses = observeAt(readAt);
 
         assertThat(losses.selectDueForClients(false).affectWholeRing()).isEqualTo(isGap);
         assertThat(losses.affectWholeRing()).isTrue();
+    }
+
+    @Test
+    void nodesThatStartTogetherWereDownTogetherEvenIfTheFirstAnswersLast() {
+        ring.addNode("127.0.2.2", FakeRing.NEW);
+        observeAt(30);
+        ring.newNode.startMillis = START.plus(Duration.ofMinutes(58)).toEpochMilli();
+        ring.nodes.get(3).startMillis = START.plus(Duration.ofMinutes(59)).toEpochMilli();
+        ring.newNode.answersJmx = false;
+        observeAt(60);
+        ring.newNode.answersJmx = true;
+
+        assertThat(observeAt(90).selectDueForClients(false).describe()).contains("down together");
+    }
+
+    @Test
+    void aFailedFirstReadingIsRepeatedAtTheNextPoll() {
+        notes = JsonNotes.empty();
+        FakeRing unreadable = new FakeRing();
+        unreadable.nodes.remove(unreadable.oldNode);
+        unreadable.newNode.answersJmx = false;
+        connections.reconnect(unreadable, unreadable.newNode, ReadFaults.none());
+        pollAt(0);
+        assertThat(UnprovenRanges.find(notes)).isEmpty();
+        connections.reconnect(ring, ring.newNode, ReadFaults.none());
+        pollAt(1);
+        ring.oldNode.lostHints = 7;
+
+        assertThat(observeAt(31).listNodes()).hasSize(1);
     }
 
     private void restartOldNodes(int minutesApart) {
@@ -78,6 +106,11 @@ class UnprovenRangesWatcherTest {
     }
 
     private OpenLosses observeAt(int minute) {
+        pollAt(minute);
+        return UnprovenRanges.find(notes).orElseThrow().findLossesAfter(START, FLOW, 3);
+    }
+
+    private void pollAt(int minute) {
         Instant now = START.plus(Duration.ofMinutes(minute));
         int cutover =
                 PLAN.steps().stream().map(step -> step.id().word()).toList().indexOf("cutover");
@@ -94,6 +127,5 @@ class UnprovenRangesWatcherTest {
                                 now,
                                 Optional.empty(),
                                 notes));
-        return UnprovenRanges.find(notes).orElseThrow().findLossesAfter(START, FLOW, 3);
     }
 }

@@ -210,7 +210,6 @@ class ClientGateProofsTest {
         int closedPolls = 0;
         do {
             ring.listNodes("dc_old").forEach(Node::restart);
-            ring.write("shop", oldNode).holders.add(target);
         } while (poll().isPresent() && ++closedPolls < 10);
 
         assertThat(closedPolls).isEqualTo(2);
