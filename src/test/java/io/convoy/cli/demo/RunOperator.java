@@ -81,6 +81,25 @@ final class RunOperator {
                 .isFalse();
     }
 
+    /** Waits until the client gate takes an answer, and gives none. */
+    void followToOpenGate() {
+        followToGate(step -> !TestConvoy.isClosedGate(step));
+    }
+
+    void followToClosedGate() {
+        followToGate(TestConvoy::isClosedGate);
+    }
+
+    private void followToGate(Predicate<JsonNode> condition) {
+        JsonNode run = follow(
+                current -> TestConvoy.findCurrentStep(current)
+                        .filter(step -> TestConvoy.isStepOfKind("gate", step))
+                        .filter(condition)
+                        .isPresent(),
+                false);
+        assertThat(TestConvoy.isStopped(run)).as(lastProgress).isFalse();
+    }
+
     void killAndRestartConvoy() {
         convoy.kill();
         convoy.restart();
