@@ -350,7 +350,8 @@ record ComparisonReport(
                             .mapToLong(ComparedRows::rows)
                             .sum();
             clauses.add(rows + " rows have been compared" + (comparesTrees ? " where trees differ" : "") + ", and "
-                    + formatRangeCount(memory.openParts().size()) + " are left");
+                    + formatRangeCount(memory.openParts().size())
+                    + (memory.openParts().size() == 1 ? " is left" : " are left"));
         }
         List<String> differingRows = describeRowsByTable(SubrangeProgress::differingKeys);
         if (!differingRows.isEmpty()) {

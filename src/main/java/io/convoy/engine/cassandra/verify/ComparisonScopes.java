@@ -113,7 +113,7 @@ record ComparisonScopes(
         return scope.afterLosses(
                 covered,
                 isPassShort(unproven) && !covered.isEmpty(),
-                ReplicaRepair.plan(step, unrepaired, undersized, unproven, snapshot.ring()));
+                ReplicaRepair.plan(step, unrepaired, undersized, unproven, snapshot));
     }
 
     private Optional<ComparisonScope> findExactScope(

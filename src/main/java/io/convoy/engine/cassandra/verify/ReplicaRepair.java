@@ -4,8 +4,8 @@ import io.convoy.common.base.Plurals;
 import io.convoy.engine.cassandra.baseline.OpenLosses;
 import io.convoy.engine.cassandra.baseline.PossibleLoss;
 import io.convoy.engine.cassandra.baseline.UnprovenRanges;
+import io.convoy.engine.cassandra.model.Keyspace;
 import io.convoy.engine.cassandra.ring.Peer;
-import io.convoy.engine.cassandra.ring.Ring;
 import io.convoy.migration.execution.run.StreamGate;
 import io.convoy.migration.plan.model.CassandraStep.VerifyDatacenter;
 import java.util.List;
@@ -21,16 +21,20 @@ import java.util.stream.Stream;
  * neighbours. Equal quorum reads would hide that, but clients also read at {@code LOCAL_ONE}.
  *
  * @param hostIds the nodes whose ranges are repaired
- * @param includesSource whether the old replicas take part, because the last copy of a write may be on one of them
+ * @param keyspacesWithSource the keyspaces whose old replicas take part, because the last copy of a write may be on one of them
  */
-record ReplicaRepair(Set<String> hostIds, boolean includesSource) {
+record ReplicaRepair(Set<String> hostIds, Set<String> keyspacesWithSource) {
 
     private static final String KEY_SUFFIX = "/repair";
 
     /** Returns the repair that the losses and {@link ReplicaSizes} call for. A rollback has none, because its destination is not Convoy's copy. */
     static Optional<ReplicaRepair> plan(
-            VerifyDatacenter step, OpenLosses losses, Set<String> undersizedNodes, UnprovenRanges unproven, Ring ring) {
-        Set<String> hostIds = ring.peersIn(step.datacenter()).stream()
+            VerifyDatacenter step,
+            OpenLosses losses,
+            Set<String> undersizedNodes,
+            UnprovenRanges unproven,
+            RepairClusterSnapshot snapshot) {
+        Set<String> hostIds = snapshot.ring().peersIn(step.datacenter()).stream()
                 .map(Peer::hostId)
                 .filter(hostId -> undersizedNodes.contains(hostId)
                         || losses.losses().stream()
@@ -43,7 +47,12 @@ record ReplicaRepair(Set<String> hostIds, boolean includesSource) {
             return Optional.empty();
         }
         long lostCopies = unproven.countLostStorages(step.source()) + unproven.countLostStorages(step.datacenter());
-        return Optional.of(new ReplicaRepair(hostIds, lostCopies >= (losses.replicas() + 1) / 2));
+        Set<String> withSource = step.keyspaces().stream()
+                .flatMap(name -> snapshot.findKeyspace(name).stream())
+                .filter(keyspace -> lostCopies >= (keyspace.replication().replicasIn(step.datacenter()) + 1) / 2)
+                .map(Keyspace::name)
+                .collect(Collectors.toSet());
+        return Optional.of(new ReplicaRepair(hostIds, withSource));
     }
 
     boolean isComplete(
@@ -69,7 +78,7 @@ record ReplicaRepair(Set<String> hostIds, boolean includesSource) {
                             snapshot.clusterConnections(),
                             executor,
                             RepairCommand.Kind.REPAIR,
-                            listDatacenters(step),
+                            listDatacenters(step, planner.keyspace()),
                             List.of())
                     .advance(List.of(ledger), snapshot.liveNodes(), maxCommands, streams);
             Optional<String> failure = ledger.findFinalFailure();
@@ -84,13 +93,12 @@ record ReplicaRepair(Set<String> hostIds, boolean includesSource) {
             VerifyDatacenter step, RepairClusterSnapshot snapshot, Map<String, KeyspaceRepairProgress> progress) {
         return step.keyspaces().stream()
                 .flatMap(name -> snapshot.findKeyspace(name).stream())
-                // A quorum of one replica hides nothing.
-                .filter(keyspace -> keyspace.replication().replicasIn(step.datacenter()) > 1
+                .filter(keyspace -> hasReplicasToRepair(step, keyspace)
                         && !keyspace.tables().isEmpty())
                 .map(keyspace -> new LedgerPlanner(
                         snapshot,
                         keyspace,
-                        snapshot.addressesIn(listDatacenters(step)),
+                        snapshot.addressesIn(listDatacenters(step, keyspace)),
                         snapshot.addressesIn(List.of(step.datacenter())),
                         new PartSelection(Optional.empty(), Optional.of(hostIds)),
                         Optional.empty()))
@@ -100,8 +108,19 @@ record ReplicaRepair(Set<String> hostIds, boolean includesSource) {
                 .findFirst();
     }
 
-    private Set<String> listDatacenters(VerifyDatacenter step) {
-        return includesSource ? Set.of(step.source(), step.datacenter()) : Set.of(step.datacenter());
+    /** A single new replica, as {@code system_auth} has by default, can be filled only from the old ones. */
+    private boolean hasReplicasToRepair(VerifyDatacenter step, Keyspace keyspace) {
+        return keyspace.replication().replicasIn(step.datacenter()) > 0
+                && listDatacenters(step, keyspace).stream()
+                                .mapToInt(keyspace.replication()::replicasIn)
+                                .sum()
+                        > 1;
+    }
+
+    private Set<String> listDatacenters(VerifyDatacenter step, Keyspace keyspace) {
+        return keyspacesWithSource.contains(keyspace.name())
+                ? Set.of(step.source(), step.datacenter())
+                : Set.of(step.datacenter());
     }
 
     private static String keyOf(LedgerPlanner planner) {
@@ -119,6 +138,10 @@ record ReplicaRepair(Set<String> hostIds, boolean includesSource) {
 
     String describe(VerifyDatacenter step) {
         return "the ranges of " + Plurals.format(hostIds.size(), "node") + " of " + step.datacenter()
-                + " that may have lacked data" + (includesSource ? ", together with " + step.source() : "");
+                + " that may have lacked data"
+                + (keyspacesWithSource.isEmpty()
+                        ? ""
+                        : ", together with " + step.source() + " in "
+                                + Plurals.format(keyspacesWithSource.size(), "keyspace"));
     }
 }

@@ -195,18 +195,21 @@ final class CassandraOperator {
         record("declares " + dead + " lost");
         convoy.submit(() -> convoy.get(LostNodeService.class)
                 .recordLoss(convoy.id(), dead.address, "gone", SimulatedConvoy.OPERATOR));
-        respondAfter(TIME_FOR_REMOVAL, dead, () -> replace(dead, cluster.membership.allocateAddress(), true));
+        respondAfter(TIME_FOR_REMOVAL, dead, () -> replace(dead, cluster.membership.allocateAddress(), true, true));
     }
 
     /** Replaces a node when the others are up. The manual forbids the repair while a rebuild runs. */
-    void replace(Server dead, String address, boolean repairs) {
+    void replace(Server dead, String address, boolean bootstraps, boolean repairs) {
         if (!ring.areConnected(
                 ring.members.stream().filter(member -> !member.isLost).toList())) {
-            respondAfter(RETRY_DELAY, dead, () -> replace(dead, address, repairs));
+            respondAfter(RETRY_DELAY, dead, () -> replace(dead, address, bootstraps, repairs));
             return;
         }
         record("replaces " + dead + " with " + address);
         Server successor = cluster.membership.replace(dead, address);
+        if (!bootstraps) {
+            cluster.rows.loseDisk(successor);
+        }
         if (repairs
                 && convoy.position()
                         .currentSteps(CassandraStep.RebuildDatacenter.class)

@@ -23,6 +23,9 @@ final class MachineFaults {
     private static final Choice LINK = Choice.of("link", "fast", "slow", "slow");
     private static final Choice START_INTERVAL = Choice.of("starts-every", "10s", "150s", "10m");
     private static final Choice REPAIR = Choice.of("repair", "yes", "no");
+    /** Only written scenarios choose {@code no}, because clients that read an empty node miss rows whatever Convoy does. */
+    private static final Choice BOOTSTRAP = Choice.of("bootstrap", "yes");
+
     private static final Choice SURVIVORS = Choice.of("survivors", "fast", "overloaded");
     private static final Duration OVERLOAD_TIME = Duration.ofMinutes(90);
     private static final Duration REBOOT_TIME = Duration.ofMinutes(3);
@@ -59,8 +62,8 @@ final class MachineFaults {
                 Fault.of("lose-node", afterLoss(this::declareLost), SURVIVORS, MOSTLY_OLD, NODE, LINK, DURATION),
                 Fault.of(
                         "replace-node",
-                        afterLoss((dead, chosen) ->
-                                operator.replace(dead, cluster.membership.allocateAddress(), chosen.is(REPAIR, "yes"))),
+                        afterLoss((dead, chosen) -> operator.replace(
+                                dead, cluster.membership.allocateAddress(), true, chosen.is(REPAIR, "yes"))),
                         SIDE,
                         NODE,
                         LINK,
@@ -68,7 +71,9 @@ final class MachineFaults {
                         DURATION),
                 Fault.of(
                         "replace-at-same-address",
-                        afterLoss((dead, chosen) -> operator.replace(dead, dead.address, chosen.is(REPAIR, "yes"))),
+                        afterLoss((dead, chosen) -> operator.replace(
+                                dead, dead.address, chosen.is(BOOTSTRAP, "yes"), chosen.is(REPAIR, "yes"))),
+                        BOOTSTRAP,
                         SIDE,
                         NODE,
                         LINK,
