@@ -94,6 +94,9 @@ final class GroupTransfer {
                     move.rereads(),
                     Optional.of(move.usesOffsetReset()));
             note.saveTo(context.notes(), name);
+            if (isForward) {
+                GivenOffsets.save(context.notes(), name, given);
+            }
             moves.put(name, confirm(note, current));
         });
         return moves;

@@ -2,12 +2,14 @@ package io.convoy.engine.kafka.offsets;
 
 import io.convoy.engine.kafka.connection.GroupOffsetAdmin;
 import io.convoy.engine.kafka.connection.TopicAndGroupAdmin;
+import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.migration.execution.run.StepContext;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.jboss.logging.Logger;
 
@@ -21,8 +23,32 @@ public record IdleMovedGroups(TopicAndGroupAdmin destination, StepContext contex
     }
 
     /** Commits the same offsets again, which restarts their retention. Kafka refuses that if a member has joined meanwhile. */
-    void renewOffsets() {
-        destination.withAdmin(GroupOffsetAdmin::new).commit(readOffsets()).forEach(this::logRefusal);
+    public void renewOffsets() {
+        Map<String, Map<PartitionId, OffsetAndMetadata>> idle = readOffsets();
+        destination.withAdmin(GroupOffsetAdmin::new).commit(idle).forEach(this::logRefusal);
+        GivenOffsets.listIn(context.notes()).stream()
+                .filter(given -> !idle.containsKey(given.group()))
+                .forEach(given -> given.removeFrom(context.notes()));
+        idle.forEach((group, offsets) -> GivenOffsets.save(context.notes(), group, offsets));
+    }
+
+    /** Commits the offsets that have vanished since the latest renewal. A group that has read meanwhile rereads, and skips nothing. */
+    public void restoreExpiredOffsets() {
+        Map<String, GivenOffsets> given = GivenOffsets.listIn(context.notes()).stream()
+                .filter(note -> MovedGroup.find(context.notes(), note.group())
+                        .filter(MovedGroup::forward)
+                        .isPresent())
+                .collect(Collectors.toMap(GivenOffsets::group, note -> note));
+        if (given.isEmpty()) {
+            return;
+        }
+        Map<PartitionId, LogSpan> logs = destination.readLogSpans();
+        GroupOffsetAdmin admin = destination.withAdmin(GroupOffsetAdmin::new);
+        Map<String, Map<PartitionId, OffsetAndMetadata>> expired = new TreeMap<>();
+        admin.read(given.keySet(), this::logRefusal)
+                .forEach((name, group) -> expired.put(
+                        name, Objects.requireNonNull(given.get(name)).selectExpired(group, logs)));
+        admin.commit(expired).forEach(this::logRefusal);
     }
 
     private Map<String, Map<PartitionId, OffsetAndMetadata>> readOffsets() {

@@ -41,9 +41,9 @@ public class RunWatchers {
         return collect(tasks, position, context);
     }
 
-    /** Like {@link #watch}, but changes nothing on the cluster. */
+    /** Like {@link #watch}, for a run that rests. */
     public Optional<WatcherFindings> observe(Position position, StepContext context) {
-        return collect(List.of(), position, context);
+        return collect(tasks.stream().filter(BackgroundTask::continuesAtRest).toList(), position, context);
     }
 
     private Optional<WatcherFindings> collect(List<BackgroundTask> dueTasks, Position position, StepContext context) {

@@ -97,6 +97,7 @@ public abstract class TwoClusterStrategy implements Strategy {
                 "proof:topics"));
         if (this instanceof MirrorMaker) {
             types.add("proof:mirror");
+            types.add("proof:moved-offsets");
         }
         return types;
     }
