@@ -99,6 +99,7 @@ public final class MirrorMakerPlanBuilder {
         findings.addAll(CompressionFindings.of(migration));
         timestampFinding().ifPresent(findings::add);
         findings.addAll(migration.isIntoExisting() ? workers.findingsForOwnMachines() : workers.findings());
+        workers.findShortTombstoneRetention(migration.topics()).ifPresent(findings::add);
         if (!mirror.listRequiredSecrets().isEmpty()) {
             findings.add(new Finding(
                     Severity.WARNING,

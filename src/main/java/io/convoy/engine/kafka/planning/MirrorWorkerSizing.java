@@ -3,12 +3,15 @@ package io.convoy.engine.kafka.planning;
 import io.convoy.common.base.ByteSize;
 import io.convoy.common.base.DurationText;
 import io.convoy.common.base.Plurals;
+import io.convoy.engine.kafka.model.MigrationBlocker;
+import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.engine.kafka.twoclusters.MirrorSettings;
 import io.convoy.engine.kafka.twoclusters.TwoClusterMigration;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Estimates how long the MirrorMaker workers need to copy the source, and recommends more workers if that exceeds a
@@ -60,6 +63,25 @@ record MirrorWorkerSizing(int workerCount, int brokerCount, ByteSize dataSize, B
 
     private int countWorkersForOneDay() {
         return (int) ((dataSize.bytes() + writeRate.bytes() * Duration.ofDays(1).toSeconds()) / BYTES_PER_DAY + 1);
+    }
+
+    /** A lag is only known to within a factor of two, so the retention must cover twice the copy. */
+    Optional<Finding> findShortTombstoneRetention(List<TopicDefinition> topics) {
+        Duration needed = estimateCopyTime().minus(STARTUP_TIME).multipliedBy(2);
+        List<String> names = topics.stream()
+                .filter(topic ->
+                        topic.isCompacted() && topic.tombstoneRetention().compareTo(needed) < 0)
+                .map(TopicDefinition::name)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Finding(
+                        Severity.WARNING,
+                        "tombstones",
+                        "The first copy may outlast the tombstones of " + MigrationBlocker.abbreviateList(names)
+                                + ". Their copies could keep deleted keys, and Convoy cannot compare large partitions.",
+                        "Before the run, raise delete.retention.ms of these topics to at least "
+                                + DurationText.format(needed) + "."));
     }
 
     List<Finding> findings() {

@@ -3,10 +3,12 @@ package io.convoy.engine.kafka.planning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.convoy.common.base.ByteSize;
+import io.convoy.engine.kafka.model.TopicDefinition;
 import io.convoy.migration.plan.model.Finding;
 import io.convoy.migration.plan.model.Finding.Severity;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class MirrorWorkerSizingTest {
@@ -29,6 +31,22 @@ class MirrorWorkerSizingTest {
         assertThat(new MirrorWorkerSizing(8, 30, MUCH, BUSY).findings())
                 .extracting(Finding::severity)
                 .containsExactly(Severity.NOTE);
+    }
+
+    @Test
+    void aCopyThatMayOutlastTombstonesIsAWarning() {
+        List<TopicDefinition> topics = List.of(
+                new TopicDefinition("profiles", 1, 1, Map.of("cleanup.policy", "compact")),
+                new TopicDefinition("orders", 1, 1, Map.of()));
+
+        assertThat(new MirrorWorkerSizing(7, 30, MUCH, IDLE)
+                        .findShortTombstoneRetention(topics)
+                        .orElseThrow()
+                        .message())
+                .contains("profiles")
+                .doesNotContain("orders");
+        assertThat(new MirrorWorkerSizing(30, 30, MUCH, IDLE).findShortTombstoneRetention(topics))
+                .isEmpty();
     }
 
     private static void assertBlocked(List<Finding> findings, String remedy) {
