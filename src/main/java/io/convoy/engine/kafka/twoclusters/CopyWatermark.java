@@ -27,7 +27,8 @@ record CopyWatermark(Instant copiedUntil, Instant markedAt, long markedEnd, Opti
         if (history.accounted() >= history.end()) {
             return caughtUp(now, history.end());
         }
-        return history.accounted() >= markedEnd
+        // A second mark at the same instant would make a backlog look idle.
+        return history.accounted() >= markedEnd && now.isAfter(markedAt)
                 ? new CopyWatermark(markedAt, now, history.end(), Optional.empty())
                 : new CopyWatermark(copiedUntil, markedAt, markedEnd, Optional.empty());
     }

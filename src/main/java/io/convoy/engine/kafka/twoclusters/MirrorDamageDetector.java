@@ -168,13 +168,15 @@ final class MirrorDamageDetector {
 
     /**
      * Accounts for the markers and aborted records at the end of an idle partition, while they can still be read. Their
-     * removal would otherwise look like a gap.
+     * removal would otherwise look like a gap, and a compacted partition would seem to lag throughout the initial copy.
      */
     private PartitionHistory skipTrailingMarkers(
             PartitionId partition, PartitionHistory previous, PartitionHistory next) {
         long remaining = next.end() - next.accounted();
         boolean isIdle = next.end() == previous.end() && next.accounted() == previous.accounted();
-        return !isInitialCopy
+        return (!isInitialCopy
+                                || (next.accounted() > 0
+                                        && reading.compactedTopics().containsKey(partition.topic())))
                         && isIdle
                         && remaining > 0
                         && remaining <= DrainStatus.MAX_MARKER_OFFSETS

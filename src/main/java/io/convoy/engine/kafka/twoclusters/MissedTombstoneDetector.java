@@ -60,7 +60,7 @@ final class MissedTombstoneDetector {
             }
         }
         notes.put(KEY, new Watermarks(now, watermarks));
-        return problems;
+        return isInitialCopy ? Map.of() : problems;
     }
 
     private CopyWatermark update(
@@ -76,16 +76,16 @@ final class MissedTombstoneDetector {
         if (!isOverdue && watermark.mismatch().isEmpty()) {
             return watermark.advance(history, now);
         }
-        if (isInitialCopy
-                || watermark
-                        .mismatch()
-                        .filter(mismatch -> now.isBefore(mismatch.recheckAt()))
-                        .isPresent()) {
+        if (watermark
+                .mismatch()
+                .filter(mismatch -> now.isBefore(mismatch.recheckAt()))
+                .isPresent()) {
             return watermark;
         }
         String cause = "The copy of partition " + partition.partition()
                 + " may have lagged for longer than delete.retention.ms";
-        if (!comparison.hasCapacity()) {
+        // The lag is remembered, because a retention that is raised later brings no tombstone back.
+        if (isInitialCopy || !comparison.hasCapacity()) {
             return watermark.mismatch().isPresent()
                     ? watermark
                     : watermark.withMismatch(cause + ". Wait until Convoy has compared its keys", now);

@@ -105,6 +105,27 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
     }
 
     @Test
+    void aCopiedChangelogThatEndsWithAMarkerDoesNotLagDuringALongInitialCopy() {
+        copyLargeCompactedTopicExceptItsLastOffset();
+        orders.trailingMarkers = 1;
+
+        pollInitialCopyForTwoDays();
+
+        assertThat(at("stop-consumers").listObjections(proof())).isEmpty();
+    }
+
+    @Test
+    void raisingTheTombstoneRetentionTooLateDoesNotHideTheLag() {
+        copyLargeCompactedTopicExceptItsLastOffset();
+        pollInitialCopyForTwoDays();
+
+        orders.tombstoneRetention = Duration.ofDays(30);
+        copy(orders);
+
+        assertThat(at("stop-consumers").listObjections(proof())).containsExactly("topic:orders");
+    }
+
+    @Test
     void aRecreatedCopyIsAnObjectionAlthoughItGetsNewRecords() {
         pollAt("follow-groups");
         destination.topics.remove("orders");
@@ -297,6 +318,19 @@ class IncompleteCopiesTest implements ClusterContents.Factory {
         long from = Math.max(topic.startOffset, destination.mirrorOffsets.getOrDefault(topic.partition(), 0L));
         destination.createTopic(topic.name, BROKERS).endOffset += topic.endOffset - from;
         destination.mirrorOffsets.put(topic.partition(), topic.endOffset);
+    }
+
+    private void copyLargeCompactedTopicExceptItsLastOffset() {
+        orders.isCompacted = true;
+        orders.endOffset = 1_000_000;
+        copy(orders);
+        orders.endOffset++;
+    }
+
+    private void pollInitialCopyForTwoDays() {
+        for (int hour = 0; hour < 48; hour++) {
+            pollAt("mirror-topics");
+        }
     }
 
     private void pollAt(String stepName) {

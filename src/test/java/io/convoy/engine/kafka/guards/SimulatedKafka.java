@@ -17,6 +17,7 @@ import io.convoy.engine.kafka.model.LogSpan;
 import io.convoy.engine.kafka.model.PartitionId;
 import io.convoy.engine.kafka.model.RecordDigest;
 import io.convoy.engine.kafka.model.TopicDefinition;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -57,6 +58,7 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
 
         int transactionalProducers;
         boolean isCompacted;
+        Duration tombstoneRetention = Duration.ofDays(1);
 
         /** The content of every record. */
         long content;
@@ -269,7 +271,15 @@ final class SimulatedKafka implements ClusterContents, RecordLogs {
     public List<TopicDefinition> listCompactedTopics() {
         return listVisibleTopics().stream()
                 .filter(topic -> topic.isCompacted)
-                .map(topic -> new TopicDefinition(topic.name, 1, 1, Map.of("cleanup.policy", "compact")))
+                .map(topic -> new TopicDefinition(
+                        topic.name,
+                        1,
+                        1,
+                        Map.of(
+                                "cleanup.policy",
+                                "compact",
+                                "delete.retention.ms",
+                                String.valueOf(topic.tombstoneRetention.toMillis()))))
                 .toList();
     }
 
